@@ -78,6 +78,11 @@ public final class ReplicatedKeys {
         return held == null ? List.of() : held.siblings().records();
     }
 
+    /** Returns the winner among a key's concurrent writes. */
+    public Optional<WriteStamp> winner(String key) {
+        return Optional.ofNullable(records.of(key)).map(records::winningStamp);
+    }
+
     /** Returns the time of a key's latest write; 0 for none. */
     public long time(String key) {
         WriteTable.KeyState held = records.of(key);

@@ -8,6 +8,9 @@ import io.mpreg.engine.cache.cluster.PeerCluster;
 import io.mpreg.engine.cache.cluster.ReplicatedKeys;
 import io.mpreg.engine.cache.cluster.protocol.RegionMemory;
 import io.mpreg.engine.cache.cluster.protocol.WriteStamp;
+import io.mpreg.engine.cache.member.KeyPromises.Confirmation;
+import io.mpreg.engine.cache.member.ReservedBallots.Recalled;
+import io.mpreg.engine.cache.member.ReservedBallots.Reserved;
 import io.mpreg.engine.cache.region.Region;
 import io.mpreg.engine.cache.region.RegionWriter;
 import io.mpreg.engine.cache.spi.KeyRef;
@@ -19,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -26,18 +30,29 @@ import org.jspecify.annotations.Nullable;
  * One linearizable change of a key in a shared region, in the manner of CASPaxos (Rystsov, 2018).
  *
  * <pre>
- * step     action                                            after a failure
- * lease    queue behind other changes of the key             again
- * prepare  all peers promise the ballot, send their writes   again
- * share    without a shared entry, a node shares its copy    again
- * apply    merge, change, replicate with the ballot's time   again
- * confirm  a majority still has the promise, and the write   again; unknown if it wrote
+ * step     action
+ * lease    queue behind other changes of the key; meanwhile recall its reserved ballot
+ * prepare  all peers promise the ballot, and send their writes
+ * share    without a shared entry, a node shares its copy
+ * apply    merge, change, replicate with the ballot's time
+ * confirm  a majority still has the promise, and the write; it may reserve the next ballot
+ * </pre>
+ *
+ * <p>The holder of a {@linkplain ReservedBallots reserved ballot} begins at <i>apply</i>. After a
+ * failure the steps begin again, and so they do if that holder has missed a plain write. They then
+ * find the earlier write of this change in one of three states:
+ *
+ * <pre>
+ * the earlier write    apply
+ * is the latest        repeats it, and keeps its result
+ * loses to another     changes the key again
+ * is superseded        keeps its result if it was confirmed; otherwise the effect is unknown
  * </pre>
  *
  * <p>An unconfirmed write may appear later. It loses against every write of a later ballot, and a
- * ballot that finds an unfinished promise always writes.
+ * ballot that finds an unfinished promise always writes, which supersedes it.
  *
- * <p><b>Threads.</b> The steps run one after another, on the cluster's threads.
+ * <p><b>Threads.</b> The steps run one after another, on the caller's and the cluster's threads.
  */
 final class KeyAgreement<R> {
     private static final Duration PAUSE = Duration.ofMillis(20);
@@ -51,10 +66,33 @@ final class KeyAgreement<R> {
             ClusterPeers peers,
             ClusterLeases leases,
             KeyPromises promises,
+            ReservedBallots reservations,
             MajorityRule majority,
             AbsenceWatch absences,
             Platform platform,
             Duration timeout) {}
+
+    /** The part of reservations in a ballot. */
+    private enum Kind {
+        /** It was prepared. */
+        PLAIN,
+        /** It was prepared, and reserves the next one. */
+        RESERVING,
+        /** It was reserved, and reserves the next one. */
+        RESERVED
+    }
+
+    /** A write of this change under an earlier ballot. */
+    private record Earlier<R>(
+            WriteStamp stamp, RegionWriter.Changed<R> changed, boolean confirmed) {}
+
+    /**
+     * The state of the key after the step <i>apply</i>.
+     *
+     * @param latest the time of its latest write
+     */
+    private record Applied<R>(
+            RegionWriter.Changed<R> changed, boolean wrote, long fingerprint, long latest) {}
 
     private final Services services;
     private final Region region;
@@ -63,7 +101,8 @@ final class KeyAgreement<R> {
     private final @Nullable String correlation = Correlation.current().orElse(null);
     private final CompletableFuture<RegionWriter.Changed<R>> result = new CompletableFuture<>();
     private final long deadline;
-    private volatile boolean wrote;
+    private volatile @Nullable Earlier<R> earlier;
+    private volatile boolean superseded;
 
     KeyAgreement(
             Services services,
@@ -78,7 +117,32 @@ final class KeyAgreement<R> {
     }
 
     CompletableFuture<RegionWriter.Changed<R>> start() {
-        attempt();
+        long losses = services.reservations().losses();
+        List<String> nodes = services.peers().all();
+        ReplicatedKeys keys = PeerCluster.keys(region);
+        long reserved =
+                services.peers().electorate().isMajority(nodes)
+                        ? services.reservations().take(id, keys.fingerprint(id.key()))
+                        : 0;
+        if (reserved == 0) {
+            attempt();
+        } else {
+            var unused =
+                    decide(
+                                    nodes,
+                                    keys,
+                                    new ReplicatedKeys.Ballot(reserved, true, false, 0),
+                                    Kind.RESERVED,
+                                    losses)
+                            .whenComplete(
+                                    (changed, failure) -> {
+                                        if (failure == null) {
+                                            result.complete(changed);
+                                        } else if (!result.isDone()) {
+                                            attempt();
+                                        }
+                                    });
+        }
         return result;
     }
 
@@ -90,9 +154,18 @@ final class KeyAgreement<R> {
             return;
         }
         ClusterLeases.Lease lease = services.leases().acquire("change " + id, services.timeout());
+        Optional<Reserved> seen = services.reservations().of(id);
+        CompletableFuture<Recalled> early = services.promises().recall(id, seen);
         var unused =
                 lease.granted()
-                        .thenCompose(previous -> prepare())
+                        .thenCompose(
+                                previous ->
+                                        early.thenCompose(first -> recallAgain(seen, first))
+                                                .thenCompose(
+                                                        recalled ->
+                                                                prepare(
+                                                                        recalled,
+                                                                        previous.isEmpty())))
                         .whenComplete(
                                 (changed, failure) -> {
                                     // On a worker, because a release starts the next change, which
@@ -106,11 +179,21 @@ final class KeyAgreement<R> {
                                 });
     }
 
+    /** Recalls a ballot that was reserved while this change waited for its lease. */
+    private CompletableFuture<Recalled> recallAgain(Optional<Reserved> seen, Recalled first) {
+        Optional<Reserved> now = services.reservations().of(id);
+        return now.isEmpty() || now.equals(seen) || now.get().ballot() == first.unused()
+                ? CompletableFuture.completedFuture(first)
+                : services.promises().recall(id, now);
+    }
+
     private long admit(List<String> nodes) {
         return services.majority().admit(region.spec().withoutMajority(), nodes);
     }
 
-    private CompletableFuture<RegionWriter.Changed<R>> prepare() {
+    private CompletableFuture<RegionWriter.Changed<R>> prepare(
+            Recalled recalled, boolean uncontended) {
+        long losses = services.reservations().losses();
         List<String> nodes = services.peers().all();
         long provisional = admit(nodes);
         if (provisional != 0 && services.absences().isBackFromSleep()) {
@@ -127,21 +210,101 @@ final class KeyAgreement<R> {
                 .thenCompose(
                         promises -> {
                             boolean rewrites =
-                                    promises.stream().anyMatch(KeyPromises.Promise::unfinished);
-                            RegionWriter.Changed<R> changed =
-                                    apply(
-                                                    keys,
-                                                    new ReplicatedKeys.Ballot(
-                                                            time,
-                                                            fingerprint != 0,
-                                                            rewrites,
-                                                            provisional))
-                                            .orElseThrow(KeyPromises::overtaken);
-                            wrote = changed.effect() != RegionWriter.Effect.NONE;
-                            return services.promises()
-                                    .confirm(nodes, id, time, wrote || rewrites)
-                                    .thenApply(confirmed -> changed);
+                                    earlier != null
+                                            || promises.stream()
+                                                    .anyMatch(
+                                                            promise ->
+                                                                    promise.isUnfinished(
+                                                                            recalled.unused()));
+                            // A recall costs a message, so a ballot is reserved only where the same
+                            // node is likely to come next.
+                            boolean reserves =
+                                    uncontended
+                                            && provisional == 0
+                                            && outlivesAPeer(nodes)
+                                            && (recalled.paid() || wroteLast(keys))
+                                            && services.reservations().begin(id);
+                            return decide(
+                                    nodes,
+                                    keys,
+                                    new ReplicatedKeys.Ballot(
+                                            time, fingerprint != 0, rewrites, provisional),
+                                    reserves ? Kind.RESERVING : Kind.PLAIN,
+                                    losses);
                         });
+    }
+
+    /**
+     * Returns whether a change can end without one of its peers. A holder writes before it learns
+     * of a loss.
+     */
+    private boolean outlivesAPeer(List<String> nodes) {
+        return nodes.size() > 1
+                && (services.peers().electorate().isMajority(nodes.subList(1, nodes.size()))
+                        || services.majority().servesAlone(region.spec().withoutMajority()));
+    }
+
+    private boolean wroteLast(ReplicatedKeys keys) {
+        return keys.winner(id.key())
+                .map(stamp -> stamp.owner().equals(services.peers().self()))
+                .orElse(true);
+    }
+
+    /** Applies the change under a promised ballot, and has it confirmed. */
+    private CompletableFuture<RegionWriter.Changed<R>> decide(
+            List<String> nodes,
+            ReplicatedKeys keys,
+            ReplicatedKeys.Ballot ballot,
+            Kind kind,
+            long losses) {
+        Applied<R> applied;
+        try {
+            applied = apply(keys, ballot);
+        } catch (RuntimeException e) {
+            end(kind, null);
+            return CompletableFuture.failedFuture(e);
+        }
+        boolean reserves =
+                kind == Kind.RESERVED || (kind == Kind.RESERVING && applied.fingerprint() != 0);
+        long next = reserves ? Math.max(services.peers().time(), applied.latest() + 1) : 0;
+        return services.promises()
+                .confirm(
+                        nodes,
+                        new KeyPromises.Confirm(
+                                id, ballot.time(), applied.wrote(), next, applied.latest()))
+                .whenComplete(
+                        (reply, failure) ->
+                                end(
+                                        kind,
+                                        reply == null
+                                                        || (kind == Kind.RESERVED
+                                                                && reply == Confirmation.DIFFERING)
+                                                ? null
+                                                : new ReservedBallots.Outcome(
+                                                        next,
+                                                        reply == Confirmation.RESERVED
+                                                                ? applied.fingerprint()
+                                                                : 0,
+                                                        losses,
+                                                        kind == Kind.RESERVED)))
+                .thenApply(
+                        reply -> {
+                            if (kind == Kind.RESERVED && reply == Confirmation.DIFFERING) {
+                                Earlier<R> own = earlier;
+                                earlier =
+                                        own == null
+                                                ? null
+                                                : new Earlier<>(own.stamp(), own.changed(), true);
+                                throw KeyPromises.overtaken();
+                            }
+                            return applied.changed();
+                        });
+    }
+
+    private void end(Kind kind, ReservedBallots.@Nullable Outcome outcome) {
+        if (kind != Kind.PLAIN) {
+            services.reservations().end(id, outcome);
+        }
     }
 
     /** Brings the key's latest entry to this node, and yields the promises. */
@@ -194,25 +357,69 @@ final class KeyAgreement<R> {
         return witnesses.stream().anyMatch(memory -> memory.outlived(stamp, holder));
     }
 
-    private Optional<RegionWriter.Changed<R>> apply(
-            ReplicatedKeys keys, ReplicatedKeys.Ballot ballot) {
+    private Applied<R> apply(ReplicatedKeys keys, ReplicatedKeys.Ballot ballot) {
         if (region.isRemoved()) {
             throw MpregException.of(
                     ErrorCode.UNAVAILABLE, "the region was removed meanwhile; try again");
         }
+        String key = id.key();
         Object before = Correlation.enter(correlation);
+        ReentrantLock keyLock = region.keyLock(id);
+        keyLock.lock();
         try {
-            return keys.change(id.key(), ballot, change);
-        } catch (RuntimeException invalid) {
-            result.completeExceptionally(invalid);
-            throw invalid;
+            Earlier<R> own = earlier;
+            boolean present =
+                    own != null
+                            && keys.writes(key).stream()
+                                    .anyMatch(write -> write.stamp().same(own.stamp()));
+            boolean wins = own != null && keys.winner(key).filter(own.stamp()::same).isPresent();
+            if (own != null && !present && !own.confirmed()) {
+                superseded = true;
+                throw KeyPromises.overtaken();
+            }
+            Earlier<R> kept = wins || !present ? own : null;
+            RegionWriter.Changed<R> changed =
+                    change(keys, ballot, kept).orElseThrow(KeyPromises::overtaken);
+            boolean effect = changed.effect() != RegionWriter.Effect.NONE;
+            if (kept != null) {
+                changed = kept.changed();
+                earlier =
+                        kept.confirmed()
+                                ? kept
+                                : new Earlier<>(keys.winner(key).orElseThrow(), changed, false);
+            } else if (effect) {
+                earlier = new Earlier<>(keys.winner(key).orElseThrow(), changed, false);
+            } else if (own != null) {
+                earlier = new Earlier<>(own.stamp(), own.changed(), false);
+            }
+            return new Applied<>(
+                    changed, effect || ballot.rewrites(), keys.fingerprint(key), keys.time(key));
         } finally {
+            keyLock.unlock();
             Correlation.leave(before);
         }
     }
 
+    /** Runs the change, or only repeats the key's entry if an earlier result is kept. */
+    private Optional<RegionWriter.Changed<R>> change(
+            ReplicatedKeys keys, ReplicatedKeys.Ballot ballot, @Nullable Earlier<R> kept) {
+        try {
+            return keys.change(
+                    id.key(),
+                    ballot,
+                    kept == null ? change : (entry, writer) -> kept.changed().result());
+        } catch (RuntimeException invalid) {
+            if (earlier == null) {
+                result.completeExceptionally(invalid);
+            } else {
+                fail(invalid);
+            }
+            throw invalid;
+        }
+    }
+
     private void retry(Throwable failure) {
-        if (wrote
+        if (superseded
                 || result.isDone()
                 || region.isRemoved()
                 || services.platform().clock().nanos() - deadline >= 0) {
@@ -223,6 +430,13 @@ final class KeyAgreement<R> {
     }
 
     private void fail(Throwable cause) {
+        Earlier<R> own = earlier;
+        if (own != null && own.confirmed()) {
+            // Only its order with a plain write is open, as for any two concurrent writes.
+            result.complete(own.changed());
+            return;
+        }
+        boolean wrote = own != null;
         result.completeExceptionally(
                 MpregException.of(
                         wrote ? ErrorCode.TIMED_OUT : ErrorCode.UNAVAILABLE,

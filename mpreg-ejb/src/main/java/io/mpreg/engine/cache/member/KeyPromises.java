@@ -20,14 +20,15 @@ import io.mpreg.engine.time.Clock;
 import io.mpreg.engine.time.VectorClock;
 import io.mpreg.wire.bin.BinaryReader;
 import io.mpreg.wire.bin.BinaryWriter;
-import io.mpreg.wire.form.Nothing;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /**
  * A node's part in the {@link KeyAgreement} of any node: it promises a key to the highest ballot,
@@ -49,6 +50,7 @@ final class KeyPromises {
      * @param writes this node's writes of the key, unless the requester has the same entry
      * @param memory the node's memory of the region, on the same condition; earlier releases send
      *     none
+     * @param reserved the earlier ballot, if it was only reserved; otherwise 0
      */
     record Promise(
             String node,
@@ -56,7 +58,15 @@ final class KeyPromises {
             boolean hasCopy,
             boolean unfinished,
             List<WriteRecord> writes,
-            Optional<RegionMemory> memory) {
+            Optional<RegionMemory> memory,
+            long reserved) {
+
+        /**
+         * Returns whether an earlier ballot may have written, given one that is known to be unused.
+         */
+        boolean isUnfinished(long unused) {
+            return unfinished && (reserved == 0 || reserved != unused);
+        }
 
         /** Returns whether the node has no record of the key. */
         boolean lacksKey() {
@@ -68,6 +78,7 @@ final class KeyPromises {
             WriteRecordCodec.write(out, writes, now);
             out.flag(memory.isPresent());
             memory.ifPresent(known -> known.write(out));
+            out.fixed(reserved);
         }
 
         static Promise read(BinaryReader in, long now) {
@@ -79,7 +90,8 @@ final class KeyPromises {
                     WriteRecordCodec.records(in, now),
                     in.hasMoreFields() && in.flag()
                             ? Optional.of(RegionMemory.read(in))
-                            : Optional.empty());
+                            : Optional.empty(),
+                    in.hasMoreFields() ? in.fixed() : 0);
         }
     }
 
@@ -93,14 +105,49 @@ final class KeyPromises {
         }
     }
 
-    private record Confirm(KeyRef id, long ballot, boolean wrote) {
+    /**
+     * A request to confirm a ballot.
+     *
+     * @param next the ballot to reserve for the key's next change; 0 for none, as earlier releases
+     *     mean
+     * @param latest the time of the key's latest write on the requesting node
+     */
+    record Confirm(KeyRef id, long ballot, boolean wrote, long next, long latest) {
         void write(BinaryWriter out) {
-            WriteRecordCodec.write(out, id).fixed(ballot).flag(wrote);
+            WriteRecordCodec.write(out, id).fixed(ballot).flag(wrote).fixed(next).fixed(latest);
         }
 
         static Confirm read(BinaryReader in) {
-            return new Confirm(WriteRecordCodec.keyRef(in), in.fixed(), in.flag());
+            return new Confirm(
+                    WriteRecordCodec.keyRef(in),
+                    in.fixed(),
+                    in.flag(),
+                    in.hasMoreFields() ? in.fixed() : 0,
+                    in.hasMoreFields() ? in.fixed() : 0);
         }
+    }
+
+    /**
+     * The reply to a {@link Confirm}. The order is that of the protocol; the worst of all nodes
+     * counts.
+     */
+    enum Confirmation {
+        /** The next ballot is reserved, and the node has the same latest write. */
+        RESERVED,
+        /**
+         * The node has not reserved the ballot, or has not answered. Earlier releases send no byte.
+         */
+        PLAIN,
+        /** The node has a write of the key that the requesting one does not know. */
+        DIFFERING;
+
+        static final BodyCodec<Confirmation> CODEC =
+                new BodyCodec<>(
+                        one -> new byte[] {(byte) one.ordinal()},
+                        body ->
+                                body.length > 0 && body[0] >= 0 && body[0] < values().length
+                                        ? values()[body[0]]
+                                        : PLAIN);
     }
 
     private final ClusterPeers peers;
@@ -108,11 +155,19 @@ final class KeyPromises {
     private final Electorate electorate;
     private final MemberQuestion<Prepare, Promise> prepare;
     private final MemberQuestion<EntryRequest, List<WriteRecord>> share;
-    private final MemberQuestion<Confirm, Nothing> confirm;
+    private final MemberQuestion<Confirm, Confirmation> confirm;
+    private final MemberQuestion<KeyRef, ReservedBallots.Recalled> recall;
+    private final ReservedBallots reservations;
     private final Map<KeyRef, Long> promised = RecentMap.lastAdded(MAX_PROMISES);
 
     /** Creates the promises of a node, which waits up to a timeout for each answer of another. */
-    KeyPromises(ClusterPeers peers, Regions regions, Clock clock, Duration timeout) {
+    KeyPromises(
+            ClusterPeers peers,
+            Regions regions,
+            ReservedBallots reservations,
+            Clock clock,
+            Duration timeout) {
+        this.reservations = reservations;
         this.peers = peers;
         this.regions = regions;
         this.electorate = peers.electorate();
@@ -137,8 +192,17 @@ final class KeyPromises {
                 ClusterPeers.question(
                                 FrameType.CACHE_CONFIRM,
                                 BodyCodec.binary(Confirm::write, Confirm::read),
-                                BodyCodec.NOTHING)
+                                Confirmation.CODEC)
                         .within(timeout);
+        recall =
+                ClusterPeers.question(
+                                FrameType.CACHE_RECALL,
+                                BodyCodec.<KeyRef>binary(
+                                        (id, out) -> WriteRecordCodec.write(out, id),
+                                        WriteRecordCodec::keyRef),
+                                ReservedBallots.Recalled.CODEC)
+                        .within(timeout);
+        peers.answer(recall, (from, id) -> reservations.recall(id));
         peers.answer(
                 prepare,
                 (from, request) -> CompletableFuture.completedFuture(answerPrepare(request)));
@@ -149,7 +213,8 @@ final class KeyPromises {
                                 .thenApply(applied -> answerShare(request.id(), applied)));
         peers.answer(
                 confirm,
-                (from, request) -> CompletableFuture.completedFuture(answerConfirm(request)));
+                (from, request) ->
+                        CompletableFuture.completedFuture(answerConfirm(from.toString(), request)));
     }
 
     /** Asks nodes for their promises; fails unless all give one. */
@@ -192,19 +257,40 @@ final class KeyPromises {
      * Waits for all nodes; fails unless a majority has kept its promise and has the write, if there
      * is one. Nodes that are no majority must all agree.
      */
-    CompletableFuture<Void> confirm(List<String> nodes, KeyRef id, long ballot, boolean wrote) {
-        Confirm request = new Confirm(id, ballot, wrote);
+    CompletableFuture<Confirmation> confirm(List<String> nodes, Confirm request) {
         return each(
                         nodes,
                         node ->
                                 peers.ask(node, confirm, request)
-                                        .handle((reply, failure) -> failure == null ? node : ""))
-                .thenAccept(
-                        agreed -> {
+                                        .handle((reply, failure) -> Optional.ofNullable(reply)))
+                .thenApply(
+                        replies -> {
+                            List<String> agreed =
+                                    IntStream.range(0, nodes.size())
+                                            .filter(i -> replies.get(i).isPresent())
+                                            .mapToObj(nodes::get)
+                                            .toList();
                             if (!agreed.equals(nodes) && !electorate.isMajority(agreed)) {
                                 throw electorate.refusal(agreed);
                             }
+                            return Collections.max(
+                                    replies.stream()
+                                            .map(reply -> reply.orElse(Confirmation.PLAIN))
+                                            .toList());
                         });
+    }
+
+    /**
+     * Asks the holder of a key's reserved ballot to give it up. A silent holder has told nothing.
+     */
+    CompletableFuture<ReservedBallots.Recalled> recall(
+            KeyRef id, Optional<ReservedBallots.Reserved> ballot) {
+        return ballot.map(
+                        known ->
+                                peers.ask(known.holder(), recall, id)
+                                        .exceptionally(silent -> ReservedBallots.Recalled.NOTHING))
+                .orElseGet(
+                        () -> CompletableFuture.completedFuture(ReservedBallots.Recalled.NOTHING));
     }
 
     private static <T> CompletableFuture<List<T>> each(
@@ -218,7 +304,7 @@ final class KeyPromises {
         KeyRef id = request.id;
         long fingerprint = request.fingerprint;
 
-        boolean unfinished = promise(id, request.ballot);
+        Replaced replaced = promise(id, request.ballot);
         // Before the writes: a copy that is shared meanwhile is then among them.
         boolean hasCopy = keys(id).filter(keys -> keys.hasCopy(id.key())).isPresent();
         Optional<ReplicatedKeys> differing =
@@ -233,30 +319,50 @@ final class KeyPromises {
                 peers.self(),
                 peers.broadcasts(),
                 hasCopy,
-                unfinished,
+                replaced.unconfirmed != 0 || replaced.reserved != 0,
                 writes,
-                differing.map(keys -> keys.memory(held)));
+                differing.map(keys -> keys.memory(held)),
+                replaced.reserved);
     }
 
-    /** Returns whether the promise replaces another. */
-    private synchronized boolean promise(KeyRef id, long ballot) {
-        if (promised.getOrDefault(id, 0L) >= ballot) {
+    /**
+     * The promise that a new one replaces: of an unconfirmed ballot, or of a reserved one. 0 is
+     * none.
+     */
+    private record Replaced(long unconfirmed, long reserved) {}
+
+    private synchronized Replaced promise(KeyRef id, long ballot) {
+        Replaced before = new Replaced(promised.getOrDefault(id, 0L), reservedBallot(id));
+        if (Math.max(before.unconfirmed, before.reserved) >= ballot) {
             throw overtaken();
         }
-        boolean replaces = promised.remove(id) != null;
+        reservations.remove(id);
+        promised.remove(id);
         promised.put(id, ballot);
-        return replaces;
+        return before;
     }
 
-    private synchronized Nothing answerConfirm(Confirm request) {
+    private long reservedBallot(KeyRef id) {
+        return reservations.of(id).map(ReservedBallots.Reserved::ballot).orElse(0L);
+    }
+
+    private synchronized Confirmation answerConfirm(String from, Confirm request) {
         KeyRef id = request.id;
         long ballot = request.ballot;
+        List<WriteRecord> writes = keys(id).map(keys -> keys.writes(id.key())).orElse(List.of());
         boolean missesWrite =
-                request.wrote && keys(id).filter(keys -> keys.time(id.key()) >= ballot).isEmpty();
-        if (missesWrite || !promised.remove(id, ballot)) {
+                request.wrote && writes.stream().noneMatch(write -> write.stamp().time() >= ballot);
+        if (missesWrite || !(promised.remove(id, ballot) || reservedBallot(id) == ballot)) {
             throw overtaken();
         }
-        return Nothing.VALUE;
+        if (request.next == 0) {
+            reservations.remove(id);
+            return Confirmation.PLAIN;
+        }
+        reservations.reserve(id, new ReservedBallots.Reserved(from, request.next));
+        return writes.size() == 1 && writes.get(0).stamp().time() == request.latest
+                ? Confirmation.RESERVED
+                : Confirmation.DIFFERING;
     }
 
     private Optional<ReplicatedKeys> keys(KeyRef id) {

@@ -47,6 +47,11 @@ final class MajorityRule {
         };
     }
 
+    /** Returns whether this node goes on without a majority. */
+    boolean servesAlone(WithoutMajority rule) {
+        return isWaived(rule) || (rule == WithoutMajority.AUTO && electorate.isPair());
+    }
+
     /**
      * Returns the rank of a write among some nodes, which is 0 if they are a majority.
      *
@@ -56,7 +61,7 @@ final class MajorityRule {
         if (electorate.isMajority(ids)) {
             return 0;
         }
-        if (isWaived(rule) || (rule == WithoutMajority.AUTO && electorate.isPair())) {
+        if (servesAlone(rule)) {
             return electorate.rank();
         }
         throw electorate.refusal(ids);

@@ -54,6 +54,7 @@ public final class MemberCache implements KeyCoordination {
     private final MajorityRule majority;
     private final AbsenceWatch absences;
     private final FirstFetch firstFetch;
+    private final ReservedBallots reservations;
     private final ClusterLeases leases;
     private final ClusterLoads loads;
     private final LocalLoadQueue localLoads;
@@ -83,10 +84,19 @@ public final class MemberCache implements KeyCoordination {
         loads = new ClusterLoads(peers, leases, regions, shared);
         localLoads = new LocalLoadQueue(timers);
         Duration stepTime = settings.checkTimeout().multipliedBy(2);
-        KeyPromises promises = new KeyPromises(peers, regions, platform.clock(), stepTime);
+        reservations = new ReservedBallots(platform.clock());
+        KeyPromises promises =
+                new KeyPromises(peers, regions, reservations, platform.clock(), stepTime);
         agreement =
                 new KeyAgreement.Services(
-                        peers, leases, promises, majority, absences, platform, stepTime);
+                        peers,
+                        leases,
+                        promises,
+                        reservations,
+                        majority,
+                        absences,
+                        platform,
+                        stepTime);
         timers.schedule(STARTING, () -> joined.complete(false));
         peers.answer(
                 LEAVE,
@@ -112,6 +122,7 @@ public final class MemberCache implements KeyCoordination {
 
         @Override
         public void repair(String peer) {
+            reservations.peersChanged();
             coordinators.repeatLifetimes(peer);
         }
 
@@ -124,11 +135,13 @@ public final class MemberCache implements KeyCoordination {
 
         @Override
         public void joined(String peer) {
+            reservations.peersChanged();
             absences.joined(peer);
         }
 
         @Override
         public void leaving() {
+            reservations.peersChanged();
             majority.peerLost();
         }
 

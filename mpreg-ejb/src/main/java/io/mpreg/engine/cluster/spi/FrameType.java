@@ -101,6 +101,7 @@ public enum FrameType {
     CACHE_PREPARE(96),
     CACHE_CONFIRM(97),
     CACHE_LEAVE(98),
+    CACHE_RECALL(99),
     CACHE_SHARE(130),
     CACHE_GREET(131),
 

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.mpreg.api.MpregTimeoutException;
 import io.mpreg.api.MpregUnavailableException;
 import io.mpreg.api.cache.AtomicOperation;
-import io.mpreg.api.cache.AtomicResult;
 import io.mpreg.api.cache.CacheClient;
+import io.mpreg.api.cache.EntryChange;
 import io.mpreg.api.cache.RegionSpec;
 import io.mpreg.engine.cluster.SeedRun;
 import io.mpreg.engine.cluster.SimulatedNetwork;
@@ -19,16 +19,18 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
 /**
- * Compare-and-set among whole nodes is linearizable, mostly in a default region, while one node at
- * a time is cut off, paused, crashes or restarts.
+ * Conditional writes and removals among whole nodes are linearizable, mostly in a default region,
+ * while one node at a time is cut off, paused, crashes or restarts.
  */
 class CompareAndSetSimulationTest {
     private static final List<String> NODES = List.of("a", "b", "c");
+
+    /** The register's value while the key has no entry. */
+    private static final long ABSENT = 0;
 
     @Test
     void everyHistoryIsLinearizable() {
@@ -69,14 +71,14 @@ class CompareAndSetSimulationTest {
             if (random.nextInt(4) == 0) {
                 caches.get("a").configure(RegionSpec.defaults().mode(RegionSpec.Mode.REPLICATED));
             }
-            caches.get("a").atomic("k", AtomicOperation.PUT_IF_ABSENT, null, 0L);
             for (int round = 0; round < 5; round++) {
                 String victim = NODES.get(random.nextInt(3));
                 int lasts = random.nextInt(100, 8000);
+                repeat(random.nextBoolean() ? victim : NODES.get(random.nextInt(3)));
                 around(0, () -> fault(victim, lasts));
                 // A blocked caller advances the time, so these operations overlap.
                 for (int moment : List.of(0, 0, lasts / 2, lasts, lasts + 1000)) {
-                    NODES.forEach(node -> around(moment, () -> operate(node)));
+                    NODES.forEach(node -> around(moment, () -> repeat(node)));
                 }
                 network.advance(Duration.ofMillis(lasts + 6000L));
                 nodes.settle();
@@ -84,9 +86,8 @@ class CompareAndSetSimulationTest {
                 assertThat(NODES)
                         .allMatch(
                                 node ->
-                                        caches.get(node)
-                                                .get("k", Long.class)
-                                                .equals(Optional.of(latest)));
+                                        caches.get(node).get("k", Long.class).orElse(ABSENT)
+                                                == latest);
             }
             Linearizability.Verdict verdict = Linearizability.check(new Register(), history);
             assertThat(verdict.explanation()).isEmpty();
@@ -140,18 +141,17 @@ class CompareAndSetSimulationTest {
             if (cache == null) {
                 return false;
             }
-            var input = new Register.CompareAndSet(random.nextInt(4) == 0 ? -1 : latest, ++values);
+            var input =
+                    new Register.CompareAndSet(
+                            random.nextInt(4) == 0 ? -1 : latest,
+                            random.nextInt(5) == 0 ? ABSENT : ++values);
             var call = history.invoke(input);
             try {
-                AtomicResult result =
-                        cache.atomic(
-                                "k",
-                                AtomicOperation.COMPARE_AND_SET,
-                                input.expected(),
-                                input.value());
-                call.returned(result.oldValue().as(Long.class));
-                latest = result.newValue().as(Long.class);
-                report.count("written", result.success() ? 1 : 0);
+                long found = compareAndSet(cache, input);
+                call.returned(found);
+                boolean applied = found == input.expected();
+                latest = applied ? input.value() : found;
+                report.count(input.value() == ABSENT ? "removed" : "written", applied ? 1 : 0);
                 return true;
             } catch (MpregUnavailableException refused) {
                 call.refused();
@@ -159,6 +159,38 @@ class CompareAndSetSimulationTest {
                 return false;
             } catch (MpregTimeoutException unknown) {
                 return false;
+            }
+        }
+
+        /** Returns the value that the operation has found. */
+        private long compareAndSet(CacheClient cache, Register.CompareAndSet input) {
+            if (input.expected() != ABSENT && input.value() != ABSENT && random.nextBoolean()) {
+                Long found =
+                        cache.atomic(
+                                        "k",
+                                        AtomicOperation.COMPARE_AND_SET,
+                                        input.expected(),
+                                        input.value())
+                                .oldValue()
+                                .as(Long.class);
+                return found == null ? ABSENT : found;
+            }
+            EntryChange change =
+                    input.value() == ABSENT ? EntryChange.remove() : EntryChange.put(input.value());
+            return cache.apply(
+                            "k",
+                            input.expected() == ABSENT
+                                    ? change.ifAbsent()
+                                    : change.ifEqual(input.expected()))
+                    .found()
+                    .map(value -> value.as(Long.class))
+                    .orElse(ABSENT);
+        }
+
+        /** Operates several times on one node, which then holds a reserved ballot. */
+        private void repeat(String node) {
+            for (int left = random.nextInt(1, 5); left > 0 && operate(node); left--) {
+                report.count("repeated", 1);
             }
         }
     }

@@ -1,0 +1,142 @@
+package io.mpreg.engine.cache.member;
+
+import static io.mpreg.api.cache.AtomicOperation.INCREMENT;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.mpreg.api.cache.CacheClient;
+import io.mpreg.api.cache.EntryChange;
+import io.mpreg.api.cache.RegionSpec;
+import io.mpreg.engine.cache.cluster.protocol.WriteRecordCodec;
+import io.mpreg.engine.cache.spi.KeyRef;
+import io.mpreg.engine.node.SimulatedNodes;
+import io.mpreg.wire.bin.BinaryReader;
+import io.mpreg.wire.bin.BinaryWriter;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** Repeated atomic operations of one node, which skip the lease and the promises. */
+class ReservedBallotsTest {
+    private final SimulatedNodes nodes = new SimulatedNodes(1, Path.of("unused")).inMemory();
+
+    @AfterEach
+    void stop() {
+        nodes.close();
+    }
+
+    private CacheClient on(String node) {
+        return nodes.client(node).cache("r");
+    }
+
+    private void pass(long millis) {
+        nodes.advance(Duration.ofMillis(millis));
+    }
+
+    private void start(String... ids) {
+        nodes.start(ids);
+        pass(1000);
+    }
+
+    private long increment(String node) {
+        return on(node).atomic("n", INCREMENT, null, 1).newValue().as(Long.class);
+    }
+
+    /** Returns the number of batches that the nodes send during some increments. */
+    private int batches(String... order) {
+        AtomicInteger count = new AtomicInteger();
+        nodes.network()
+                .intercept(
+                        (from, to, batch) -> {
+                            count.incrementAndGet();
+                            return batch;
+                        });
+        for (int i = 0; i < 120; i++) {
+            increment(order[i % order.length]);
+        }
+        return count.get();
+    }
+
+    @Test
+    void repeatedChangesNeedLessThanHalfTheMessages() {
+        start("a", "b", "c");
+        int inTurn = batches("a", "b", "c");
+        assertThat(batches("a")).isLessThan(inTurn / 2);
+        assertThat(batches("a", "a", "a", "b", "b", "b")).isLessThan(inTurn * 3 / 4);
+        assertThat(increment("c")).isEqualTo(361);
+    }
+
+    @Test
+    void aReadAfterARecallWritesNothing() {
+        start("a", "b", "c");
+        increment("a");
+        increment("a");
+        long version = on("c").entry("n").orElseThrow().metadata().version();
+        assertThat(on("b").apply("n", EntryChange.keep()).applied()).isTrue();
+        assertThat(on("c").entry("n").orElseThrow().metadata().version()).isEqualTo(version);
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"INVALIDATION", "REPLICATED"})
+    void theHolderSeesAPlainChangeThatHasNotYetReachedIt(RegionSpec.Mode mode) {
+        start("a", "b", "c");
+        on("a").configure(RegionSpec.defaults().mode(mode));
+        increment("a");
+        increment("a");
+        on("b").put("n", 100);
+        assertThat(increment("a")).isEqualTo(101);
+        increment("a");
+        on("b").remove("n");
+        assertThat(on("a").apply("n", EntryChange.put(7).ifAbsent()).applied()).isTrue();
+        increment("a");
+        on("b").put("n", 200);
+        assertThat(on("a").apply("n", EntryChange.remove().ifEqual(8)).applied()).isFalse();
+        assertThat(List.of("a", "b", "c"))
+                .allMatch(node -> on(node).get("n", Long.class).equals(Optional.of(200L)));
+    }
+
+    @Test
+    void theHolderOfAPairGoesOnWhenTheOtherDies() {
+        start("a", "b");
+        increment("a");
+        increment("a");
+        nodes.kill("b");
+        assertThat(increment("a")).isEqualTo(3);
+        assertThat(increment("a")).isEqualTo(4);
+    }
+
+    @Test
+    void aHolderThatWasPausedBuildsOnTheChangesOfTheOther() {
+        start("a", "b");
+        increment("a");
+        increment("a");
+        nodes.network().pause("a");
+        pass(8000);
+        assertThat(increment("b")).isEqualTo(3);
+        nodes.network().resume("a");
+        assertThat(increment("a")).isEqualTo(4);
+    }
+
+    @Test
+    void theMessagesOfEarlierReleasesReserveNothing() {
+        KeyRef id = new KeyRef("r", "k");
+        byte[] confirm =
+                BinaryWriter.record(out -> WriteRecordCodec.write(out, id).fixed(7).flag(true));
+        assertThat(KeyPromises.Confirm.read(BinaryReader.record(confirm)))
+                .isEqualTo(new KeyPromises.Confirm(id, 7, true, 0, 0));
+        assertThat(KeyPromises.Confirmation.CODEC.read(new byte[0]))
+                .isEqualTo(KeyPromises.Confirmation.PLAIN);
+
+        byte[] reply =
+                BinaryWriter.record(
+                        out -> out.text("a").number(3).flag(false).flag(true).number(0));
+        KeyPromises.Promise promise = KeyPromises.Promise.read(BinaryReader.record(reply), 0);
+        assertThat(promise.isUnfinished(0)).isTrue();
+        assertThat(promise.lacksKey()).isFalse();
+    }
+}
