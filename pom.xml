@@ -23,6 +23,7 @@
     <module>mpreg-api/jms</module>
     <module>mpreg-api/rar</module>
     <module>mpreg-api/jcache</module>
+    <module>mpreg-api/reactive</module>
     <module>it</module>
   </modules>
 
@@ -48,6 +49,8 @@
     <microprofile.fault-tolerance.version>4.1</microprofile.fault-tolerance.version>
     <microprofile.health.version>4.0.1</microprofile.health.version>
     <microprofile.metrics.version>5.1.1</microprofile.metrics.version>
+    <microprofile.reactive.version>3.0.1</microprofile.reactive.version>
+    <reactive-streams.version>1.0.4</reactive-streams.version>
 
     <!-- Bundled in the EAR; each has its line in docs/design-decisions.md -->
     <caffeine.version>3.2.4</caffeine.version>
@@ -86,6 +89,7 @@
     <hibernate.version>7.4.17.Final</hibernate.version>
     <bucket4j.version>8.21.0</bucket4j.version>
     <spring.version>7.1.0</spring.version>
+    <testng.version>7.12.0</testng.version>
     <jmh.version>1.37</jmh.version>
     <jnats.version>2.21.5</jnats.version>
     <arquillian.version>1.10.2.Final</arquillian.version>
@@ -176,6 +180,12 @@
         <groupId>org.eclipse.microprofile.metrics</groupId>
         <artifactId>microprofile-metrics-api</artifactId>
         <version>${microprofile.metrics.version}</version>
+        <scope>provided</scope>
+      </dependency>
+      <dependency>
+        <groupId>org.eclipse.microprofile.reactive.messaging</groupId>
+        <artifactId>microprofile-reactive-messaging-api</artifactId>
+        <version>${microprofile.reactive.version}</version>
         <scope>provided</scope>
       </dependency>
 

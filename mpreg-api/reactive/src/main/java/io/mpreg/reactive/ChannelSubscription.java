@@ -1,0 +1,160 @@
+package io.mpreg.reactive;
+
+import io.mpreg.reactive.IncomingSettings.FromQueue;
+import io.mpreg.reactive.IncomingSettings.FromTopics;
+import java.util.concurrent.atomic.AtomicLong;
+import org.eclipse.microprofile.reactive.messaging.Message;
+import org.jspecify.annotations.Nullable;
+import org.reactivestreams.Subscriber;
+import org.reactivestreams.Subscription;
+
+/**
+ * One subscriber of an incoming channel. A loop passes the messages of its source on as far as the
+ * demand goes, so the subscriber never runs on a thread of the node, or on one that only requests.
+ *
+ * <p><b>Threads.</b> Thread-safe.
+ */
+final class ChannelSubscription implements Subscription {
+
+    private static final System.Logger LOG = System.getLogger(ChannelSubscription.class.getName());
+
+    private final Channels channels;
+    private final IncomingSettings settings;
+    private final SignalLoop loop;
+    private final MessageSource source;
+    private final AtomicLong demand = new AtomicLong();
+
+    /** Null until it has its subscription, and after the end. */
+    private volatile @Nullable Subscriber<? super Message<?>> subscriber;
+
+    private volatile boolean cancelled;
+    private volatile boolean stopped;
+    private volatile @Nullable RuntimeException failure;
+    private boolean ended;
+
+    ChannelSubscription(Channels channels, IncomingSettings settings) {
+        this.channels = channels;
+        this.settings = settings;
+        loop = new SignalLoop(channels.threads(), this::step);
+        source =
+                settings.origin() instanceof FromQueue queue
+                        ? new QueueSource(channels, settings, queue, loop::signal)
+                        : new TopicSource(
+                                channels,
+                                settings,
+                                ((FromTopics) settings.origin()).subscription(),
+                                loop::signal);
+    }
+
+    void open(Subscriber<? super Message<?>> target) {
+        try {
+            target.onSubscribe(this);
+        } catch (RuntimeException e) {
+            cancel();
+            throw e;
+        }
+        subscriber = target;
+        loop.signal();
+    }
+
+    @Override
+    public void request(long messages) {
+        if (messages <= 0) {
+            fail(
+                    new IllegalArgumentException(
+                            "a request must be positive (rule 3.9), was " + messages));
+        } else {
+            demand.accumulateAndGet(messages, (a, b) -> a + b < 0 ? Long.MAX_VALUE : a + b);
+            loop.signal();
+        }
+    }
+
+    void fail(RuntimeException cause) {
+        failure = cause;
+        loop.signal();
+    }
+
+    @Override
+    public void cancel() {
+        cancelled = true;
+        loop.signal();
+    }
+
+    /** Ends the stream, without waiting for a subscriber that is busy. */
+    void stop() {
+        stopped = true;
+        source.close();
+        loop.signal();
+    }
+
+    MessageSource source() {
+        return source;
+    }
+
+    /** Returns whether the channel would still miss a publication, as it has no node yet. */
+    boolean missesPublications() {
+        return settings.hearsTopics() && source.isStarting();
+    }
+
+    private void step() {
+        Subscriber<? super Message<?>> target = subscriber;
+        if (!ended && target != null && isOpen()) {
+            deliver(target);
+        }
+        if (!isOpen() && (cancelled || target != null)) {
+            end(target);
+        }
+        if (ended && !source.hasUnsettled()) {
+            source.abandon();
+            channels.forget(this);
+        }
+    }
+
+    private boolean isOpen() {
+        return !cancelled && !stopped && failure == null;
+    }
+
+    private void deliver(Subscriber<? super Message<?>> target) {
+        for (int left = settings.prefetch(); demand.get() > 0 && isOpen(); left--) {
+            if (left == 0) {
+                loop.signal();
+                break;
+            }
+            IncomingMessage message = source.poll();
+            if (message == null) {
+                break;
+            }
+            demand.decrementAndGet();
+            try {
+                target.onNext(message);
+            } catch (RuntimeException | Error e) {
+                LOG.log(
+                        System.Logger.Level.ERROR,
+                        settings.description() + " has ended, because its subscriber has thrown",
+                        e);
+                cancelled = true;
+                message.reject(e);
+            }
+        }
+        if (isOpen()) {
+            source.fetch(demand.get() > 0);
+        }
+    }
+
+    private void end(@Nullable Subscriber<? super Message<?>> target) {
+        subscriber = null;
+        if (ended) {
+            return;
+        }
+        ended = true;
+        source.close();
+        if (target != null && !cancelled) {
+            RuntimeException cause = failure;
+            if (cause != null) {
+                target.onError(cause);
+            } else {
+                target.onComplete();
+            }
+        }
+    }
+}

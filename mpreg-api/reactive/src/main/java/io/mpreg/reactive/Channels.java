@@ -1,0 +1,133 @@
+package io.mpreg.reactive;
+
+import io.mpreg.api.ErrorCode;
+import io.mpreg.api.MpregClient;
+import io.mpreg.api.MpregException;
+import io.mpreg.client.ApplicationRuntime;
+import java.lang.reflect.Type;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import org.eclipse.microprofile.config.Config;
+import org.eclipse.microprofile.reactive.messaging.Message;
+import org.reactivestreams.Publisher;
+import org.reactivestreams.Subscriber;
+
+/**
+ * The channels of one application, from their wiring to its stop.
+ *
+ * <p><b>Threads.</b> Thread-safe.
+ */
+final class Channels {
+
+    private final MpregClient client;
+    private final Function<String, Set<Type>> payloadTypes;
+    private final ChannelThreads threads = new ChannelThreads();
+    private final List<ChannelSubscription> incoming = new CopyOnWriteArrayList<>();
+    private final List<OutgoingChannel> outgoing = new CopyOnWriteArrayList<>();
+    private final Semaphore progress = new Semaphore(0);
+
+    private volatile boolean stopping;
+
+    /**
+     * Creates the channels.
+     *
+     * @param payloadTypes the types that the consumers of a channel ask for, by its name
+     */
+    Channels(MpregClient client, Function<String, Set<Type>> payloadTypes) {
+        this.client = client;
+        this.payloadTypes = payloadTypes;
+    }
+
+    /**
+     * Returns an incoming channel. Each of its subscribers is a consumer of its own at the node.
+     */
+    Publisher<Message<?>> incoming(Config config) {
+        IncomingSettings settings = IncomingSettings.read(config, payloadTypes);
+        return subscriber -> {
+            Objects.requireNonNull(subscriber, "subscriber");
+            ChannelSubscription subscription = new ChannelSubscription(this, settings);
+            incoming.add(subscription);
+            if (stopping) {
+                subscription.fail(stopped(settings.description()));
+            }
+            subscription.open(subscriber);
+        };
+    }
+
+    Subscriber<Message<?>> outgoing(Config config) {
+        OutgoingChannel channel = new OutgoingChannel(this, OutgoingSettings.read(config));
+        outgoing.add(channel);
+        return channel;
+    }
+
+    static MpregException stopped(String channel) {
+        return MpregException.of(
+                ErrorCode.UNAVAILABLE, channel + " has ended with its application");
+    }
+
+    MpregClient client() {
+        return client;
+    }
+
+    ChannelThreads threads() {
+        return threads;
+    }
+
+    /** Returns whether a channel would miss a publication, because it has no node yet. */
+    boolean missesPublications() {
+        return incoming.stream().anyMatch(ChannelSubscription::missesPublications);
+    }
+
+    void forget(ChannelSubscription subscription) {
+        incoming.remove(subscription);
+    }
+
+    void start(ApplicationRuntime runtime) {
+        threads.start(runtime);
+    }
+
+    boolean isStopping() {
+        return stopping;
+    }
+
+    /** Notes that a message has been settled, which a stop may wait for. */
+    void settled() {
+        if (stopping) {
+            progress.release();
+        }
+    }
+
+    /**
+     * Ends all channels. Messages that are under way after the grace period are rejected, or return
+     * to their queues.
+     */
+    void stop(Duration grace) {
+        stopping = true;
+        List<ChannelSubscription> subscriptions = List.copyOf(incoming);
+        subscriptions.forEach(ChannelSubscription::stop);
+        awaitSettlement(subscriptions, System.nanoTime() + grace.toNanos());
+        outgoing.forEach(OutgoingChannel::close);
+        subscriptions.forEach(subscription -> subscription.source().abandon());
+    }
+
+    private void awaitSettlement(List<ChannelSubscription> subscriptions, long deadline) {
+        try {
+            while (subscriptions.stream().anyMatch(any -> any.source().hasUnsettled())
+                    || outgoing.stream().anyMatch(OutgoingChannel::hasUnsettled)) {
+                long left = deadline - System.nanoTime();
+                if (left <= 0 || !progress.tryAcquire(left, TimeUnit.NANOSECONDS)) {
+                    return;
+                }
+                progress.drainPermits();
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+}

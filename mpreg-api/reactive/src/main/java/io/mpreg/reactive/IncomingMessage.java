@@ -1,0 +1,84 @@
+package io.mpreg.reactive;
+
+import io.mpreg.api.MpregException;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.eclipse.microprofile.reactive.messaging.Message;
+
+/**
+ * A message as the application gets it.
+ *
+ * <p>The stages of {@link #ack} and {@link #nack} are complete at once, and never fail. A server
+ * waits for them before it hands over the next message, which would cost a write to disk each, and
+ * ends the channel if one fails. A settlement that is lost only repeats the message.
+ */
+abstract class IncomingMessage implements Message<Object> {
+
+    private final Object payload;
+
+    IncomingMessage(Object payload) {
+        this.payload = payload;
+    }
+
+    abstract MpregMetadata metadata();
+
+    abstract void acknowledge();
+
+    abstract void reject(Throwable reason);
+
+    @Override
+    public Object getPayload() {
+        return payload;
+    }
+
+    @Override
+    public CompletionStage<Void> ack() {
+        acknowledge();
+        return CompletableFuture.completedFuture(null);
+    }
+
+    @Override
+    public CompletionStage<Void> nack(Throwable reason) {
+        if (Objects.isNull(reason)) {
+            throw new IllegalArgumentException("a rejection needs a reason");
+        }
+        reject(reason);
+        return CompletableFuture.completedFuture(null);
+    }
+
+    @Override
+    public Supplier<CompletionStage<Void>> getAck() {
+        return this::ack;
+    }
+
+    @Override
+    public Function<Throwable, CompletionStage<Void>> getNack() {
+        return this::nack;
+    }
+
+    @Override
+    public <C> C unwrap(Class<C> type) {
+        if (type == MpregMetadata.class) {
+            return type.cast(metadata());
+        }
+        if (type == Map.class) {
+            return type.cast(metadata().headers().values());
+        }
+        return Message.super.unwrap(type);
+    }
+
+    /** Describes the innermost cause, because a server wraps the exceptions of a method. */
+    static String describe(Throwable reason) {
+        Throwable root = reason;
+        for (int depth = 0;
+                depth < 16 && root.getCause() != null && !(root instanceof MpregException);
+                depth++) {
+            root = root.getCause();
+        }
+        return ChannelWarning.describe(root);
+    }
+}

@@ -1,0 +1,336 @@
+package io.mpreg.reactive;
+
+import static java.util.Objects.requireNonNull;
+
+import io.mpreg.api.ErrorCode;
+import io.mpreg.api.MpregException;
+import io.mpreg.api.Value;
+import io.mpreg.api.queue.Delivery;
+import io.mpreg.api.queue.QueueClient;
+import io.mpreg.api.queue.QueueSpec;
+import io.mpreg.api.queue.Refusal;
+import io.mpreg.api.queue.pull.PullConsumer;
+import io.mpreg.client.DeliveryLeases;
+import io.mpreg.reactive.IncomingSettings.FailureStrategy;
+import io.mpreg.reactive.IncomingSettings.FromQueue;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletionStage;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The messages of a queue. It takes as many as it has room for, so that all others stay in the
+ * queue, and keeps those that it has from timing out.
+ */
+final class QueueSource implements MessageSource {
+
+    private static final System.Logger LOG = System.getLogger(QueueSource.class.getName());
+
+    private static final Duration TAKE_TIME = Duration.ofSeconds(20);
+
+    private final Channels channels;
+    private final IncomingSettings settings;
+    private final FromQueue origin;
+    private final Runnable signal;
+    private final ChannelWarning unreachable;
+    private final ChannelWarning unconverted;
+    private final RetryPause pause;
+
+    // Guarded by this. Together they have at most the prefetch.
+    private final Deque<Held> waiting = new ArrayDeque<>();
+    private final Set<Held> handedOver = new LinkedHashSet<>();
+
+    private volatile @Nullable PullConsumer<Value> consumer;
+    private volatile boolean starting = true;
+    private volatile boolean closed;
+    private volatile boolean taking;
+    private volatile @Nullable Throwable failedTake;
+    private boolean hasTaken;
+    private @Nullable DeliveryLeases leases;
+
+    /** A delivery between its arrival and its settlement. */
+    private static final class Held {
+        final Delivery<Value> delivery;
+        final DeliveryLeases.Lease lease;
+
+        Held(Delivery<Value> delivery, DeliveryLeases.Lease lease) {
+            this.delivery = delivery;
+            this.lease = lease;
+        }
+    }
+
+    QueueSource(Channels channels, IncomingSettings settings, FromQueue origin, Runnable signal) {
+        this.channels = channels;
+        this.settings = settings;
+        this.origin = origin;
+        this.signal = signal;
+        ChannelThreads threads = channels.threads();
+        unreachable =
+                new ChannelWarning(
+                        threads,
+                        settings.description()
+                                + " cannot read queue '"
+                                + origin.consumer().queue()
+                                + "' and keeps trying");
+        unconverted =
+                new ChannelWarning(
+                        threads,
+                        settings.description()
+                                + " has made dead letters of payloads that do not fit");
+        pause = new RetryPause(threads, signal, unreachable);
+    }
+
+    @Override
+    public void fetch(boolean wanted) {
+        if (closed || taking || pause.isPaused()) {
+            return;
+        }
+        Throwable failure = failedTake;
+        if (failure != null) {
+            failedTake = null;
+            failed(failure);
+            return;
+        }
+        if (hasTaken) {
+            pause.succeeded();
+        }
+        try {
+            PullConsumer<Value> known = consumer;
+            PullConsumer<Value> open = known != null ? known : attach();
+            int room = wanted ? room() : 0;
+            if (room > 0) {
+                take(open, room);
+            }
+        } catch (RuntimeException e) {
+            taking = false;
+            failed(e);
+        }
+    }
+
+    /* A consumer outlasts a change of its node, but not the end of its queue. */
+    private void failed(Throwable failure) {
+        hasTaken = false;
+        starting &= RetryPause.isTransient(failure);
+        PullConsumer<Value> open = consumer;
+        if (open != null
+                && (!RetryPause.isTransient(failure)
+                        || open.ended().toCompletableFuture().isDone())) {
+            detach();
+        }
+        if (!closed) {
+            pause.failed(failure);
+        }
+    }
+
+    private PullConsumer<Value> attach() {
+        PullConsumer<Value> made = openOrCreate(channels.client().queues());
+        consumer = made;
+        starting = false;
+        if (closed) {
+            detach();
+        }
+        return made;
+    }
+
+    private PullConsumer<Value> openOrCreate(QueueClient queues) {
+        try {
+            return open(queues);
+        } catch (MpregException e) {
+            // A node that is not current cannot tell that a queue is missing.
+            if (e.code() != ErrorCode.NOT_FOUND && e.code() != ErrorCode.UNAVAILABLE) {
+                throw e;
+            }
+            queues.create(QueueSpec.named(origin.consumer().queue()));
+            return open(queues);
+        }
+    }
+
+    private PullConsumer<Value> open(QueueClient queues) {
+        origin.binding().ifPresent(queues::bind);
+        return queues.openPull(origin.consumer(), Value.class);
+    }
+
+    /* While messages wait, few places are not worth a request. */
+    private synchronized int room() {
+        int room = settings.prefetch() - waiting.size() - handedOver.size();
+        return waiting.isEmpty() || 2 * room >= settings.prefetch() ? room : 0;
+    }
+
+    private void take(PullConsumer<Value> open, int room) {
+        if (leases == null) {
+            var runtime = channels.threads().runtime();
+            leases =
+                    new DeliveryLeases(
+                            settings.description(),
+                            runtime.maxRunTime(),
+                            "mpreg.client.max-run-time",
+                            runtime.threads());
+        }
+        DeliveryLeases keeper = leases;
+        taking = true;
+        hasTaken = true;
+        open.takeAsync(room, TAKE_TIME)
+                .whenComplete(
+                        (deliveries, failure) -> {
+                            if (failure == null) {
+                                arrived(deliveries, keeper);
+                            } else {
+                                failedTake = ChannelWarning.unwrap(failure);
+                            }
+                            taking = false;
+                            signal.run();
+                        });
+    }
+
+    private void arrived(List<Delivery<Value>> deliveries, DeliveryLeases keeper) {
+        synchronized (this) {
+            deliveries.forEach(delivery -> waiting.add(new Held(delivery, keeper.open(delivery))));
+        }
+        if (closed) {
+            close();
+        }
+    }
+
+    @Override
+    public @Nullable IncomingMessage poll() {
+        for (Held held = next(); held != null; held = next()) {
+            Held current = held;
+            // A message that is never settled times out, and must not keep its place here.
+            if (!held.lease.start(() -> forget(current))) {
+                forget(held);
+                continue;
+            }
+            try {
+                return new QueuedMessage(
+                        held, settings.convert(requireNonNull(held.delivery.body())));
+            } catch (RuntimeException e) {
+                unconverted.report(
+                        1,
+                        "message " + held.delivery.messageId() + ": " + ChannelWarning.describe(e));
+                settle(held, Refusal.deadLetter(ChannelWarning.describe(e)));
+            }
+        }
+        return null;
+    }
+
+    private synchronized @Nullable Held next() {
+        Held held = closed ? null : waiting.poll();
+        if (held != null) {
+            handedOver.add(held);
+        }
+        return held;
+    }
+
+    private void forget(Held held) {
+        synchronized (this) {
+            handedOver.remove(held);
+        }
+        signal.run();
+    }
+
+    /** Acknowledges a delivery, or rejects it with a refusal. Only the first settlement counts. */
+    private void settle(Held held, @Nullable Refusal refusal) {
+        held.lease.end();
+        try {
+            CompletionStage<Boolean> settled =
+                    refusal == null ? held.delivery.ack() : held.delivery.nack(refusal);
+            settled.exceptionally(QueueSource::lost);
+        } catch (RuntimeException e) {
+            lost(e);
+        }
+        forget(held);
+        channels.settled();
+    }
+
+    private static boolean lost(Throwable failure) {
+        LOG.log(System.Logger.Level.DEBUG, "a delivery was not settled and comes again", failure);
+        return false;
+    }
+
+    @Override
+    public boolean isStarting() {
+        return starting && !closed;
+    }
+
+    @Override
+    public synchronized boolean hasUnsettled() {
+        return !handedOver.isEmpty();
+    }
+
+    @Override
+    public void close() {
+        List<Held> unused;
+        synchronized (this) {
+            closed = true;
+            unused = List.copyOf(waiting);
+            waiting.clear();
+        }
+        detach();
+        unused.forEach(held -> settle(held, Refusal.release()));
+    }
+
+    private void detach() {
+        PullConsumer<Value> open = consumer;
+        consumer = null;
+        if (open != null) {
+            try {
+                open.close();
+            } catch (RuntimeException e) {
+                LOG.log(System.Logger.Level.DEBUG, "a consumer has ended with its node", e);
+            }
+        }
+    }
+
+    @Override
+    public void abandon() {
+        List<Held> unsettled;
+        synchronized (this) {
+            unsettled = List.copyOf(handedOver);
+        }
+        unsettled.forEach(held -> settle(held, Refusal.release()));
+        unconverted.flush();
+    }
+
+    private final class QueuedMessage extends IncomingMessage {
+
+        private final Held held;
+
+        QueuedMessage(Held held, Object payload) {
+            super(payload);
+            this.held = held;
+        }
+
+        @Override
+        MpregMetadata metadata() {
+            Delivery<Value> delivery = held.delivery;
+            return new MpregMetadata(
+                    delivery.messageId(),
+                    delivery.topic(),
+                    delivery.headers(),
+                    delivery.timestamp(),
+                    delivery.attempt(),
+                    delivery.redelivered());
+        }
+
+        @Override
+        void acknowledge() {
+            settle(held, null);
+        }
+
+        @Override
+        void reject(Throwable reason) {
+            if (channels.isStopping()) {
+                // The stop may be the cause, so the failure costs no attempt.
+                settle(held, Refusal.release());
+            } else if (origin.onFailure() == FailureStrategy.DEAD_LETTER) {
+                settle(held, Refusal.deadLetter(describe(reason)));
+            } else {
+                settle(held, Refusal.requeue(describe(reason)));
+            }
+        }
+    }
+}
