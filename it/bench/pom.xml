@@ -60,6 +60,19 @@
     </dependency>
     <dependency>
       <groupId>io.mpreg</groupId>
+      <artifactId>mpreg-reactive</artifactId>
+      <version>${project.version}</version>
+      <type>pom</type>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>io.mpreg</groupId>
       <artifactId>mpreg-cli</artifactId>
       <version>${project.version}</version>
       <type>pom</type>
@@ -90,6 +103,10 @@
     <dependency>
       <groupId>jakarta.platform</groupId>
       <artifactId>jakarta.jakartaee-api</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.eclipse.microprofile.reactive.messaging</groupId>
+      <artifactId>microprofile-reactive-messaging-api</artifactId>
     </dependency>
     <!-- Peers -->
     <dependency>

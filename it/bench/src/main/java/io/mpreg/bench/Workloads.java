@@ -27,6 +27,7 @@ import io.mpreg.bench.queue.OverloadWorkload;
 import io.mpreg.bench.queue.QueueWorkload;
 import io.mpreg.bench.queue.ReplicatedQueueWorkload;
 import io.mpreg.bench.queue.RoutedWorkload;
+import io.mpreg.bench.reactive.ReactiveWorkload;
 import io.mpreg.bench.redeploy.RedeployWorkload;
 import io.mpreg.bench.restart.RestartWorkload;
 import io.mpreg.bench.router.RouterWorkload;
@@ -98,6 +99,9 @@ public final class Workloads {
                             .beside("liberty-engine artemis")
                             .takes("rounds seconds warm-up parts senders concurrency bytes depth")
                             .takes("database port mpreg.*"),
+                    WorkloadSpec.of("reactive", ReactiveWorkload::new)
+                            .on("liberty", StartMode.BRIEF)
+                            .takes("rounds warm-up messages parts bytes port mpreg.*"),
                     WorkloadSpec.of("overload", OverloadWorkload::new)
                             .takes("on way rounds seconds times bytes depth"),
                     WorkloadSpec.of("rpc", CallWorkload::new)

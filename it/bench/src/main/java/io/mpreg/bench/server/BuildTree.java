@@ -67,6 +67,20 @@ public record BuildTree(Path root) {
         return root.resolve("liberty-config/src/main/liberty/sessions");
     }
 
+    /** Returns the shipped drop-in or script that turns on Reactive Messaging. */
+    Path reactive(Product product) {
+        return only(
+                root.resolve("liberty-config/src/main/" + product.label() + "/reactive"),
+                "mpreg-reactive\\.(xml|cli)");
+    }
+
+    /** The jar of the connector of Reactive Messaging. */
+    Path connector() {
+        return only(
+                root.resolve("mpreg-api/reactive/target"),
+                "mpreg-reactive-[0-9.]*(-SNAPSHOT)?\\.jar");
+    }
+
     Path adapter() {
         return root.resolve("mpreg-api/rar/target/mpreg-jms.rar");
     }

@@ -196,10 +196,13 @@ final class LibertyLauncher implements Launcher {
         }
         for (Deployment application : applications) {
             lines.add(
-                    "  <%sApplication location=\"%s\"/>"
+                    "  <%sApplication location=\"%s\">%s</%1$sApplication>"
                             .formatted(
                                     application.type().equals("ear") ? "enterprise" : "web",
-                                    Xml.escaped(application.fileName())));
+                                    Xml.escaped(application.fileName()),
+                                    application.hasChannels()
+                                            ? "<classloader commonLibraryRef=\"mpreg\"/>"
+                                            : ""));
         }
         lines.add("</server>");
         return String.join("\n", lines) + "\n";

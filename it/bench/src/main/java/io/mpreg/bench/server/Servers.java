@@ -1,6 +1,7 @@
 package io.mpreg.bench.server;
 
 import io.mpreg.bench.server.Readiness.StartLog;
+import io.mpreg.bench.server.deploy.ConnectorJar;
 import io.mpreg.bench.server.deploy.Deployment;
 import io.mpreg.bench.server.deploy.Tool;
 import java.io.IOException;
@@ -143,6 +144,9 @@ public final class Servers {
         for (Deployment application : applications) {
             Path archive = launcher.applications(spec).resolve(application.fileName());
             Files.copy(application.file(), archive);
+            if (application.hasChannels()) {
+                ConnectorJar.add(tree.connector(), archive);
+            }
             List<String> command =
                     new ArrayList<>(List.of(tree.commandLine().toString(), "jms", "configure"));
             command.addAll(
@@ -169,6 +173,11 @@ public final class Servers {
                     .forEach(System.err::println);
         }
         launcher.installAdapter(spec);
+        if (applications.stream().anyMatch(Deployment::hasChannels)) {
+            Path shipped = tree.reactive(spec.product());
+            launcher.configure(
+                    spec, Files.copy(shipped, spec.folder().resolve(shipped.getFileName())));
+        }
         for (Deployment application : applications) {
             launcher.configureJms(spec, application, written);
         }

@@ -3,6 +3,7 @@ package io.mpreg.bench.adapter;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.mpreg.api.queue.QueueMessage;
 import io.mpreg.bench.adapter.app.Rules;
 import io.mpreg.bench.server.Application;
 import io.mpreg.bench.server.NodeSpec;
@@ -43,8 +44,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * An application of Jakarta Messaging on a secured server of each kind, with the shipped
- * configuration of the resource adapter and the output of {@code mpreg jms configure}.
+ * Applications of Jakarta Messaging and of Reactive Messaging on a secured server of each kind,
+ * with the shipped configuration of the resource adapter and the output of {@code mpreg jms
+ * configure}.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
@@ -60,6 +62,7 @@ class AdapterIT {
     @Timeout(400)
     void start(@TempDir Path folder) throws Exception {
         Path war = pack(folder.resolve("rules.war"));
+        Path channels = ChannelsArchive.pack(folder);
         List<NodeSpec> specs = new ArrayList<>();
         for (Product product : Product.values()) {
             String name = "adapter-" + product.label();
@@ -75,12 +78,12 @@ class AdapterIT {
                                     "mpreg.transport.secured",
                                     "true",
                                     "mpreg.security.rule.secret",
-                                    "deny send on secret to application:jms"),
+                                    "deny send on secret to application:jms, application:channels"),
                             Set.of(Application.MPREG));
             servers.install(
                     spec,
                     new ServerSetup(Optional.empty(), List.of(), ServerSetup.Profile.LEAN)
-                            .withJms(List.of(war)));
+                            .withJms(List.of(war, channels)));
             servers.configure(spec, factories(spec, folder));
             specs.add(spec);
         }
@@ -168,8 +171,17 @@ class AdapterIT {
     }
 
     private String run(Product product, String step) throws IOException {
+        return run(product, "rules", step);
+    }
+
+    private String run(Product product, String application, String step) throws IOException {
         try (InputStream in =
-                URI.create(nodes.get(product).spec().http() + "/rules/steps?name=" + step)
+                URI.create(
+                                nodes.get(product).spec().http()
+                                        + "/"
+                                        + application
+                                        + "/steps?name="
+                                        + step)
                         .toURL()
                         .openStream()) {
             return new String(in.readAllBytes(), UTF_8);
@@ -218,6 +230,33 @@ class AdapterIT {
         assertThat(results).isEqualTo(Map.of(Product.LIBERTY, expected, Product.WILDFLY, expected));
     }
 
+    @ParameterizedTest(name = "{0}")
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    start   | [started]
+                    orders  | [Invoice[order=1, total=5], Invoice[order=3, total=15], Invoice[order=2, total=10]]
+                    bytes   | [[0, -1]]
+                    stream  | [[a, b]]
+                    denied  | [MPREG-1403, MPREG-1403]
+                    """)
+    void channelsGiveTheSameResultOnBothServers(String step, String expected) throws IOException {
+        for (Product product : Product.values()) {
+            assertThat(run(product, "channels", step)).as(product.label()).isEqualTo(expected);
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aChannelHasTheHeadersOfAnotherClient(Product product) throws IOException {
+        try (RemoteMpregClient client = connect(product)) {
+            client.queues().send("notes", QueueMessage.of("text").header("region", "eu"));
+        }
+
+        assertThat(run(product, "channels", "notes")).isEqualTo("[text eu]");
+    }
+
     @ParameterizedTest
     @EnumSource
     void aContextOfAnEarlierRequestJoinsTheTransaction(Product product) throws IOException {
@@ -257,6 +296,7 @@ class AdapterIT {
         servers.redeploy(nodes.get(product));
         assertThat(run(product, "beanRollsBack")).isEqualTo("[roll back once 2*]");
         assertThat(run(product, "subscriptions")).isEqualTo("[high, low, urgent high]");
+        assertThat(run(product, "channels", "orders")).contains("order=2");
     }
 
     @Test

@@ -98,6 +98,11 @@ public record Deployment(
                 Stream.concat(options.stream(), Stream.of(option)).toList());
     }
 
+    /** Returns whether it uses Reactive Messaging. */
+    public boolean hasChannels() {
+        return features.contains(LibertyFeatures.CHANNELS);
+    }
+
     /** Returns the name of its file in a server. */
     public String fileName() {
         return name + "." + type;

@@ -21,6 +21,8 @@ import java.util.zip.ZipInputStream;
  */
 final class LibertyFeatures {
 
+    static final String CHANNELS = "mpReactiveMessaging-3.0";
+
     /** A class has its names at its start, so the rest of a huge file is not searched. */
     private static final int SEARCHED_BYTES = 4 << 20;
 
@@ -40,6 +42,7 @@ final class LibertyFeatures {
                     api("xmlWS-4.0", "jakarta/xml/ws/", "jakarta/jws/"),
                     api("mail-2.1", "jakarta/mail/"),
                     api("managedBeans-2.0", "jakarta/annotation/ManagedBean"),
+                    api(CHANNELS, "org/eclipse/microprofile/reactive/messaging/"),
                     api("mpRestClient-3.0", "org/eclipse/microprofile/rest/client/"),
                     api("enterpriseBeansRemote-4.0", "jakarta/ejb/Remote", "<business-remote>"),
                     api("enterpriseBeansHome-4.0", "jakarta/ejb/EJBLocalHome"),
