@@ -293,6 +293,8 @@ ok queue.browse 'queue':'q'
 ok cache.structure 'region':'r','key':'k','type':'COUNTER','operation':'get'
 ok session.list
 1403 cache.structure 'region':'r','key':'k','type':'COUNTER','operation':'reset'
+1403 cache.apply 'region':'r','key':'k','action':'REMOVE'
+1403 cache.touch 'region':'r','key':'k','ttlMs':1
 1403 cache.check 'region':'r','repair':true
 1403 subscribe 'patterns':['#'],'group':'workers'
 1403 publish 'topic':'t'

@@ -14,10 +14,12 @@ import io.mpreg.engine.memory.RecentMap;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.BinaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -87,9 +89,13 @@ final class Lifetimes {
             KeyState held = records.of(touch.key());
             if (held == null || !touch.isOf(records.winningStamp(held))) {
                 used = true;
-                early.put(touch.key(), touch.withoutContent());
-            } else if (held.touch() == null || held.touch().time() < touch.time()) {
-                RegionEntry next = renewed(id, held.visible() == present ? present : null, touch);
+                early.merge(
+                        touch.key(),
+                        touch.withoutContent(),
+                        BinaryOperator.maxBy(Comparator.comparingLong(Touch::time)));
+            } else if (held.visible() == present
+                    && (held.touch() == null || held.touch().time() < touch.time())) {
+                RegionEntry next = renewed(id, present, touch);
                 if (next != null) {
                     record(held, touch, next);
                 }

@@ -47,8 +47,8 @@ final class WriteTable {
     /** The estimated heap size of a key's state, where its entry does not account for it. */
     private static final int STATE_BYTES = 300;
 
-    /** The age of one state of a key. It says nothing of the key's later states. */
-    private record Tombstone(String key, KeyState state, long nanos) {}
+    /** The age of one write without an entry. It says nothing of the key's later writes. */
+    private record Tombstone(String key, WriteStamp stamp, long nanos) {}
 
     private final ConcurrentHashMap<String, KeyState> table = new ConcurrentHashMap<>();
     private final Queue<Tombstone> tombstones = new ConcurrentLinkedQueue<>();
@@ -165,7 +165,6 @@ final class WriteTable {
     }
 
     /** Forgets the tombstones beyond the limits of age and number. */
-    @SuppressWarnings("ReferenceEquality") // each change of a key makes a new state
     void purge(long now) {
         Tombstone oldest;
         while ((oldest = tombstones.peek()) != null
@@ -179,7 +178,10 @@ final class WriteTable {
             heap.add(-TOMBSTONE_BYTES - tombstone.key().length());
             table.computeIfPresent(
                     tombstone.key(),
-                    (key, held) -> held == tombstone.state() ? forget(held) : held);
+                    (key, held) ->
+                            held.visible() == null && winningStamp(held).same(tombstone.stamp())
+                                    ? forget(held)
+                                    : held);
         }
     }
 
@@ -222,7 +224,7 @@ final class WriteTable {
     }
 
     private void addTombstone(String key, KeyState state, long now) {
-        tombstones.add(new Tombstone(key, state, now));
+        tombstones.add(new Tombstone(key, winningStamp(state), now));
         heap.add(TOMBSTONE_BYTES + key.length());
         if (tombstoneCount.incrementAndGet() > maxTombstones) {
             purge(now);

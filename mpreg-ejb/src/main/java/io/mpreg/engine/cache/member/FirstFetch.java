@@ -15,15 +15,14 @@ import org.jspecify.annotations.Nullable;
  * and it has fetched their entries.
  *
  * <pre>
- * region         a read waits                                   after the limit
- * never evicts   twice the timeout; while the node is alone,    it fails, unless the node is
- *                  only in its first minute                       alone and may serve
- * any other      the timeout; while the node is alone, only     it misses, and no later one
- *                  for a remote caller                            waits
+ * region        a read waits for                   after that time
+ * never evicts  twice the timeout                  it fails, unless the node is alone and may serve
+ * any other     the timeout, if the caller is      it misses, and no later read waits
+ *                 remote or the join has begun
  * </pre>
  *
  * <p>A server may open its ports only when its applications have started, so their reads cannot
- * wait for a join.
+ * wait for a join. No read waits on a node that has found no other for a minute.
  *
  * <p><b>Threads.</b> Thread-safe.
  */
@@ -63,7 +62,10 @@ final class FirstFetch {
     }
 
     private void review() {
-        if (hasJoined() && regions.all().stream().noneMatch(PeerCluster::isFetching)) {
+        // A node that serves alone may only be waiting for its server to open a port.
+        if (hasJoined()
+                && (!isAlone() || hasGivenUp())
+                && regions.all().stream().noneMatch(PeerCluster::isFetching)) {
             end();
         } else if (starting) {
             platform.timers().schedule(REVIEW, this::review);
@@ -76,11 +78,20 @@ final class FirstFetch {
     }
 
     private boolean hasJoined() {
-        return peers.cluster().standing().isCurrent() && peers.haveAllGreeted();
+        return peers.cluster().standing().isCurrent()
+                && peers.haveAllGreeted()
+                && (!isAlone() || peers.cluster().discovery().settled());
     }
 
     private boolean isAlone() {
         return peers.cluster().members().size() <= 1;
+    }
+
+    /** Returns whether the node has looked for others long enough, and none has answered. */
+    private boolean hasGivenUp() {
+        return isAlone()
+                && peers.cluster().discovery().settled()
+                && platform.clock().nanos() - startedAt >= MemberCache.STARTING.toNanos();
     }
 
     private boolean has(String name) {
@@ -94,10 +105,7 @@ final class FirstFetch {
     }
 
     void await(String name, boolean remote) {
-        if (has(name)
-                || (isAlone()
-                        && platform.clock().nanos() - startedAt
-                                >= MemberCache.STARTING.toNanos())) {
+        if (has(name) || hasGivenUp()) {
             return;
         }
         if (lasting(name) == null

@@ -448,6 +448,7 @@ public final class RegionClient implements CacheClient, RegionDifferences, Clust
     private void awaitEntries() {
         if (readsBlock()) {
             core.keys().awaitEntries(name, context.caller().origin() == Caller.Origin.REMOTE);
+            core.ensureOpen();
         }
     }
 

@@ -19,27 +19,18 @@ final class ReplyLimits {
     private static final String PAGING_ADVICE = "ask for fewer at a time with 'limit'";
 
     private static final Map<String, String> ADVICE =
-            Map.of(
-                    "queue.browse",
-                    PAGING_ADVICE,
-                    "queue.dlq.list",
-                    PAGING_ADVICE,
-                    "latest",
-                    PAGING_ADVICE,
-                    "cache.scan",
-                    PAGING_ADVICE,
-                    "transport.breakers",
-                    PAGING_ADVICE,
-                    "rpc.call",
-                    "leave out 'intermediate', or let commands return less",
-                    "rpc.result",
-                    "let commands return less",
-                    "cache.structure",
-                    "ask for a part of the structure, such as a range",
-                    "cache.apply",
-                    "keep long values in smaller entries",
-                    "cache.atomic",
-                    "keep long values in smaller entries");
+            Map.ofEntries(
+                    Map.entry("queue.browse", PAGING_ADVICE),
+                    Map.entry("queue.dlq.list", PAGING_ADVICE),
+                    Map.entry("latest", PAGING_ADVICE),
+                    Map.entry("cache.scan", PAGING_ADVICE),
+                    Map.entry("transport.breakers", PAGING_ADVICE),
+                    Map.entry("rpc.call", "leave out 'intermediate', or let commands return less"),
+                    Map.entry("rpc.result", "let commands return less"),
+                    Map.entry(
+                            "cache.structure", "ask for a part of the structure, such as a range"),
+                    Map.entry("cache.apply", "keep long values in smaller entries"),
+                    Map.entry("cache.atomic", "keep long values in smaller entries"));
 
     private final SessionCore session;
 

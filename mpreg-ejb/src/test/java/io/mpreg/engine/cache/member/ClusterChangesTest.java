@@ -308,6 +308,30 @@ class ClusterChangesTest {
     }
 
     @Test
+    void oneOfTwoThatHasServedAloneWaitsAgainWhenItMeetsTheOther() {
+        try (SimulatedNodes pair = new SimulatedNodes(2, Path.of("unused")).inMemory()) {
+            pair.start("a", "b");
+            pair.client("a").cache("r").declare(LASTING);
+            pair.kill("b");
+            pair.advance(Duration.ofSeconds(6));
+            pair.client("a").cache("r").put("k", 1);
+            pair.network().isolate("b");
+            pair.start(pair.network().group("b"));
+            CacheClient late = pair.client("b").cache("r");
+            late.declare(LASTING);
+            pair.advance(Duration.ofSeconds(30));
+            assertThat(late.get("k")).isEmpty();
+            pair.network().heal();
+            for (int i = 0;
+                    i < 100_000 && pair.node("b").cluster().orElseThrow().members().size() < 2;
+                    i++) {
+                pair.advance(Duration.ofNanos(100_000));
+            }
+            assertThat(late.get("k")).isPresent();
+        }
+    }
+
+    @Test
     void aRegionThatNeverEvictsFailsRatherThanMisses() {
         RegionSpec strict = LASTING.withoutMajority(RegionSpec.WithoutMajority.AUTO);
         configure(strict);
