@@ -17,6 +17,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
 import java.util.Objects;
+import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -27,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Some containers pass every asynchronous frame through two threads, which costs far more than
  * writing a small frame. This shows as sends that return before they complete. From then on the
  * sending thread writes small frames itself, as long as {@link Headroom} guarantees that this does
- * not block.
+ * not block. It writes the other frames on threads of its own, if it has any.
  *
  * <p><b>Threads.</b> Safe for use by any number of threads, with one send at a time.
  */
@@ -52,6 +53,8 @@ public final class ContainerChannel implements Channel {
     private final AtomicBoolean closing = new AtomicBoolean();
     private @Nullable TextParts texts;
     private volatile @Nullable FrameReceiver receiver;
+
+    private volatile @Nullable Executor blockingThreads;
 
     /** True once the container is known to hand frames to other threads. */
     private volatile boolean queues;
@@ -143,9 +146,11 @@ public final class ContainerChannel implements Channel {
             if (mark != null) {
                 blocking.sendPing(mark);
             }
+            Executor threads = blockingThreads;
             if (headroom.admitInline(frame.length)) {
-                sendBlocking(frame);
-                sent.sent();
+                sendBlocking(frame, sent);
+            } else if (threads != null) {
+                threads.execute(() -> sendBlocking(frame, sent));
             } else {
                 sendAsync(frame, sent);
             }
@@ -154,12 +159,22 @@ public final class ContainerChannel implements Channel {
         }
     }
 
-    private void sendBlocking(byte[] frame) throws IOException {
-        if (options.binary()) {
-            // The array is not shared, so the container may modify it.
-            blocking.sendBinary(ByteBuffer.wrap(frame));
-        } else {
-            blocking.sendText(new String(frame, StandardCharsets.UTF_8));
+    @Override
+    public void blockOn(Executor threads) {
+        blockingThreads = threads;
+    }
+
+    private void sendBlocking(byte[] frame, Sent sent) {
+        try {
+            if (options.binary()) {
+                // The array is not shared, so the container may modify it.
+                blocking.sendBinary(ByteBuffer.wrap(frame));
+            } else {
+                blocking.sendText(new String(frame, StandardCharsets.UTF_8));
+            }
+            sent.sent();
+        } catch (IOException | RuntimeException e) {
+            lost(sent, e);
         }
     }
 

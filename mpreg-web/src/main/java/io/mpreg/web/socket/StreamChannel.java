@@ -19,6 +19,7 @@ import java.nio.ByteBuffer;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.Objects;
+import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
@@ -281,6 +282,11 @@ public final class StreamChannel
             LOG.log(Level.DEBUG, "cannot schedule a timeout; the server is stopping", e);
             return null;
         }
+    }
+
+    @Override
+    public void blockOn(Executor threads) {
+        output().blockOn(threads);
     }
 
     @Override

@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
@@ -21,7 +22,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Liberty writes full blocks of {@link #BLOCK} bytes asynchronously, but flushing a partial
  * block can block. This class therefore flushes only when {@link Headroom} guarantees room, and
- * otherwise waits for a pong. If the ping itself is still buffered, it pads the block.
+ * otherwise waits for a pong. If the ping itself is still buffered, it pads the block. Pongs arrive
+ * on the container's threads, so an output that has threads of its own does not wait for one: it
+ * goes on there, and may block.
  *
  * <p><b>Threads.</b> Safe for use by any number of threads. One thread writes at a time, and also
  * writes the others' frames.
@@ -70,6 +73,10 @@ final class StreamOutput implements WriteListener {
     /** Calls of {@link #write} that the writing thread has not handled yet. */
     private final AtomicInteger writeRequests = new AtomicInteger();
 
+    /** True from the request for a thread that may block until it runs, or a pong arrives. */
+    private final AtomicBoolean threadRequested = new AtomicBoolean();
+
+    private volatile @Nullable Executor blockingThreads;
     private volatile long taken;
     private volatile long written;
     private volatile @Nullable Throwable broken;
@@ -77,6 +84,7 @@ final class StreamOutput implements WriteListener {
 
     // Used by the writing thread only.
     private @Nullable Piece current;
+    private boolean mayBlock;
     private int buffered;
     private boolean unflushed;
     private boolean closeSent;
@@ -127,6 +135,11 @@ final class StreamOutput implements WriteListener {
         write();
     }
 
+    /** Sets the threads that write whenever {@link Headroom} is used up. */
+    void blockOn(Executor threads) {
+        blockingThreads = threads;
+    }
+
     /** Returns the number of messages written. */
     long written() {
         return written;
@@ -164,6 +177,8 @@ final class StreamOutput implements WriteListener {
     /** Handles a pong. */
     void answered(ByteBuffer carried) {
         headroom.answered(carried);
+        // The executor may have dropped the request.
+        threadRequested.set(false);
         write();
     }
 
@@ -191,9 +206,14 @@ final class StreamOutput implements WriteListener {
      * Writes the waiting frames, or leaves them to the thread that is writing. Never blocks.
      */
     private void write() {
+        write(false);
+    }
+
+    private void write(boolean blocking) {
         if (writeRequests.getAndIncrement() != 0) {
             return;
         }
+        mayBlock = blocking;
         int seen = 1;
         do {
             try {
@@ -204,6 +224,18 @@ final class StreamOutput implements WriteListener {
             }
             seen = writeRequests.addAndGet(-seen);
         } while (seen != 0);
+    }
+
+    /* If another thread is writing by then, that one asks again. */
+    private void continueBlocking() {
+        Executor threads = blockingThreads;
+        if (threads != null && threadRequested.compareAndSet(false, true)) {
+            threads.execute(
+                    () -> {
+                        threadRequested.set(false);
+                        write(true);
+                    });
+        }
     }
 
     private void drain() throws IOException {
@@ -270,7 +302,14 @@ final class StreamOutput implements WriteListener {
         if (mark != null) {
             return new Piece(Opcode.PING, mark.array(), NO_CALLBACK);
         }
-        return headroom.isUsedUp() || onEnd != null ? null : waiting.poll();
+        if (onEnd != null || waiting.isEmpty()) {
+            return null;
+        }
+        if (!mayBlock && headroom.isUsedUp()) {
+            continueBlocking();
+            return null;
+        }
+        return waiting.poll();
     }
 
     private void put(byte[] bytes) throws IOException {
@@ -287,8 +326,9 @@ final class StreamOutput implements WriteListener {
         if (!unflushed) {
             return true;
         }
-        if (buffered > 0 && !headroom.canFlush()) {
+        if (buffered > 0 && !mayBlock && !headroom.canFlush()) {
             if (!closeSent && onEnd == null && headroom.expectsPong(buffered)) {
+                continueBlocking();
                 return true;
             }
             put(data == Opcode.TEXT ? pongs(BLOCK - buffered) : padding(BLOCK - buffered));

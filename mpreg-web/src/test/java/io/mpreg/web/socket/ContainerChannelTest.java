@@ -92,6 +92,26 @@ class ContainerChannelTest {
     }
 
     @Test
+    void withThreadsOfItsOwnItLeavesNothingToTheContainersThreads() {
+        ContainerChannel link = link();
+        for (int i = 0; i < 3; i++) {
+            send(link, SMALL);
+        }
+        sent.clear();
+        link.blockOn(
+                task -> {
+                    sent.add("own thread");
+                    task.run();
+                });
+        send(link, SMALL);
+        assertThat(sent).containsExactly("now");
+        for (int i = 0; i < Headroom.LIMIT / SMALL.length; i++) {
+            send(link, SMALL);
+        }
+        assertThat(sent).doesNotContain("later").endsWith("own thread", "now");
+    }
+
+    @Test
     void aProbeIsAnsweredOnceByThePongOfItsPingOrALaterOne() {
         prompt = true;
         ContainerChannel link = link();

@@ -197,6 +197,42 @@ class StreamChannelTest {
     }
 
     @Test
+    void withThreadsOfItsOwnItSendsAllWithoutAPong() {
+        open();
+        ArrayDeque<Runnable> own = new ArrayDeque<>();
+        link.blockOn(own::add);
+        Channel.Sent sent = fake(Channel.Sent.class, (method, arguments) -> events.add(method));
+        byte[] message = new byte[1000];
+        int messages = 2000;
+        for (int i = 0; i < messages; i++) {
+            Arrays.fill(message, (byte) i);
+            link.send(message.clone(), sent);
+            assertThat(own).hasSizeLessThan(2);
+            while (!own.isEmpty()) {
+                own.remove().run();
+            }
+            assertThat(out.read(1 << 20)).as("message %s", i).containsSequence(message);
+        }
+        assertThat(events).hasSize(messages).containsOnly("sent");
+    }
+
+    @Test
+    void withThreadsOfItsOwnTheSenderStillNeverBlocks() {
+        open();
+        ArrayDeque<Runnable> own = new ArrayDeque<>();
+        link.blockOn(own::add);
+        Channel.Sent sent = fake(Channel.Sent.class, (method, arguments) -> null);
+        for (int i = 0; i < 3000 && !out.hasWaited(); i++) {
+            link.send(new byte[1000], sent);
+            assertThat(out.hasWaited()).as("on the sender's thread").isFalse();
+            while (!own.isEmpty()) {
+                own.remove().run();
+            }
+        }
+        assertThat(out.hasWaited()).as("on its own thread").isTrue();
+    }
+
+    @Test
     void endsTheSessionWithTheConnection() throws Exception {
         open();
         in.listener.onAllDataRead();

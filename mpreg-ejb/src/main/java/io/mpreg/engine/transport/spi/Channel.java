@@ -1,5 +1,7 @@
 package io.mpreg.engine.transport.spi;
 
+import java.util.concurrent.Executor;
+
 /**
  * The outbound half of a connection; {@link FrameReceiver} is the inbound half.
  *
@@ -30,6 +32,13 @@ public interface Channel {
     default boolean probeBlocks() {
         return false;
     }
+
+    /**
+     * Gives the channel threads on which a write may block. It then sends without waiting for the
+     * container's threads, which may all be in requests that wait for this connection. Only for a
+     * trusted peer: one that does not read holds a thread.
+     */
+    default void blockOn(Executor threads) {}
 
     /** Returns whether a stopping server waits for this connection before it cuts the others. */
     default boolean delaysShutdown() {

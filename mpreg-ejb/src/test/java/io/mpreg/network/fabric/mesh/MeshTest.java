@@ -23,6 +23,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -96,6 +97,7 @@ class MeshTest {
         final MeshHandshake handshake = new MeshHandshake(caller, credentials.proofs(), time, true);
         final FrameReceiver node = mesh.accept("test", this);
         int closed;
+        boolean hasThreads;
 
         byte[] join() throws IOException {
             node.frame(handshake.challenge());
@@ -114,6 +116,11 @@ class MeshTest {
         public void send(byte[] frame, Sent sent) {
             answers.add(frame);
             sent.sent();
+        }
+
+        @Override
+        public void blockOn(Executor threads) {
+            hasThreads = true;
         }
 
         @Override
@@ -149,6 +156,17 @@ class MeshTest {
         }
         assertThat(heard).isEmpty();
         assertThat(left).isEmpty();
+    }
+
+    @Test
+    void onlyTheLinkOfAProvenCallerMayBlockAThread() throws IOException {
+        Call member = new Call();
+        byte[] identity = member.join();
+        Call stranger = new Call();
+        stranger.node.frame(member.handshake.challenge());
+        stranger.node.frame(identity);
+        assertThat(member.hasThreads).isTrue();
+        assertThat(stranger.hasThreads).isFalse();
     }
 
     @Test
