@@ -31,6 +31,12 @@
       <artifactId>mpreg-history</artifactId>
       <version>${project.version}</version>
     </dependency>
+    <!-- Packed into the servers, with the API of JCache that it brings. -->
+    <dependency>
+      <groupId>io.mpreg</groupId>
+      <artifactId>mpreg-jcache</artifactId>
+      <version>${project.version}</version>
+    </dependency>
     <!-- Built before, and started by the integration tests. -->
     <dependency>
       <groupId>io.mpreg</groupId>

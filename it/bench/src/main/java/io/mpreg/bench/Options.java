@@ -163,6 +163,16 @@ public record Options(
         return Double.parseDouble(text);
     }
 
+    /** Returns a setting that is a whole number from 1 to a limit. */
+    public int number(String setting, int otherwise, int most) {
+        int value = number(setting, otherwise);
+        if (value < 1 || value > most) {
+            throw new UsageException(
+                    "--set %s takes 1 to %s, not %s".formatted(setting, most, value));
+        }
+        return value;
+    }
+
     /** A setting that is a whole number. */
     public int number(String setting, int otherwise) {
         String text = settings.get(setting);

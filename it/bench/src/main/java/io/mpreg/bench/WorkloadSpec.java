@@ -26,7 +26,16 @@ public record WorkloadSpec(
     }
 
     WorkloadSpec on(String byDefault, StartMode mode) {
-        return new WorkloadSpec(name, factory, byDefault, mode, peers, keys).takes("on");
+        return onlyOn(byDefault, mode).takes("on");
+    }
+
+    WorkloadSpec onlyOn(String product, StartMode mode) {
+        return new WorkloadSpec(name, factory, product, mode, peers, keys);
+    }
+
+    /** Returns whether the setting {@code on} chooses the workload's server. */
+    public boolean choosesServer() {
+        return !server.isEmpty() && keys.contains("on");
     }
 
     WorkloadSpec beside(String names) {

@@ -12,6 +12,8 @@ import io.mpreg.bench.federation.FederationWorkload;
 import io.mpreg.bench.footprint.FootprintWorkload;
 import io.mpreg.bench.fuzz.FuzzWorkload;
 import io.mpreg.bench.gate.GateWorkload;
+import io.mpreg.bench.jcache.JCacheWorkload;
+import io.mpreg.bench.jcache.SessionsWorkload;
 import io.mpreg.bench.jms.JmsWorkload;
 import io.mpreg.bench.kill.KillWorkload;
 import io.mpreg.bench.locks.LocksWorkload;
@@ -142,6 +144,14 @@ public final class Workloads {
                     WorkloadSpec.of("cache", CacheWorkload::new)
                             .beside("caffeine hazelcast redis")
                             .takes("rounds keys operations monitor"),
+                    WorkloadSpec.of("jcache", JCacheWorkload::new)
+                            .onlyOn("liberty", StartMode.BRIEF)
+                            .beside("caffeine hazelcast infinispan")
+                            .takes("rounds seconds warm-up parts threads port mpreg.*"),
+                    WorkloadSpec.of("sessions", SessionsWorkload::new)
+                            .onlyOn("liberty", StartMode.BRIEF)
+                            .beside("hazelcast infinispan")
+                            .takes("rounds seconds warm-up nodes connections port mpreg.*"),
                     WorkloadSpec.of("topics", TopicsWorkload::new)
                             .beside("artemis hivemq moquette")
                             .takes("rounds millis patterns words topics"),

@@ -3,7 +3,6 @@ package io.mpreg.bench.jms;
 import static java.util.Objects.requireNonNull;
 
 import io.mpreg.bench.Options;
-import io.mpreg.bench.UsageException;
 import io.mpreg.bench.Workload;
 import io.mpreg.bench.peer.PeerFacts;
 import io.mpreg.bench.queue.RawForce;
@@ -273,21 +272,13 @@ public final class JmsWorkload implements Workload {
                             .filter(part -> parts.contains(part.label()))
                             .toList(),
                     parts.contains("selector"),
-                    within("rounds", options.number("rounds", quick ? 3 : 5), 1000),
+                    options.number("rounds", quick ? 3 : 5, 1000),
                     Math.round(1e3 * options.seconds("seconds", quick ? 0.3 : 1.5)),
                     Math.round(1e3 * options.seconds("warm-up", quick ? 5 : 96)),
-                    within("senders", options.number("senders", 16), pool),
-                    within("concurrency", options.number("concurrency", 15), pool),
-                    within("bytes", options.number("bytes", 1024), 100_000),
-                    within("depth", options.number("depth", quick ? 10_000 : 100_000), 1_000_000));
-        }
-
-        private static int within(String setting, int value, int most) {
-            if (value < 1 || value > most) {
-                throw new UsageException(
-                        "--set %s takes 1 to %s, not %s".formatted(setting, most, value));
-            }
-            return value;
+                    options.number("senders", 16, pool),
+                    options.number("concurrency", 15, pool),
+                    options.number("bytes", 1024, 100_000),
+                    options.number("depth", quick ? 10_000 : 100_000, 1_000_000));
         }
 
         /** Returns a limit for the queues that no part reaches. */

@@ -48,15 +48,24 @@ public final class PeerLibrary {
         }
     }
 
-    private Optional<URL[]> jars() throws IOException, InterruptedException {
+    /** Returns the jars; empty if the peer is unavailable. */
+    public Optional<List<Path>> files() throws IOException, InterruptedException {
         if (!Files.isDirectory(folder) && !fetch()) {
             return Optional.empty();
         }
-        List<URL> jars = new ArrayList<>();
         try (Stream<Path> files = Files.list(folder)) {
-            for (Path jar : files.sorted().toList()) {
-                jars.add(jar.toUri().toURL());
-            }
+            return Optional.of(files.sorted().toList());
+        }
+    }
+
+    private Optional<URL[]> jars() throws IOException, InterruptedException {
+        Optional<List<Path>> files = files();
+        if (files.isEmpty()) {
+            return Optional.empty();
+        }
+        List<URL> jars = new ArrayList<>();
+        for (Path jar : files.get()) {
+            jars.add(jar.toUri().toURL());
         }
         return Optional.of(jars.toArray(URL[]::new));
     }

@@ -173,8 +173,9 @@ public final class SuiteCommand {
                         "all takes only --set on; give '" + key + "' to a single workload");
             }
             options.choice("on", "liberty", "wildfly");
-            if (workloads.stream().allMatch(spec -> spec.server().isEmpty())) {
-                throw new UsageException(command + " starts no server, so it takes no --set on");
+            if (workloads.stream().noneMatch(WorkloadSpec::choosesServer)) {
+                throw new UsageException(
+                        command + " has no choice of servers, so it takes no --set on");
             }
         }
     }

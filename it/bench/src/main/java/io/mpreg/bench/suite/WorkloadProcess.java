@@ -71,7 +71,9 @@ final class WorkloadProcess {
     }
 
     private String on() {
-        return spec.server().isEmpty() ? "" : options.settings().getOrDefault("on", spec.server());
+        return spec.choosesServer()
+                ? options.settings().getOrDefault("on", spec.server())
+                : spec.server();
     }
 
     private List<String> command() {
@@ -82,7 +84,7 @@ final class WorkloadProcess {
         if (options.quick()) {
             command.add("--quick");
         }
-        if (!on().isEmpty()) {
+        if (spec.choosesServer()) {
             command.addAll(List.of("--set", "on=" + on()));
         }
         return command;

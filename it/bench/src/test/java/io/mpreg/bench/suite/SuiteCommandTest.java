@@ -138,7 +138,7 @@ class SuiteCommandTest {
                         "--only rcp",
                         "'rcp'",
                         "--only cache --set on=wildfly",
-                        "starts no server",
+                        "has no choice of servers",
                         "--baseline @absent",
                         "not a readable file",
                         "--compare @x --peers none",

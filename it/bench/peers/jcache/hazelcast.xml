@@ -1,0 +1,18 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<!-- A member of Hazelcast in the workloads jcache and sessions: its defaults, on the loopback address only. -->
+<hazelcast xmlns="http://www.hazelcast.com/schema/config">
+  <cluster-name>mpreg-bench</cluster-name>
+  <properties>
+    <property name="hazelcast.phone.home.enabled">false</property>
+    <property name="hazelcast.socket.bind.any">false</property>
+  </properties>
+  <network>
+    <port auto-increment="false">${bench.hazelcast.port}</port>
+    <interfaces enabled="true"><interface>127.0.0.1</interface></interfaces>
+    <join>
+      <auto-detection enabled="false"/>
+      <multicast enabled="false"/>
+      <tcp-ip enabled="true"><member>${bench.hazelcast.members}</member></tcp-ip>
+    </join>
+  </network>
+</hazelcast>
