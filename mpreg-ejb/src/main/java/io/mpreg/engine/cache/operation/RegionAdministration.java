@@ -41,7 +41,14 @@ record RegionAdministration(
         if (core.regions().find(name) == null || !context.permissions().seesRegion(name)) {
             rights.administer("");
         }
-        boolean created = core.regions().create(name, Optional.of(spec), context.permissions());
+        // The node's configuration goes before a declaration, also after the region's removal.
+        boolean configured = declared && core.regions().settings().regions().containsKey(name);
+        boolean created =
+                core.regions()
+                        .create(
+                                name,
+                                configured ? Optional.empty() : Optional.of(spec),
+                                context.permissions());
         if (declared && mayRemove()) {
             core.regions().declare(name, spec);
         }
