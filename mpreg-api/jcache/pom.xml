@@ -40,6 +40,13 @@
       <artifactId>mpreg-test</artifactId>
       <version>${project.version}</version>
       <scope>test</scope>
+      <exclusions>
+        <!-- The tests have no beans, and Hibernate needs a later version of Weld's logging. -->
+        <exclusion>
+          <groupId>org.jboss.weld.se</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
     <dependency>
       <groupId>org.junit.jupiter</groupId>

@@ -119,6 +119,13 @@ public final class NodeFinder implements AutoCloseable {
         };
     }
 
+    /** Returns whether there is a node that has yet to join its cluster after its start. */
+    public boolean isJoining() {
+        MpregClient client = current().orElse(null);
+        return client != null
+                && (client == bridged ? Bridge.isJoining() : client.transactions().isJoining());
+    }
+
     /** Returns whether it has ever found a node. */
     public boolean hasFound() {
         return attached != null || bridged != null;

@@ -44,6 +44,20 @@ public final class Bridge {
         }
     }
 
+    /** Returns whether a published node has yet to join its cluster after its start. */
+    public static boolean isJoining() {
+        try {
+            return BridgePublication.server()
+                                    .getAttribute(
+                                            BridgePublication.name(), BridgePublication.JOINING)
+                            instanceof Boolean joining
+                    && joining;
+        } catch (JMException e) {
+            LOG.log(System.Logger.Level.DEBUG, "no bridge, or that of an earlier release", e);
+            return false;
+        }
+    }
+
     /**
      * Opens a session; see {@link MpregNode#connect}.
      *

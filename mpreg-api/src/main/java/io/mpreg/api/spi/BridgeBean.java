@@ -1,5 +1,6 @@
 package io.mpreg.api.spi;
 
+import io.mpreg.api.codec.Codecs;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -32,6 +33,9 @@ final class BridgeBean implements DynamicMBean {
 
     @Override
     public Object getAttribute(String attribute) throws AttributeNotFoundException {
+        if (attribute.equals(BridgePublication.JOINING)) {
+            return node.client("bridge", Codecs.plain()).transactions().isJoining();
+        }
         String value = attributes().get(attribute);
         if (value == null) {
             throw new AttributeNotFoundException(attribute);

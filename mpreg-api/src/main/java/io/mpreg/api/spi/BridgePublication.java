@@ -30,6 +30,9 @@ public final class BridgePublication implements AutoCloseable {
     /** The operation that opens a session. */
     public static final String CONNECT = "connect";
 
+    /** An attribute for clients, which the description of the bean does not list. */
+    static final String JOINING = "Joining";
+
     private static final System.Logger LOG = System.getLogger(BridgePublication.class.getName());
 
     private final AtomicBoolean published = new AtomicBoolean();

@@ -3,7 +3,6 @@ package io.mpreg.jcache.cache;
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.MpregUnavailableException;
-import io.mpreg.api.cache.CacheClient;
 import io.mpreg.jcache.codec.EntryCodec;
 import io.mpreg.jcache.entry.BulkOperations;
 import io.mpreg.jcache.entry.Draft;
@@ -205,7 +204,7 @@ public final class MpregJCache<K, V> implements Cache<K, V> {
 
     @Override
     public boolean putIfAbsent(K key, V value) {
-        return change(key, value, draft -> draft.found() == null).changes();
+        return change(key, value, draft -> draft.current() == null).changes();
     }
 
     @Override
@@ -222,7 +221,7 @@ public final class MpregJCache<K, V> implements Cache<K, V> {
 
     @Override
     public @Nullable V getAndReplace(K key, V value) {
-        return change(key, value, draft -> draft.found() != null).found();
+        return change(key, value, draft -> draft.current() != null).found();
     }
 
     private Draft<K, V> change(K key, V value, Predicate<Draft<K, V>> condition) {
@@ -277,12 +276,7 @@ public final class MpregJCache<K, V> implements Cache<K, V> {
 
     @Override
     public void clear() {
-        run(
-                () -> {
-                    CacheClient region = link.region();
-                    region.clear();
-                    region.awaitPeers();
-                });
+        run(updates::clear);
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.mpreg.jcache.codec;
 
+import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.Payload;
 import io.mpreg.api.codec.Codecs;
@@ -95,6 +96,16 @@ public final class EntryCodec<K, V> {
 
     /** Returns a new copy of the value in a key's payload, or null. */
     public @Nullable V decode(StoredKey key, @Nullable Payload payload) {
+        return decode(key, payload, false);
+    }
+
+    /**
+     * Returns a new copy of the value in a key's payload, or null.
+     *
+     * @param decides whether a change depends on the value. It then fails for one that the filter
+     *     refuses, which is not absent for the nodes that can read it
+     */
+    public @Nullable V decode(StoredKey key, @Nullable Payload payload, boolean decides) {
         if (payload == null) {
             return null;
         }
@@ -102,6 +113,11 @@ public final class EntryCodec<K, V> {
             return typed(
                     key.serialized() == null ? plain(payload) : keyed(key, payload), valueType);
         } catch (UnreadableException e) {
+            if (decides && e.refused) {
+                throw MpregException.of(
+                        ErrorCode.CONVERSION,
+                        "the operation depends on an entry that cannot be read: " + e.getMessage());
+            }
             unreadable.accept(String.valueOf(e.getMessage()));
             return null;
         }
@@ -123,8 +139,8 @@ public final class EntryCodec<K, V> {
     }
 
     private Object plain(Payload payload) throws UnreadableException {
-        if (payload.holds(String.class)) {
-            return payload.value().orElseThrow();
+        if (payload.value().orElse(null) instanceof String shared) {
+            return shared;
         }
         return payload.isJson() ? text(payload) : TaggedValues.read(bytes(payload), 0, streams);
     }

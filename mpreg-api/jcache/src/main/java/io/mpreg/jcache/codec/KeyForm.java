@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -32,16 +33,19 @@ final class KeyForm {
     private static final int MAX_DEPTH = 100;
 
     private final ObjectStreams streams;
+    private final Map<Class<?>, Optional<ObjectShape>> shapes;
     private final List<Object> path = new ArrayList<>();
     private String text = "";
     private String kind = "";
 
-    private KeyForm(ObjectStreams streams) {
+    private KeyForm(ObjectStreams streams, Map<Class<?>, Optional<ObjectShape>> shapes) {
+        this.shapes = shapes;
         this.streams = streams;
     }
 
-    static KeyForm of(Object key, ObjectStreams streams) {
-        KeyForm form = new KeyForm(streams);
+    static KeyForm of(
+            Object key, ObjectStreams streams, Map<Class<?>, Optional<ObjectShape>> shapes) {
+        KeyForm form = new KeyForm(streams, shapes);
         form.text = form.whole(key);
         String head = form.text.substring(0, form.text.indexOf('('));
         form.kind = head.substring(head.lastIndexOf('.') + 1);
@@ -128,7 +132,7 @@ final class KeyForm {
     }
 
     private String byTrial(Part part, Object value, Trial trial) {
-        ObjectShape shape = ObjectShape.of(value.getClass());
+        ObjectShape shape = shapes.computeIfAbsent(value.getClass(), ObjectShape::of).orElse(null);
         // The first comparison fills the caches that equals makes, so that all keys have them.
         if (shape == null || !trial.opens(part, shape) || !trial.opens(part, shape)) {
             return term(

@@ -3,7 +3,10 @@ package io.mpreg.jcache.codec;
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import java.nio.charset.StandardCharsets;
+import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,6 +23,7 @@ final class KeyNames {
     private static final int MAX_REMEMBERED_BYTES = 1024;
 
     private final ObjectStreams streams;
+    private final Map<Class<?>, Optional<ObjectShape>> shapes = new ConcurrentHashMap<>();
 
     /** Recent keys by hash code; a newer one takes the slot. Their fields are final. */
     private final @Nullable StoredKey[] recent = new StoredKey[SLOTS];
@@ -53,7 +57,7 @@ final class KeyNames {
         }
         byte[] bytes = streams.write(key);
         Object copy = copyOf(key, bytes);
-        KeyForm form = KeyForm.of(copy, streams);
+        KeyForm form = KeyForm.of(copy, streams, shapes);
         String type = form.kind();
         return new StoredKey(
                 "%"

@@ -38,6 +38,15 @@ final class KnownClasses {
     /** A class, and a number that changes with its serialized form. */
     record Known(ObjectStreamClass descriptor, long fingerprint) {}
 
+    /** The refusal of a class that is there. */
+    static final class Refusal extends InvalidClassException {
+        private static final long serialVersionUID = 1L;
+
+        Refusal(String reason) {
+            super(reason);
+        }
+    }
+
     KnownClasses(ClassLoader loader, ClassRules rules) {
         this.loader = loader;
         this.rules = rules;
@@ -91,7 +100,7 @@ final class KnownClasses {
     }
 
     private static InvalidClassException refused(Class<?> type) {
-        return new InvalidClassException(
+        return new Refusal(
                 "the object filter refuses "
                         + type.getName()
                         + "; if you trust the region's writers, allow the class with "

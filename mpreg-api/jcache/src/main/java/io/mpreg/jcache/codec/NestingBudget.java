@@ -10,10 +10,18 @@ import java.util.Map;
  * billions of steps although they take a few hundred bytes.
  */
 final class NestingBudget {
-    private static final long MAX_STEPS = 20_000_000;
+    private static final long SPARE_STEPS = 2_000_000;
+    private static final int STEPS_PER_BYTE = 16;
+
+    private final long limit;
 
     /** The steps that hashing takes, for the collections that have been read. */
     private final IdentityHashMap<Object, Long> steps = new IdentityHashMap<>(4);
+
+    /** Creates the budget of a stream with so many bytes. */
+    NestingBudget(int size) {
+        limit = SPARE_STEPS + (long) STEPS_PER_BYTE * size;
+    }
 
     /** Returns whether an object is one of the JDK's collections, which hash all their members. */
     static boolean counts(Object object) {
@@ -34,16 +42,16 @@ final class NestingBudget {
             // It wraps a collection that is still being read, and that is booked later.
             return;
         }
-        if (sum > MAX_STEPS) {
+        if (sum > limit) {
             throw new InvalidObjectException(
-                    "its collections contain each other more than " + MAX_STEPS + " times");
+                    "its collections contain each other more than " + limit + " times");
         }
         steps.put(collection, sum);
     }
 
     private long sum(Collection<?> members) {
         long sum = members.size();
-        if (!steps.isEmpty() && sum <= MAX_STEPS) {
+        if (!steps.isEmpty() && sum <= limit) {
             for (Object member : members) {
                 if (member != null && counts(member)) {
                     sum += steps.getOrDefault(member, 0L);

@@ -15,21 +15,10 @@ import org.jspecify.annotations.Nullable;
 
 /** The fields of a class or record, and the means to build an instance from their values. */
 final class ObjectShape {
-    private static final ClassValue<Optional<ObjectShape>> KNOWN =
-            new ClassValue<>() {
-                @Override
-                protected Optional<ObjectShape> computeValue(Class<?> type) {
-                    try {
-                        return Optional.of(new ObjectShape(type));
-                    } catch (ReflectiveOperationException | RuntimeException closed) {
-                        return Optional.empty();
-                    }
-                }
-            };
-
     private final Class<?> type;
     private final List<Field> fields = new ArrayList<>();
     private final Constructor<?> constructor;
+    private final @Nullable ObjectShape parent;
 
     private ObjectShape(Class<?> type) throws ReflectiveOperationException {
         this.type = type;
@@ -53,16 +42,22 @@ final class ObjectShape {
             constructor = allocator(type);
         }
         fields.forEach(field -> field.setAccessible(true));
+        Class<?> above = type.getSuperclass();
+        while (above != null && Modifier.isAbstract(above.getModifiers())) {
+            above = above.getSuperclass();
+        }
+        parent = above == null ? null : of(above).orElse(null);
     }
 
-    /**
-     * Returns the shape of a class, or null if it is abstract, the JDK's or closed by its module.
-     */
-    static @Nullable ObjectShape of(Class<?> type) {
-        // A value on a class of the JDK would keep this class's loader for ever.
-        return Modifier.isAbstract(type.getModifiers()) || ClassRules.isOfJdk(type)
-                ? null
-                : KNOWN.get(type).orElse(null);
+    /** Returns the shape of a class, unless it is abstract, the JDK's or closed by its module. */
+    static Optional<ObjectShape> of(Class<?> type) {
+        try {
+            return Modifier.isAbstract(type.getModifiers()) || ClassRules.isOfJdk(type)
+                    ? Optional.empty()
+                    : Optional.of(new ObjectShape(type));
+        } catch (ReflectiveOperationException | RuntimeException closed) {
+            return Optional.empty();
+        }
     }
 
     /* The JDK's offer to serialization libraries, which a server's class loader may not show. */
@@ -86,11 +81,7 @@ final class ObjectShape {
 
     /** Returns the shape of the nearest superclass that can have instances, or null. */
     @Nullable ObjectShape parent() {
-        Class<?> parent = type.getSuperclass();
-        while (parent != null && Modifier.isAbstract(parent.getModifiers())) {
-            parent = parent.getSuperclass();
-        }
-        return parent == null ? null : of(parent);
+        return parent;
     }
 
     int size() {

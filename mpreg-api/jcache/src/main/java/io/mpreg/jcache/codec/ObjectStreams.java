@@ -8,6 +8,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InvalidClassException;
 import java.io.NotSerializableException;
+import java.io.ObjectInputFilter;
 import java.io.ObjectInputStream;
 import java.io.ObjectOutputStream;
 import java.io.ObjectStreamClass;
@@ -57,10 +58,11 @@ final class ObjectStreams {
 
     Object read(byte[] bytes, int offset, int length) throws UnreadableException {
         SerialFilter guard = null;
-        try (Input in = new Input(new ByteArrayInputStream(bytes, offset, length))) {
+        Limits limits = new Limits();
+        try (Input in = new Input(bytes, offset, length)) {
             guard =
                     new SerialFilter(
-                            rules.limits(), in.getObjectInputFilter(), length, ClassRules.PROPERTY);
+                            limits, in.getObjectInputFilter(), length, ClassRules.PROPERTY);
             in.setObjectInputFilter(guard);
             Object object = in.readObject();
             if (object == null) {
@@ -76,7 +78,20 @@ final class ObjectStreams {
                     e instanceof InvalidClassException
                             ? String.valueOf(e.getMessage())
                             : e.toString();
-            throw new UnreadableException(guard == null ? reason : guard.refusal().orElse(reason));
+            throw new UnreadableException(
+                    guard == null ? reason : guard.refusal().orElse(reason),
+                    limits.exceeded || e instanceof KnownClasses.Refusal);
+        }
+    }
+
+    private final class Limits implements ObjectInputFilter {
+        boolean exceeded;
+
+        @Override
+        public Status checkInput(FilterInfo next) {
+            Status status = rules.limits().checkInput(next);
+            exceeded |= status == Status.REJECTED;
+            return status;
         }
     }
 
@@ -103,10 +118,12 @@ final class ObjectStreams {
     }
 
     private final class Input extends ObjectInputStream {
+        private final int size;
         private @Nullable NestingBudget nesting;
 
-        Input(ByteArrayInputStream bytes) throws IOException {
-            super(bytes);
+        Input(byte[] bytes, int offset, int size) throws IOException {
+            super(new ByteArrayInputStream(bytes, offset, size));
+            this.size = size;
             enableResolveObject(true);
         }
 
@@ -147,7 +164,7 @@ final class ObjectStreams {
         protected @Nullable Object resolveObject(@Nullable Object object) throws IOException {
             if (object != null && NestingBudget.counts(object)) {
                 if (nesting == null) {
-                    nesting = new NestingBudget();
+                    nesting = new NestingBudget(size);
                 }
                 nesting.book(object);
             }

@@ -177,7 +177,7 @@ public final class BulkOperations<K, V> {
             keys.forEach(updates::removePlainly);
             updates.link.region().awaitPeers();
         } else {
-            each(keys, key -> updates.change(key, Draft::remove));
+            each(keys, key -> updates.removal(key));
         }
     }
 
@@ -214,6 +214,8 @@ public final class BulkOperations<K, V> {
                 keys.stream()
                         .map(key -> updates.draft(region, key, codec.key(key), false))
                         .toList();
+        boolean early = updates.isEarly();
+        drafts.forEach(draft -> draft.early = early);
         List<Turns.Turn> turns = new ArrayList<>();
         List<Draft<K, V>> applied = new ArrayList<>();
         try {
@@ -222,7 +224,10 @@ public final class BulkOperations<K, V> {
                     drafts.stream().map(draft -> draft.stored.name()).sorted().toList()) {
                 Turns.Turn turn = updates.turns.take(name);
                 turns.add(turn);
-                turn.claim(region, Duration.ZERO);
+                if (!early) {
+                    updates.early.settle(region, name);
+                    turn.claim(region, Duration.ZERO);
+                }
             }
             try {
                 decision.accept(drafts);

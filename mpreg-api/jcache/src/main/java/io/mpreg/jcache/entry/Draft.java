@@ -37,6 +37,9 @@ public final class Draft<K, V> {
 
     boolean expired;
 
+    /** Whether it goes to the node's copy only; see {@link EarlyChanges}. */
+    boolean early;
+
     private final EntryCodec<K, V> codec;
     private Supplier<Optional<Value>> source;
     private boolean looked;
@@ -64,9 +67,16 @@ public final class Draft<K, V> {
         return found;
     }
 
+    /** Works like {@link #found} for a decision, which fails if the filter refuses the value. */
+    public @Nullable V current() {
+        found = codec.decode(stored, payload(), true);
+        decoded = true;
+        return found;
+    }
+
     /** Returns whether the entry has this value. If it has another, that counts as an access. */
     public boolean has(V expected) {
-        V present = found();
+        V present = current();
         boolean same = Objects.deepEquals(present, expected);
         if (present != null && !same) {
             action = Action.ACCESS;

@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class EntryIterator<K, V> implements Iterator<Cache.Entry<K, V>> {
     /** The node looks at all keys for each page, so pages are large. */
-    private static final int PAGE = 4096;
+    static final int PAGE = 4096;
 
     private static final int VALUES = 16;
 

@@ -5,7 +5,6 @@ import io.mpreg.api.MpregException;
 import io.mpreg.api.Payload;
 import io.mpreg.api.Value;
 import io.mpreg.api.cache.CacheClient;
-import io.mpreg.api.cache.CacheEntry;
 import io.mpreg.api.cache.ChangeResult;
 import io.mpreg.api.cache.EntryChange;
 import io.mpreg.jcache.codec.EntryCodec;
@@ -44,6 +43,7 @@ public final class EntryUpdates<K, V> implements AutoCloseable {
     final CacheCounters counters;
     final BackingStore<K, V> store;
     final Turns turns = new Turns();
+    final EarlyChanges early;
     private final CacheListeners<K, V> listeners;
     private final Lifetimes lifetimes;
     private final boolean plainWrites;
@@ -61,6 +61,7 @@ public final class EntryUpdates<K, V> implements AutoCloseable {
         this.codec = codec;
         this.listeners = listeners;
         this.counters = counters;
+        this.early = new EarlyChanges(link, turns, cache);
         this.store = new BackingStore<>(configuration);
         this.lifetimes = new Lifetimes(configuration.getExpiryPolicyFactory().create(), cache);
         this.plainWrites = plainWrites && !store.writesThrough() && !store.readsThrough();
@@ -88,14 +89,15 @@ public final class EntryUpdates<K, V> implements AutoCloseable {
     /** Returns whether a read would find a value. */
     public boolean contains(K key) {
         StoredKey stored = codec.key(key);
-        return copy(link.region(), stored)
-                .map(value -> codec.decode(stored, value.payload()))
+        return link.region()
+                .entry(stored.name())
+                .map(entry -> codec.decode(stored, entry.value().payload()))
                 .isPresent();
     }
 
     private @Nullable V load(K key) {
         Draft<K, V> done =
-                run(
+                runUnconditionally(
                         key,
                         true,
                         draft -> {
@@ -110,7 +112,7 @@ public final class EntryUpdates<K, V> implements AutoCloseable {
     /** Writes a value, whatever the entry has. */
     public void put(K key, V value) {
         if (!isPlain()) {
-            change(key, draft -> draft.put(value));
+            runUnconditionally(key, store.writesThrough(), draft -> draft.put(value));
             return;
         }
         putPlainly(key, value);
@@ -120,16 +122,36 @@ public final class EntryUpdates<K, V> implements AutoCloseable {
     /** Removes an entry; returns whether it had a value. */
     public boolean remove(K key) {
         if (!isPlain()) {
-            return change(key, Draft::remove).found() != null;
+            return removal(key).found() != null;
         }
         boolean removed = removePlainly(key);
         link.region().awaitPeers();
         return removed;
     }
 
+    /** Removes all entries, without a word to the writer or the listeners. */
+    public void clear() {
+        early.clear(link.region());
+    }
+
+    /** Removes an entry without decoding it. */
+    Draft<K, V> removal(K key) {
+        return runUnconditionally(key, store.writesThrough(), Draft::remove);
+    }
+
     /** Returns whether a put or removal needs nothing of the entry before it. */
     boolean isPlain() {
-        return plainWrites && lifetimes.isEternal() && !listeners.hasSynchronous();
+        return plainWrites
+                && lifetimes.isEternal()
+                && !listeners.hasSynchronous()
+                && early.isSettled()
+                && !isEarly();
+    }
+
+    /** Waits for the node, and returns whether it is too early for an agreement. */
+    boolean isEarly() {
+        link.region();
+        return early.areDue();
     }
 
     void putPlainly(K key, V value) {
@@ -148,15 +170,10 @@ public final class EntryUpdates<K, V> implements AutoCloseable {
         return removed;
     }
 
-    /** Makes a change, and returns the draft that took effect. */
-    public Draft<K, V> change(K key, Consumer<Draft<K, V>> decision) {
-        return run(key, store.writesThrough(), decision);
-    }
-
-    /** Makes a change that also counts as a hit or a miss. */
+    /** Makes a change that counts as a hit or a miss, and returns the draft that took effect. */
     public Draft<K, V> readAndChange(K key, Consumer<Draft<K, V>> decision) {
         long start = counters.start();
-        Draft<K, V> done = change(key, decision);
+        Draft<K, V> done = run(key, store.writesThrough(), decision);
         counters.read(done.found() != null, start);
         return done;
     }
@@ -183,11 +200,39 @@ public final class EntryUpdates<K, V> implements AutoCloseable {
         return result.get();
     }
 
-    private Draft<K, V> run(K key, boolean claims, Consumer<Draft<K, V>> decision) {
+    private Draft<K, V> runUnconditionally(K key, boolean claims, Consumer<Draft<K, V>> decision) {
         long start = counters.start();
         StoredKey stored = codec.key(key);
+        if (!isEarly()) {
+            return runAgreed(key, stored, claims, decision);
+        }
+        CacheClient region = link.region();
+        Turns.Turn turn = turns.take(stored.name());
+        try (turn) {
+            Draft<K, V> draft = draft(region, key, stored, false);
+            draft.early = true;
+            decision.accept(draft);
+            if (store.writesThrough() && draft.changes()) {
+                writeThrough(region, draft);
+            } else {
+                apply(region, draft);
+            }
+            finish(draft, start);
+            return draft;
+        }
+    }
+
+    private Draft<K, V> run(K key, boolean claims, Consumer<Draft<K, V>> decision) {
+        StoredKey stored = codec.key(key);
+        return link.agreed(() -> runAgreed(key, stored, claims, decision));
+    }
+
+    private Draft<K, V> runAgreed(
+            K key, StoredKey stored, boolean claims, Consumer<Draft<K, V>> decision) {
+        long start = counters.start();
         CacheClient region = link.region();
         try (Turns.Turn turn = turns.take(stored.name())) {
+            early.settle(region, stored.name());
             if (claims) {
                 turn.claim(region, Duration.ZERO);
             } else {
@@ -236,11 +281,7 @@ public final class EntryUpdates<K, V> implements AutoCloseable {
                 () ->
                         agreed
                                 ? region.apply(stored.name(), EntryChange.keep()).found()
-                                : copy(region, stored));
-    }
-
-    private static Optional<Value> copy(CacheClient region, StoredKey key) {
-        return region.entry(key.name()).map(CacheEntry::value);
+                                : region.get(stored.name()));
     }
 
     private void writeThrough(CacheClient region, Draft<K, V> draft) {
@@ -285,7 +326,16 @@ public final class EntryUpdates<K, V> implements AutoCloseable {
         EntryChange change =
                 !conditional ? wanted : seen == null ? wanted.ifAbsent() : wanted.ifEqual(seen);
         ChangeResult result =
-                listeners.marked(draft.expired, () -> region.apply(draft.stored.name(), change));
+                listeners.marked(
+                        draft.expired,
+                        () ->
+                                draft.early
+                                        ? early.apply(
+                                                region,
+                                                draft.stored.name(),
+                                                change,
+                                                draft.action == Draft.Action.LOAD)
+                                        : region.apply(draft.stored.name(), change));
         if (!conditional) {
             draft.rebase(result.found());
         }
@@ -315,7 +365,10 @@ public final class EntryUpdates<K, V> implements AutoCloseable {
         draft.written = draft.encoded();
         EntryChange change = EntryChange.put(draft.written);
         change = created == null ? change : change.createdLifetime(created);
-        return updated == null ? change : change.updatedLifetime(updated);
+        if (updated != null) {
+            return change.updatedLifetime(updated);
+        }
+        return creates || lifetimes.isEternal() ? change.renewed() : change;
     }
 
     /** Counts an applied draft, and tells the synchronous listeners. */
@@ -350,6 +403,7 @@ public final class EntryUpdates<K, V> implements AutoCloseable {
 
     @Override
     public void close() {
+        early.close();
         store.close();
         lifetimes.close();
     }

@@ -17,7 +17,7 @@ final class ProcessedEntry<K, V> implements MutableEntry<K, V> {
         this.draft = draft;
         this.codec = codec;
         this.store = store;
-        draft.value = draft.found();
+        draft.value = draft.current();
         mayLoad = draft.value == null && store.readsThrough();
     }
 

@@ -8,7 +8,7 @@ import io.mpreg.api.MpregException;
 import io.mpreg.api.Payload;
 import io.mpreg.api.cache.EntryEvent;
 import io.mpreg.api.cache.GuardedRegions;
-import io.mpreg.api.topic.SlowConsumerPolicy;
+import io.mpreg.api.topic.Subscription;
 import io.mpreg.jcache.codec.EntryCodec;
 import io.mpreg.jcache.codec.StoredKey;
 import io.mpreg.jcache.link.RegionLink;
@@ -42,6 +42,7 @@ public final class CacheListeners<K, V> implements AutoCloseable {
     private final RegionLink link;
     private final EntryCodec<K, V> codec;
     private final Warnings failures;
+    private final Warnings gaps;
     private final String mark = "jcache-" + UUID.randomUUID();
     private final List<RegisteredListener<K, V>> all = new CopyOnWriteArrayList<>();
     private volatile List<RegisteredListener<K, V>> synchronous = List.of();
@@ -53,6 +54,11 @@ public final class CacheListeners<K, V> implements AutoCloseable {
         this.link = link;
         this.codec = codec;
         this.failures = new Warnings(ErrorCode.EXECUTION_FAILED, cache, "a listener has failed");
+        this.gaps =
+                new Warnings(
+                        ErrorCode.LIMIT_REACHED,
+                        cache,
+                        "a listener has missed a run of events, and subscribes again");
     }
 
     /** Adds a listener. It gets the events of a node that comes later. */
@@ -90,21 +96,27 @@ public final class CacheListeners<K, V> implements AutoCloseable {
     }
 
     private void follow(RegisteredListener<K, V> listener, MpregClient client) {
-        listener.follow(
-                client,
-                next ->
-                        next.topics()
-                                .<Payload>subscribe(
-                                        EntryEvent.subscription(link.name())
-                                                .onSlow(SlowConsumerPolicy.DROP_OLDEST),
-                                        Payload.class,
-                                        message ->
-                                                link.node()
-                                                        .inContext(
-                                                                () ->
-                                                                        received(
-                                                                                listener,
-                                                                                message))));
+        listener.follow(client, next -> subscribe(listener, next));
+    }
+
+    private Subscription subscribe(RegisteredListener<K, V> listener, MpregClient client) {
+        Subscription subscription =
+                client.topics()
+                        .<Payload>subscribe(
+                                EntryEvent.subscription(link.name()),
+                                Payload.class,
+                                message ->
+                                        link.node().inContext(() -> received(listener, message)));
+        subscription
+                .ended()
+                .exceptionally(
+                        failure -> {
+                            gaps.add(String.valueOf(failure.getMessage()));
+                            listener.forget(client);
+                            link.resubscribe();
+                            return null;
+                        });
+        return subscription;
     }
 
     private void received(RegisteredListener<K, V> listener, Message<Payload> message) {

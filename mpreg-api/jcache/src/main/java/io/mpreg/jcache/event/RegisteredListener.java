@@ -46,6 +46,13 @@ final class RegisteredListener<K, V> {
         }
     }
 
+    /** Notes that the node has ended the subscription of a client. */
+    synchronized void forget(MpregClient ended) {
+        if (client == ended) {
+            client = null;
+        }
+    }
+
     void tell(MpregEntryEvent<K, V> event) {
         List<CacheEntryEvent<? extends K, ? extends V>> one = List.of(event);
         EventType type = event.getEventType();

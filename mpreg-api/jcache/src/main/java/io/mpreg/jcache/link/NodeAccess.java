@@ -4,6 +4,7 @@ import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregAccessException;
 import io.mpreg.api.MpregClient;
 import io.mpreg.api.MpregException;
+import io.mpreg.api.MpregUnavailableException;
 import io.mpreg.api.cache.CacheClient;
 import io.mpreg.client.ClientThreads;
 import io.mpreg.client.ConnectionState;
@@ -11,10 +12,12 @@ import io.mpreg.client.MpregClients;
 import io.mpreg.client.NodeFinder;
 import io.mpreg.client.RemoteMpregClient;
 import io.mpreg.jcache.settings.ManagerSettings;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,12 +26,15 @@ import org.jspecify.annotations.Nullable;
  * <p><b>Threads.</b> Thread-safe.
  */
 public final class NodeAccess implements AutoCloseable {
+    private static final Duration RETRY = Duration.ofSeconds(1);
+
     private final ManagerSettings settings;
     private final ClassLoader loader;
     private final @Nullable NodeFinder finder;
     private final ClientThreads threads = ClientThreads.own();
     private final List<Runnable> observers = new CopyOnWriteArrayList<>();
     private volatile @Nullable RemoteMpregClient remote;
+    private volatile boolean joinOutwaited;
     private boolean closed;
 
     /** Creates the access; the loader is the context of the application's callbacks. */
@@ -54,6 +60,42 @@ public final class NodeAccess implements AutoCloseable {
     /** Returns whether {@link #client} returns without waiting. */
     boolean hasClient() {
         return finder == null || finder.current().isPresent();
+    }
+
+    /** Returns whether the node in this JVM has yet to join its cluster after its start. */
+    public boolean isJoining() {
+        return finder != null && finder.isJoining();
+    }
+
+    /**
+     * Makes a change that needs the cluster's agreement. Once one has waited in vain for the node's
+     * join, the next ones fail at once, so that the waits of a starting application do not add up.
+     */
+    <T> T agreed(Supplier<T> change) {
+        if (joinOutwaited) {
+            if (isJoining()) {
+                throw notJoined(null);
+            }
+            joinOutwaited = false;
+        }
+        try {
+            return change.get();
+        } catch (MpregUnavailableException e) {
+            if (!isJoining()) {
+                throw e;
+            }
+            joinOutwaited = true;
+            throw notJoined(e);
+        }
+    }
+
+    private static MpregException notJoined(@Nullable MpregException cause) {
+        return MpregException.of(
+                ErrorCode.UNAVAILABLE,
+                "the node has not joined its cluster yet, and this operation needs the other nodes; a"
+                        + " server may join only after its applications have started, so call it later",
+                Map.of(),
+                cause);
     }
 
     private MpregException noNode() {
@@ -95,19 +137,29 @@ public final class NodeAccess implements AutoCloseable {
 
     /** Runs an action whenever a node may have come; returns a handle that ends this. */
     Runnable onNode(Runnable action) {
-        Runnable later =
-                () -> {
-                    try {
-                        execute(action);
-                    } catch (MpregException closedOrBusy) {
-                        // The next operation does the same.
-                    }
-                };
+        Runnable later = () -> offer(action);
         if (finder != null) {
             return finder.onChange(later);
         }
         observers.add(later);
         return () -> observers.remove(later);
+    }
+
+    /** Runs a task on one of the manager's threads after a delay, unless the manager closes. */
+    public void after(Duration delay, Runnable task) {
+        try {
+            threads.after(delay, () -> offer(task));
+        } catch (RejectedExecutionException managerClosed) {
+            // Its caches have closed, and need the task no longer.
+        }
+    }
+
+    private void offer(Runnable task) {
+        try {
+            execute(task);
+        } catch (MpregException closedOrBusy) {
+            after(RETRY, task);
+        }
     }
 
     /** Runs a task on one of the manager's threads. */

@@ -8,8 +8,10 @@ import io.mpreg.api.MpregUnavailableException;
 import io.mpreg.api.cache.CacheClient;
 import io.mpreg.api.cache.RegionSpec;
 import io.mpreg.jcache.settings.ManagerSettings;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -45,6 +47,25 @@ public final class RegionLink implements AutoCloseable {
     /** Returns the region's name. */
     public String name() {
         return name;
+    }
+
+    /** Returns the settings that the cache declares. */
+    public RegionSpec spec() {
+        return spec;
+    }
+
+    /** Makes a change that needs the other nodes, unless the region can do without them. */
+    public <T> T agreed(Supplier<T> change) {
+        return spec.mode() == RegionSpec.Mode.LOCAL
+                        || spec.withoutMajority() == RegionSpec.WithoutMajority.SERVE
+                ? change.get()
+                : node.agreed(change);
+    }
+
+    /** Gives the subscriber the client again, because a subscription has ended. */
+    public void resubscribe() {
+        attached = null;
+        node.after(Duration.ZERO, this::attachInBackground);
     }
 
     /** Returns the manager's access to the node. */
@@ -99,6 +120,8 @@ public final class RegionLink implements AutoCloseable {
             attachIfPresent();
         } catch (MpregException e) {
             failures.add(e.toString());
+        } catch (IllegalStateException managerClosed) {
+            // Its listeners have closed too.
         }
     }
 
