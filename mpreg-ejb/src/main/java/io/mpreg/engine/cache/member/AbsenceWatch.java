@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  * </pre>
  *
  * <p>A greeting reveals the missed messages of its sender. Nobody reveals those of a peer that is
- * gone.
+ * gone. A region that never evicts withholds nothing; its readers wait for the recovery instead.
  *
  * <p><b>Threads.</b> Thread-safe. Its lock comes before those of the cache.
  */
@@ -66,6 +66,9 @@ final class AbsenceWatch {
 
     /** The future that readers wait for after a nap; null if they are not to wait. */
     private volatile @Nullable CompletableFuture<Void> waking;
+
+    /** The future that readers of regions that never evict wait for after a sleep; or null. */
+    private volatile @Nullable CompletableFuture<Void> recovery;
 
     // Guarded by this.
     private final Set<String> ungreeted = new HashSet<>();
@@ -108,6 +111,20 @@ final class AbsenceWatch {
         }
     }
 
+    /** Returns whether {@link #awaitRecovery} would wait. */
+    boolean isAwaited() {
+        return recovery != null;
+    }
+
+    /** Waits for the recovery from a sleep. After one wait in vain, no reader waits for it. */
+    void awaitRecovery(Duration limit) {
+        CompletableFuture<Void> recovered = recovery;
+        if (recovered != null) {
+            peers.cluster().await(recovered, limit);
+            stopWaiting(recovered);
+        }
+    }
+
     /** Returns whether the node has slept, and has not yet recovered from that. */
     boolean isBackFromSleep() {
         review();
@@ -133,6 +150,9 @@ final class AbsenceWatch {
             }
             if (slept) {
                 backFromSleep = true;
+                if (recovery == null) {
+                    recovery = new CompletableFuture<>();
+                }
                 peers.electorate().acquainted(false);
                 recover(before);
             } else if (paused) {
@@ -167,6 +187,9 @@ final class AbsenceWatch {
     private synchronized void stopWaiting(CompletableFuture<Void> awake) {
         if (waking == awake) {
             waking = null;
+        }
+        if (recovery == awake) {
+            recovery = null;
         }
         awake.complete(null);
     }
@@ -234,6 +257,7 @@ final class AbsenceWatch {
                 schedulePoll();
             } else {
                 backFromSleep = false;
+                Optional.ofNullable(recovery).ifPresent(this::stopWaiting);
                 release();
             }
         }
@@ -256,5 +280,6 @@ final class AbsenceWatch {
 
     void close() {
         closed = true;
+        Optional.ofNullable(recovery).ifPresent(this::stopWaiting);
     }
 }

@@ -206,6 +206,16 @@ public final class MemberCache implements KeyCoordination {
     }
 
     @Override
+    public boolean isRecovering() {
+        return absences.isAwaited();
+    }
+
+    @Override
+    public void awaitRecovery() {
+        absences.awaitRecovery(joinTime);
+    }
+
+    @Override
     public <R> RegionWriter.Changed<R> change(
             Region region,
             String key,

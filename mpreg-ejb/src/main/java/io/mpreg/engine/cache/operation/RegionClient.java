@@ -436,6 +436,11 @@ public final class RegionClient implements CacheClient, RegionDifferences, Clust
 
     @Override
     public boolean readsBlock() {
+        Region region = core.keys().isRecovering() ? known() : null;
+        return (region != null && !region.evicts()) || lacksEntries();
+    }
+
+    private boolean lacksEntries() {
         // The results of functions are read on threads that must not wait.
         if (!core.keys().isStarting() || name.equals(Cacheability.REGION)) {
             return false;
@@ -446,7 +451,7 @@ public final class RegionClient implements CacheClient, RegionDifferences, Clust
 
     /** Lets a node that has just started fetch the region. */
     private void awaitEntries() {
-        if (readsBlock()) {
+        if (lacksEntries()) {
             core.keys().awaitEntries(name, context.caller().origin() == Caller.Origin.REMOTE);
             core.ensureOpen();
         }
@@ -475,6 +480,9 @@ public final class RegionClient implements CacheClient, RegionDifferences, Clust
     private void checkAwake(@Nullable Region region) {
         if (region != null && region.isShared()) {
             core.keys().checkAwake();
+            if (!region.evicts()) {
+                core.keys().awaitRecovery();
+            }
         }
     }
 

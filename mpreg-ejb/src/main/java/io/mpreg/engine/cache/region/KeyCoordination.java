@@ -55,6 +55,14 @@ public interface KeyCoordination {
      */
     default void checkAwake() {}
 
+    /** Returns whether {@link #awaitRecovery} would wait. */
+    default boolean isRecovering() {
+        return false;
+    }
+
+    /** Waits for a limited time until the node has the changes that it missed in a long pause. */
+    default void awaitRecovery() {}
+
     /** Runs {@link Region#change}; in a shared region, on the latest entry of all nodes. */
     default <R> RegionWriter.Changed<R> change(
             Region region,

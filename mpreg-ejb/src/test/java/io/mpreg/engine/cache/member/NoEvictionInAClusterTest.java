@@ -67,6 +67,18 @@ class NoEvictionInAClusterTest {
     }
 
     @Test
+    void aReadAfterAPauseWaitsForTheChangesThatTheNodeHasMissed() {
+        write("c", 2);
+        caches.pass(100);
+        caches.network.pause("c");
+        caches.pass(6000);
+        caches.on("a").remove("c0");
+        caches.network.resume("c");
+        assertThat(caches.on("c").contains("c0")).isFalse();
+        assertThat(caches.on("c").contains("c1")).isTrue();
+    }
+
+    @Test
     void aPauseMakesNoReadMiss() {
         write("c", 1);
         caches.pass(100);

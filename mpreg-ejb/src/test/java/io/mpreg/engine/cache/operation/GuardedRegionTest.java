@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.mpreg.api.MpregAccessException;
 import io.mpreg.api.cache.AtomicOperation;
 import io.mpreg.api.cache.CacheClient;
+import io.mpreg.api.cache.EntryChange;
 import io.mpreg.api.cache.GuardedRegions;
 import io.mpreg.api.cache.PutOptions;
 import io.mpreg.api.cache.RegionSpec;
@@ -15,6 +16,7 @@ import io.mpreg.engine.cache.CacheTestSettings;
 import io.mpreg.engine.cache.spi.CacheEvent;
 import io.mpreg.engine.cache.spi.RegionChange;
 import io.mpreg.engine.gate.Caller;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
@@ -54,6 +56,8 @@ class GuardedRegionTest {
                     region -> region.putAll(Map.of(KEY, 2), PutOptions.NONE),
                     region -> region.atomic(KEY, AtomicOperation.INCREMENT, null, 1),
                     region -> region.structure(KEY, StructureType.COUNTER, "get", Map.of()),
+                    region -> region.apply(KEY, EntryChange.keep()),
+                    region -> region.touch(KEY, Duration.ZERO),
                     region -> region.remove(KEY),
                     region -> region.invalidate(KEY),
                     region -> region.invalidatePattern("#"),
