@@ -14,6 +14,9 @@ final class HotSlots {
     private static final int MAX_LENGTH = 1 << 17;
     private static final int MIN_LENGTH = 1 << 6;
 
+    /** The least positions for each slot of the store. With one, a third of the keys collide. */
+    private static final int POSITIONS_PER_SLOT = 4;
+
     /** The 32-bit golden ratio, which spreads hashes. */
     private static final int SPREAD = 0x9E3779B9;
 
@@ -49,7 +52,7 @@ final class HotSlots {
      */
     void add(EntrySlot slot, long size) {
         AtomicReferenceArray<@Nullable EntrySlot> slots = table;
-        if (slots.length() < size && slots.length() < MAX_LENGTH) {
+        if (slots.length() < POSITIONS_PER_SLOT * size && slots.length() < MAX_LENGTH) {
             slots = new AtomicReferenceArray<>(length(size));
             table = slots;
         }
@@ -63,7 +66,7 @@ final class HotSlots {
 
     private static int length(long size) {
         int length = MIN_LENGTH;
-        while (length < 2 * size && length < MAX_LENGTH) {
+        while (length < POSITIONS_PER_SLOT * size && length < MAX_LENGTH) {
             length <<= 1;
         }
         return length;

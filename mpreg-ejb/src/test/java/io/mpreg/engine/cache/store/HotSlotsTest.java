@@ -189,6 +189,17 @@ class HotSlotsTest {
         }
     }
 
+    @Test
+    void fewSlotsShareAPositionWhenTheStoreIsAboutToOutgrowTheTable() {
+        HotSlots row = new HotSlots();
+        row.add(slot("first"), 2_048);
+        EntrySlot[] slots = new EntrySlot[4_096];
+        Arrays.setAll(slots, i -> slot(Long.toHexString(new SplittableRandom(i).nextLong())));
+        Arrays.stream(slots).forEach(slot -> row.add(slot, slots.length));
+        assertThat(Arrays.stream(slots).filter(s -> row.find(s.key()) == s).count())
+                .isGreaterThan(3_500);
+    }
+
     private EntrySlot slot(String key) {
         return new EntrySlot(entry(key, 1), 4, 4);
     }
