@@ -6,8 +6,8 @@
     <feature>sessionCache-1.0</feature>
   </featureManager>
 
-  <!-- Holds back the end of an answer until its session is written, unless the application sends it itself. -->
-  <webContainer invokeFlushAfterService="false"/>
+  <!-- Otherwise the search for expired sessions begins before the node runs. In seconds. -->
+  <httpSession delayInvalidationAlarmDuringServerStartup="60"/>
 
   <!-- So high that the node's memory is the limit, which a rolling restart can change. -->
   <variable name="sessions.limits" defaultValue="max-entries=100000000 max-bytes=64GiB"/>
@@ -20,6 +20,6 @@
                 mpreg.prefix="mpreg.guarded.mpreg-sessions."
                 mpreg.region="mode=REPLICATED policy=NO_EVICTION without-majority=SERVE ttl=0 ${sessions.limits}"
                 mpreg.object-filter="java.lang.*;java.util.*;!*"
-                mpreg.wait="60s"/>
+                mpreg.wait="30s"/>
   </httpSessionCache>
 </server>
