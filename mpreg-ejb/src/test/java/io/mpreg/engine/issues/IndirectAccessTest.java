@@ -8,6 +8,9 @@ import io.mpreg.api.Message;
 import io.mpreg.api.MpregAccessException;
 import io.mpreg.api.MpregClient;
 import io.mpreg.api.Payload;
+import io.mpreg.api.cache.EntryChange;
+import io.mpreg.api.cache.EntryEvent;
+import io.mpreg.api.cache.GuardedRegions;
 import io.mpreg.api.codec.Codecs;
 import io.mpreg.api.queue.ConsumerSpec;
 import io.mpreg.api.queue.QueueBinding;
@@ -149,6 +152,24 @@ class IndirectAccessTest {
         assertThat(Fields.of(Json.parse(seen.get(0).payload().bytes())).fields()).isEmpty();
         assertThat(Fields.of(Json.parse(seen.get(1).payload().bytes())).text("value"))
                 .isEqualTo("DATA");
+    }
+
+    @Test
+    void theChangesOfEntriesReachOnlyThoseWhoMayReadTheRegion() {
+        List<EntryEvent> seen = new ArrayList<>();
+        ann.topics()
+                .<Payload>subscribe(
+                        SubscriptionSpec.of("mpreg.cache.changes.*"),
+                        Payload.class,
+                        message -> seen.add(EntryEvent.of(message)));
+        for (String region : List.of("secret.r", GuardedRegions.prefix("test") + "r", "theirs")) {
+            for (String node : List.of("a", "b")) {
+                nodes.client(node).cache(region).apply("k", EntryChange.put(node));
+            }
+        }
+        settle();
+        assertThat(seen).extracting(EntryEvent::region).containsExactly("theirs", "theirs");
+        assertThat(seen.get(1).oldValue()).contains(Payload.json("\"a\""));
     }
 
     private void connect(String node, String user) {

@@ -45,8 +45,8 @@ import org.jspecify.annotations.Nullable;
  * <pre>
  * the earlier write    apply
  * is the latest        repeats it, and keeps its result
- * loses to another     changes the key again
- * is superseded        keeps its result if it was confirmed; otherwise the effect is unknown
+ * was the first, lost  changes the key again
+ * otherwise            keeps its result if it was confirmed; otherwise the effect is unknown
  * </pre>
  *
  * <p>An unconfirmed write may appear later. It loses against every write of a later ballot, and a
@@ -82,9 +82,21 @@ final class KeyAgreement<R> {
         RESERVED
     }
 
-    /** A write of this change under an earlier ballot. */
+    /**
+     * A write of this change under an earlier ballot.
+     *
+     * @param stamp empty if its tombstone was forgotten at once
+     * @param first whether no write of this change came before it
+     */
     private record Earlier<R>(
-            WriteStamp stamp, RegionWriter.Changed<R> changed, boolean confirmed) {}
+            Optional<WriteStamp> stamp,
+            RegionWriter.Changed<R> changed,
+            boolean first,
+            boolean confirmed) {
+        boolean is(WriteStamp other) {
+            return stamp.filter(other::same).isPresent();
+        }
+    }
 
     /**
      * The state of the key after the step <i>apply</i>.
@@ -102,7 +114,7 @@ final class KeyAgreement<R> {
     private final CompletableFuture<RegionWriter.Changed<R>> result = new CompletableFuture<>();
     private final long deadline;
     private volatile @Nullable Earlier<R> earlier;
-    private volatile boolean superseded;
+    private volatile boolean undecidable;
 
     KeyAgreement(
             Services services,
@@ -294,7 +306,8 @@ final class KeyAgreement<R> {
                                 earlier =
                                         own == null
                                                 ? null
-                                                : new Earlier<>(own.stamp(), own.changed(), true);
+                                                : new Earlier<>(
+                                                        own.stamp(), own.changed(), true, true);
                                 throw KeyPromises.overtaken();
                             }
                             return applied.changed();
@@ -368,29 +381,19 @@ final class KeyAgreement<R> {
         keyLock.lock();
         try {
             Earlier<R> own = earlier;
-            boolean present =
-                    own != null
-                            && keys.writes(key).stream()
-                                    .anyMatch(write -> write.stamp().same(own.stamp()));
-            boolean wins = own != null && keys.winner(key).filter(own.stamp()::same).isPresent();
-            if (own != null && !present && !own.confirmed()) {
-                superseded = true;
+            Earlier<R> kept = own == null || isVoid(own, keys) ? null : own;
+            if (kept != null && !kept.confirmed() && keys.winner(key).filter(kept::is).isEmpty()) {
+                undecidable = true;
                 throw KeyPromises.overtaken();
             }
-            Earlier<R> kept = wins || !present ? own : null;
             RegionWriter.Changed<R> changed =
                     change(keys, ballot, kept).orElseThrow(KeyPromises::overtaken);
             boolean effect = changed.effect() != RegionWriter.Effect.NONE;
             if (kept != null) {
                 changed = kept.changed();
-                earlier =
-                        kept.confirmed()
-                                ? kept
-                                : new Earlier<>(keys.winner(key).orElseThrow(), changed, false);
-            } else if (effect) {
-                earlier = new Earlier<>(keys.winner(key).orElseThrow(), changed, false);
-            } else if (own != null) {
-                earlier = new Earlier<>(own.stamp(), own.changed(), false);
+            }
+            if ((own != null || effect) && (kept == null || !kept.confirmed())) {
+                earlier = new Earlier<>(keys.winner(key), changed, own == null, false);
             }
             return new Applied<>(
                     changed, effect || ballot.rewrites(), keys.fingerprint(key), keys.time(key));
@@ -398,6 +401,16 @@ final class KeyAgreement<R> {
             keyLock.unlock();
             Correlation.leave(before);
         }
+    }
+
+    /**
+     * Returns whether a write has lost to another before any change has built on it. Of a later
+     * write that is not known, because a change may have built on the first.
+     */
+    private boolean isVoid(Earlier<R> own, ReplicatedKeys keys) {
+        return own.first()
+                && keys.winner(id.key()).filter(own::is).isEmpty()
+                && keys.writes(id.key()).stream().anyMatch(write -> own.is(write.stamp()));
     }
 
     /** Runs the change, or only repeats the key's entry if an earlier result is kept. */
@@ -419,7 +432,7 @@ final class KeyAgreement<R> {
     }
 
     private void retry(Throwable failure) {
-        if (superseded
+        if (undecidable
                 || result.isDone()
                 || region.isRemoved()
                 || services.platform().clock().nanos() - deadline >= 0) {

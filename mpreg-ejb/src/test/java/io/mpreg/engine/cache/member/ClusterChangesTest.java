@@ -188,7 +188,7 @@ class ClusterChangesTest {
         on("a").apply("k", remove());
         List.of("x", "y", "z").forEach(on("a")::remove);
         on("a").apply("k", put(2));
-        assertThat(on("a").apply("k", remove()).applied()).isTrue();
+        assertThat(on("a").apply("k", remove().ifEqual(2)).applied()).isTrue();
     }
 
     @ParameterizedTest

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Conditional writes and removals among whole nodes are linearizable, mostly in a default region,
- * while one node at a time is cut off, paused, crashes or restarts.
+ * while one node at a time is cut off, paused, loses messages, crashes or restarts.
  */
 class CompareAndSetSimulationTest {
     private static final List<String> NODES = List.of("a", "b", "c");
@@ -108,7 +108,8 @@ class CompareAndSetSimulationTest {
         }
 
         private void fault(String victim, int lasts) {
-            switch (random.nextInt(6)) {
+            switch (random.nextInt(7)) {
+                case 6 -> loseBatches(victim);
                 case 0 -> network.isolate(victim);
                 case 1 -> network.cutOneWay(victim, victim.equals("a") ? "b" : "a");
                 case 2 -> {
@@ -133,6 +134,16 @@ class CompareAndSetSimulationTest {
                 }
             }
             around(lasts, network::heal);
+        }
+
+        /**
+         * Loses some of what a node sends for a moment, so that its changes need several ballots.
+         */
+        private void loseBatches(String victim) {
+            network.intercept(
+                    (from, to, batch) ->
+                            from.equals(victim) && random.nextInt(3) == 0 ? null : batch);
+            around(50, () -> network.intercept((from, to, batch) -> batch));
         }
 
         /** Returns whether the operation had a result. */

@@ -2,19 +2,26 @@ package io.mpreg.engine.cache.member;
 
 import static io.mpreg.api.cache.AtomicOperation.INCREMENT;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
+import io.mpreg.api.MpregTimeoutException;
+import io.mpreg.api.cache.AtomicOperation;
 import io.mpreg.api.cache.CacheClient;
 import io.mpreg.api.cache.EntryChange;
 import io.mpreg.api.cache.RegionSpec;
 import io.mpreg.engine.cache.cluster.protocol.WriteRecordCodec;
 import io.mpreg.engine.cache.spi.KeyRef;
+import io.mpreg.engine.cluster.SimulatedNetwork;
 import io.mpreg.engine.node.SimulatedNodes;
 import io.mpreg.wire.bin.BinaryReader;
 import io.mpreg.wire.bin.BinaryWriter;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -120,6 +127,47 @@ class ReservedBallotsTest {
         assertThat(increment("b")).isEqualTo(3);
         nodes.network().resume("a");
         assertThat(increment("a")).isEqualTo(4);
+    }
+
+    @Test
+    void aWriteThatAnotherHasBuiltOnIsNotMadeAgainWhenItsRepetitionLoses() {
+        start("a", "b", "c");
+        on("a").atomic("s", AtomicOperation.APPEND, null, "first ");
+        SimulatedNetwork network = nodes.network();
+        AtomicInteger writes = new AtomicInteger();
+        Set<String> unanswered = new HashSet<>();
+        network.intercept(
+                (from, to, batch) -> {
+                    if (!from.equals("a")) {
+                        return to.equals("a") && unanswered.remove(from) ? null : batch;
+                    }
+                    int write =
+                            new String(batch, StandardCharsets.ISO_8859_1).contains("once")
+                                    ? writes.incrementAndGet()
+                                    : 0;
+                    if (write == 1 || write == 2) {
+                        unanswered.add(to);
+                    }
+                    if (write == 3) {
+                        network.time().schedule(Duration.ZERO, () -> network.pause("a"));
+                        network.time()
+                                .schedule(
+                                        Duration.ofSeconds(5),
+                                        () -> {
+                                            on("b").atomic(
+                                                            "s",
+                                                            AtomicOperation.APPEND,
+                                                            null,
+                                                            "other ");
+                                            network.resume("a");
+                                        });
+                    }
+                    return write == 3 || write == 4 ? null : batch;
+                });
+        Throwable failure =
+                catchThrowable(() -> on("a").atomic("s", AtomicOperation.APPEND, null, "once "));
+        assertThat(on("b").get("s", String.class)).contains("first once other ");
+        assertThat(failure).isInstanceOf(MpregTimeoutException.class);
     }
 
     @Test
