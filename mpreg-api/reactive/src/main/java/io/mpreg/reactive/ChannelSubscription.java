@@ -2,6 +2,7 @@ package io.mpreg.reactive;
 
 import io.mpreg.reactive.IncomingSettings.FromQueue;
 import io.mpreg.reactive.IncomingSettings.FromTopics;
+import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;
 import org.eclipse.microprofile.reactive.messaging.Message;
 import org.jspecify.annotations.Nullable;
@@ -35,15 +36,15 @@ final class ChannelSubscription implements Subscription {
     ChannelSubscription(Channels channels, IncomingSettings settings) {
         this.channels = channels;
         this.settings = settings;
-        loop = new SignalLoop(channels.threads(), this::step);
+        loop = new SignalLoop(channels.threads(), Duration.ZERO, this::step);
         source =
                 settings.origin() instanceof FromQueue queue
-                        ? new QueueSource(channels, settings, queue, loop::signal)
+                        ? new QueueSource(channels, settings, queue, loop)
                         : new TopicSource(
                                 channels,
                                 settings,
                                 ((FromTopics) settings.origin()).subscription(),
-                                loop::signal);
+                                loop);
     }
 
     void open(Subscriber<? super Message<?>> target) {

@@ -31,7 +31,7 @@ import org.eclipse.microprofile.config.Config;
  */
 record IncomingSettings(String description, Origin origin, Type type, int prefetch) {
 
-    private static final int DEFAULT_PREFETCH = 64;
+    private static final int DEFAULT_PREFETCH = 256;
 
     /** The place from which a channel gets its messages. */
     sealed interface Origin {}

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
@@ -40,6 +41,8 @@ final class OutgoingChannel implements Subscriber<Message<?>> {
      * its limit has room for some and not for others, so that they would overtake each other.
      */
     private static final long CAUTION_MS = 10_000;
+
+    private static final Duration LINGER = Duration.ofMillis(2);
 
     private final Channels channels;
     private final OutgoingSettings settings;
@@ -81,7 +84,7 @@ final class OutgoingChannel implements Subscriber<Message<?>> {
         ChannelThreads threads = channels.threads();
         target = new ChannelTarget(channels, settings);
         credit = new UpstreamCredit(channels, settings.maxInFlight());
-        loop = new SignalLoop(threads, this::step);
+        loop = new SignalLoop(threads, LINGER, this::step);
         pause =
                 new RetryPause(
                         threads,

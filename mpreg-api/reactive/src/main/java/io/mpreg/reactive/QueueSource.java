@@ -35,14 +35,15 @@ final class QueueSource implements MessageSource {
     private final Channels channels;
     private final IncomingSettings settings;
     private final FromQueue origin;
-    private final Runnable signal;
+    private final SignalLoop loop;
     private final ChannelWarning unreachable;
     private final ChannelWarning unconverted;
     private final RetryPause pause;
 
-    // Guarded by this. Together they have at most the prefetch.
+    // Guarded by this. The first two together have at most the prefetch.
     private final Deque<Held> waiting = new ArrayDeque<>();
     private final Set<Held> handedOver = new LinkedHashSet<>();
+    private final ReadAhead ahead;
 
     private volatile @Nullable PullConsumer<Value> consumer;
     private volatile boolean starting = true;
@@ -63,11 +64,12 @@ final class QueueSource implements MessageSource {
         }
     }
 
-    QueueSource(Channels channels, IncomingSettings settings, FromQueue origin, Runnable signal) {
+    QueueSource(Channels channels, IncomingSettings settings, FromQueue origin, SignalLoop loop) {
         this.channels = channels;
         this.settings = settings;
         this.origin = origin;
-        this.signal = signal;
+        ahead = new ReadAhead(settings.prefetch());
+        this.loop = loop;
         ChannelThreads threads = channels.threads();
         unreachable =
                 new ChannelWarning(
@@ -81,7 +83,7 @@ final class QueueSource implements MessageSource {
                         threads,
                         settings.description()
                                 + " has made dead letters of payloads that do not fit");
-        pause = new RetryPause(threads, signal, unreachable);
+        pause = new RetryPause(threads, loop::signal, unreachable);
     }
 
     @Override
@@ -154,10 +156,12 @@ final class QueueSource implements MessageSource {
         return queues.openPull(origin.consumer(), Value.class);
     }
 
-    /* While messages wait, few places are not worth a request. */
     private synchronized int room() {
-        int room = settings.prefetch() - waiting.size() - handedOver.size();
-        return waiting.isEmpty() || 2 * room >= settings.prefetch() ? room : 0;
+        if (!waiting.isEmpty()) {
+            return 0;
+        }
+        return Math.min(
+                ahead.next(channels.threads().millis()), settings.prefetch() - handedOver.size());
     }
 
     private void take(PullConsumer<Value> open, int room) {
@@ -182,13 +186,22 @@ final class QueueSource implements MessageSource {
                                 failedTake = ChannelWarning.unwrap(failure);
                             }
                             taking = false;
-                            signal.run();
+                            if (failure == null) {
+                                loop.signalHere();
+                            } else {
+                                loop.signal();
+                            }
                         });
     }
 
     private void arrived(List<Delivery<Value>> deliveries, DeliveryLeases keeper) {
         synchronized (this) {
-            deliveries.forEach(delivery -> waiting.add(new Held(delivery, keeper.open(delivery))));
+            int largest = 0;
+            for (Delivery<Value> delivery : deliveries) {
+                waiting.add(new Held(delivery, keeper.open(delivery)));
+                largest = Math.max(largest, delivery.payload().weight());
+            }
+            ahead.arrived(deliveries.size(), largest, channels.threads().millis());
         }
         if (closed) {
             close();
@@ -226,10 +239,14 @@ final class QueueSource implements MessageSource {
     }
 
     private void forget(Held held) {
+        boolean wasFull;
         synchronized (this) {
+            wasFull = handedOver.size() >= settings.prefetch();
             handedOver.remove(held);
         }
-        signal.run();
+        if (wasFull || closed) {
+            loop.signal();
+        }
     }
 
     /** Acknowledges a delivery, or rejects it with a refusal. Only the first settlement counts. */

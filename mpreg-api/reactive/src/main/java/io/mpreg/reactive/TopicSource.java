@@ -33,7 +33,7 @@ final class TopicSource implements MessageSource {
     private final IncomingSettings settings;
     private final SubscriptionSpec spec;
     private final String id = UUID.randomUUID().toString();
-    private final Runnable signal;
+    private final SignalLoop loop;
     private final ChannelWarning dropped;
     private final ChannelWarning unprocessed;
     private final RetryPause pause;
@@ -50,11 +50,11 @@ final class TopicSource implements MessageSource {
     private @Nullable Subscription subscription;
 
     TopicSource(
-            Channels channels, IncomingSettings settings, SubscriptionSpec spec, Runnable signal) {
+            Channels channels, IncomingSettings settings, SubscriptionSpec spec, SignalLoop loop) {
         this.channels = channels;
         this.settings = settings;
         this.spec = spec.id(id).credit(settings.prefetch());
-        this.signal = signal;
+        this.loop = loop;
         ChannelThreads threads = channels.threads();
         String channel = settings.description();
         dropped =
@@ -67,7 +67,7 @@ final class TopicSource implements MessageSource {
         pause =
                 new RetryPause(
                         threads,
-                        signal,
+                        loop::signal,
                         new ChannelWarning(
                                 threads, channel + " has no subscription and keeps trying"));
     }
@@ -120,7 +120,7 @@ final class TopicSource implements MessageSource {
                         (none, failure) -> {
                             if (failure != null) {
                                 endedBy = ChannelWarning.unwrap(failure);
-                                signal.run();
+                                loop.signal();
                             }
                         });
         if (closed) {
@@ -166,7 +166,7 @@ final class TopicSource implements MessageSource {
             waiting.add(message);
             credit = Math.max(0, credit - 1);
         }
-        signal.run();
+        loop.signalHere();
     }
 
     private void grant(Subscription open) {

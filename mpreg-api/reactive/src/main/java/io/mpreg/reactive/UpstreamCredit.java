@@ -1,5 +1,6 @@
 package io.mpreg.reactive;
 
+import java.time.Duration;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
@@ -27,7 +28,7 @@ final class UpstreamCredit {
         this.channels = channels;
         this.places = places;
         free = new AtomicInteger(places);
-        loop = new SignalLoop(channels.threads(), this::request);
+        loop = new SignalLoop(channels.threads(), Duration.ZERO, this::request);
     }
 
     void open(Subscription subscription) {

@@ -14,7 +14,7 @@ import org.reactivestreams.Subscriber;
 import org.reactivestreams.Subscription;
 
 /** A subscriber whose demand and settlements the test decides. */
-final class Downstream implements Subscriber<Message<?>> {
+class Downstream implements Subscriber<Message<?>> {
 
     final BlockingQueue<Message<?>> arrived = new LinkedBlockingQueue<>(100_000);
     final CompletableFuture<Void> ended = new CompletableFuture<>();

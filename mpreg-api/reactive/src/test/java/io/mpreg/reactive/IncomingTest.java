@@ -18,6 +18,8 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.eclipse.microprofile.reactive.messaging.Message;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Incoming channels. */
 class IncomingTest extends ChannelCase {
@@ -180,6 +182,35 @@ class IncomingTest extends ChannelCase {
 
         stop.get();
         await().until(() -> stats().acknowledged() == 1 && stats().inFlight() == 0);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"queue", "topic"})
+    void aStopDoesNotOutwaitItsGraceForAMethodThatHangs(String kind) throws Exception {
+        name += kind;
+        Channels channels = channels(int.class);
+        CompletableFuture<Void> entered = new CompletableFuture<>();
+        CompletableFuture<Void> leave = new CompletableFuture<>();
+        Downstream hanging =
+                new Downstream() {
+                    @Override
+                    public void onNext(Message<?> message) {
+                        entered.complete(null);
+                        leave.join();
+                    }
+                };
+        channels.incoming(ChannelConfig.of(name, kind + "=" + name)).subscribe(hanging);
+        hanging.subscription.request(1);
+        await().until(() -> !channels.missesPublications());
+        send(List.of(1));
+        other.topics().publish(name, 1);
+        entered.get();
+
+        channels.stop(Duration.ZERO);
+
+        await().until(() -> other.queues().browse(name, 10).size() == 1);
+        leave.complete(null);
+        hanging.ended.get();
     }
 
     @Test

@@ -4,14 +4,18 @@ import static java.util.Objects.requireNonNull;
 
 import io.mpreg.api.Guarantee;
 import io.mpreg.api.MpregClient;
+import io.mpreg.api.queue.ConsumerSpec;
 import io.mpreg.api.queue.Delivery;
 import io.mpreg.api.queue.QueueMessage;
 import io.mpreg.api.topic.Publication;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Semaphore;
 
-/** The work by listeners of the injected client, with the node's defaults. */
+/** The work by listeners of the injected client. */
 final class PlainWay implements Way {
+
+    /** The default of the connector. */
+    private static final int PREFETCH = 256;
 
     private final MpregClient mpreg;
     private final Semaphore heard = new Semaphore(0);
@@ -19,8 +23,16 @@ final class PlainWay implements Way {
     /** Starts the listeners, whose queues exist. */
     PlainWay(MpregClient mpreg) {
         this.mpreg = mpreg;
-        mpreg.queues().consume("api.consume", Item.class, Delivery::ack);
-        mpreg.queues().consume("api.process", Item.class, this::process);
+        mpreg.queues()
+                .<Item>consume(
+                        ConsumerSpec.of("api.consume").prefetch(PREFETCH),
+                        Item.class,
+                        Delivery::ack);
+        mpreg.queues()
+                .consume(
+                        ConsumerSpec.of("api.process").prefetch(PREFETCH),
+                        Item.class,
+                        this::process);
         mpreg.topics().subscribe("api.topic", Item.class, message -> heard.release());
     }
 
