@@ -232,7 +232,7 @@ public interface CacheClient {
      * nodes. Those that share the entry follow.
      *
      * <p>The entry lives up to 1/64 longer than asked for. Calls within that margin change nothing,
-     * so every read may make one.
+     * so every read may make one. A new lifetime starts the entry's count of hits again.
      *
      * @param timeToLive the lifetime; 0 for no limit
      * @return whether the key has an entry on this node
