@@ -149,6 +149,7 @@ public final class SessionsWorkload implements Workload {
                 series(metrics, "requests_per_s", provider).add(busy.requestsPerSecond());
                 series(metrics, "request_cpu_us", provider).add(busy.processorMicros());
                 series(metrics, "latency_p50_us", provider).add(alone.medianMicros());
+                series(metrics, "rested_latency_p50_us", provider).add(Shoppers.afterRest(cluster));
             }
             Collections.reverse(order);
         }
@@ -192,9 +193,9 @@ public final class SessionsWorkload implements Workload {
                 throw new UsageException("--set nodes takes 2 or more: one server shares nothing");
             }
             return new Plan(
-                    options.number("rounds", quick ? 3 : 5, 1000),
+                    options.number("rounds", quick ? 2 : 5, 1000),
                     Math.round(1e3 * options.seconds("seconds", quick ? 0.4 : 1.6)),
-                    Math.round(1e3 * options.seconds("warm-up", quick ? 3 : 48)),
+                    Math.round(1e3 * options.seconds("warm-up", quick ? 3 : 40)),
                     nodes,
                     options.number("connections", 16, MAX_CONNECTIONS),
                     options.number("port", PORT));

@@ -25,6 +25,11 @@ final class Shoppers implements Closeable {
     /** The sessions of all connections: enough for each node to own its share. */
     private static final int SESSIONS = 64;
 
+    /**
+     * A pause as between a person's clicks. It outlasts MPREG's short cut for a repeated change.
+     */
+    private static final long REST_MS = 1500;
+
     private final ProviderCluster cluster;
     private final int sessions;
     private final List<CartConnection> connections = new ArrayList<>();
@@ -46,6 +51,24 @@ final class Shoppers implements Closeable {
             Turn turn = shoppers.measure(ms);
             shoppers.endElsewhere();
             return turn;
+        }
+    }
+
+    /**
+     * Returns the median microseconds of one connection's requests to sessions that have rested.
+     */
+    static double afterRest(ProviderCluster cluster) throws IOException, InterruptedException {
+        try (Shoppers shoppers = new Shoppers(cluster, SESSIONS)) {
+            shoppers.open(1);
+            TimeUnit.MILLISECONDS.sleep(REST_MS);
+            Series micros = new Series();
+            for (Cart cart : shoppers.carts.get(0)) {
+                long start = System.nanoTime();
+                shoppers.connections.get(0).change(cart);
+                micros.add((System.nanoTime() - start) / 1e3);
+            }
+            shoppers.endElsewhere();
+            return micros.median();
         }
     }
 
