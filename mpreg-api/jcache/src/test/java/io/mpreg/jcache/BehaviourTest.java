@@ -12,6 +12,8 @@ import java.math.BigDecimal;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -133,16 +135,43 @@ class BehaviourTest extends OneNodeCase {
     }
 
     @Test
-    void aWriterIsCalledOnceAlthoughAnotherClientChangesTheEntry() {
+    void aWriterIsCalledOnceAlthoughTheEntryGoesMeanwhile() {
         Database database = new Database();
         Cache<Object, Object> cache = managers.local().createCache("once", database.behind());
         cache.put("k", "a");
-        database.afterCall = () -> region("once").put("k", "foreign");
+        database.afterCall = () -> region("once").invalidate("k");
 
-        assertThat(cache.replace("k", "a", "b")).isTrue();
+        assertThat(cache.getAndReplace("k", "b")).isEqualTo("a");
 
         assertThat(database.written).containsExactly("a", "b");
-        assertThat(cache.get("k")).isEqualTo("b");
+        assertThat(cache.containsKey("k")).isTrue();
+    }
+
+    @Test
+    void aChangeThatPassesTheClaimIsNotLostAndTheWriterEndsWithTheValueOfTheCache() {
+        Database database = new Database();
+        Cache<Object, Object> cache = managers.local().createCache("passed", database.behind());
+        Deque<String> rivals = new ArrayDeque<>();
+        cache.put("k", "a");
+        database.afterCall =
+                () ->
+                        Optional.ofNullable(rivals.poll())
+                                .ifPresent(value -> region("passed").put("k", value));
+
+        rivals.add("x");
+        cache.invoke(
+                "k",
+                (entry, none) -> {
+                    entry.setValue(entry.getValue() + "+");
+                    return null;
+                });
+        assertThat(cache.get("k")).isEqualTo("x+");
+        rivals.add("y");
+        assertThat(cache.replace("k", "x+", "b")).isFalse();
+        rivals.add("z");
+        assertThat(cache.getAndReplace("k", "c")).isEqualTo("z");
+
+        assertThat(database.written).containsExactly("a", "a+", "x+", "b", "y", "c");
     }
 
     @Test

@@ -2,6 +2,7 @@ package io.mpreg.jcache;
 
 import io.mpreg.api.MpregClient;
 import io.mpreg.api.codec.Codecs;
+import io.mpreg.api.spi.BridgePublication;
 import io.mpreg.api.spi.NodeRegistry;
 import io.mpreg.config.NodeConfiguration;
 import io.mpreg.engine.cluster.spi.Group;
@@ -27,11 +28,21 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
 /** A node on real threads and the real clock, with a TCP port on the loopback address. */
 final class RealNode implements AutoCloseable {
+    /** Makes all threads, as a server does, so that none inherits an application's class loader. */
+    private static final ExecutorService MAKER =
+            Executors.newSingleThreadExecutor(
+                    task -> {
+                        Thread thread = new Thread(task);
+                        thread.setDaemon(true);
+                        return thread;
+                    });
+
     private final ExecutorService workers = Executors.newCachedThreadPool(RealNode::daemon);
     private final ThreadTimers timers = new ThreadTimers(RealNode::daemon);
     private final Platform platform =
@@ -62,7 +73,7 @@ final class RealNode implements AutoCloseable {
     }
 
     static Thread daemon(Runnable task) {
-        Thread thread = new Thread(task);
+        Thread thread = CompletableFuture.supplyAsync(() -> new Thread(task), MAKER).join();
         thread.setDaemon(true);
         return thread;
     }
@@ -71,6 +82,11 @@ final class RealNode implements AutoCloseable {
     RealNode publish() {
         NodeRegistry.publish(node);
         return this;
+    }
+
+    /** Offers it to applications with their own API classes. */
+    BridgePublication bridge() {
+        return BridgePublication.publish(node);
     }
 
     /** Returns another application's client. */

@@ -7,6 +7,7 @@ import io.mpreg.api.Value;
 import io.mpreg.api.cache.CacheClient;
 import io.mpreg.api.cache.ChangeResult;
 import io.mpreg.api.cache.EntryChange;
+import io.mpreg.api.codec.Codecs;
 import io.mpreg.jcache.codec.EntryCodec;
 import io.mpreg.jcache.codec.StoredKey;
 import io.mpreg.jcache.event.CacheListeners;
@@ -213,7 +214,8 @@ public final class EntryUpdates<K, V> implements AutoCloseable {
             draft.early = true;
             decision.accept(draft);
             if (store.writesThrough() && draft.changes()) {
-                writeThrough(region, draft);
+                tellWriter(draft, null);
+                enforce(region, draft);
             } else {
                 apply(region, draft);
             }
@@ -239,14 +241,19 @@ public final class EntryUpdates<K, V> implements AutoCloseable {
                 turn.respectLine(region);
             }
             Draft<K, V> draft = draft(region, key, stored, claims);
+            Draft<K, V> told = null;
             for (int lost = 1; ; lost++) {
                 long began = System.nanoTime();
                 decision.accept(draft);
-                if (store.writesThrough() && draft.changes()) {
-                    writeThrough(region, draft);
-                    break;
+                boolean writes = store.writesThrough() && draft.changes();
+                if (writes) {
+                    tellWriter(draft, told);
+                    told = draft;
+                } else if (told != null) {
+                    restoreWriter(draft);
+                    told = null;
                 }
-                ChangeResult result = apply(region, draft);
+                ChangeResult result = writes ? applyWritten(region, draft) : apply(region, draft);
                 if (result.applied()) {
                     break;
                 }
@@ -284,29 +291,57 @@ public final class EntryUpdates<K, V> implements AutoCloseable {
                                 : region.get(stored.name()));
     }
 
-    private void writeThrough(CacheClient region, Draft<K, V> draft) {
-        if (draft.action == Draft.Action.PUT) {
-            // A value that cannot be stored must not reach the writer.
-            draft.encoded();
-            store.write(
-                    writer ->
-                            writer.write(
-                                    new MpregEntry<>(
-                                            draft.key, Objects.requireNonNull(draft.value))));
-        } else {
-            store.write(writer -> writer.delete(draft.key));
+    /** Calls the writer, unless an earlier attempt has told it the same. */
+    private void tellWriter(Draft<K, V> draft, @Nullable Draft<K, V> told) {
+        if (draft.action == Draft.Action.REMOVE) {
+            if (told == null || told.action != Draft.Action.REMOVE) {
+                store.write(writer -> writer.delete(draft.key));
+            }
+            return;
         }
-        enforce(region, draft);
+        // A value that cannot be stored must not reach the writer.
+        Payload payload = draft.encoded();
+        if (told == null || told.action != Draft.Action.PUT || !told.encoded().equals(payload)) {
+            V value = Objects.requireNonNull(draft.value);
+            store.write(writer -> writer.write(new MpregEntry<>(draft.key, value)));
+        }
+    }
+
+    /**
+     * Gives the writer the entry's value, because a change that it has got does not take effect.
+     */
+    private void restoreWriter(Draft<K, V> draft) {
+        V value = draft.found();
+        if (value != null) {
+            store.write(writer -> writer.write(new MpregEntry<>(draft.key, value)));
+        }
     }
 
     /** Applies a draft whatever has happened to the entry since, because the writer has it. */
     void enforce(CacheClient region, Draft<K, V> draft) {
+        for (ChangeResult result = applyWritten(region, draft);
+                !result.applied();
+                result = applyWritten(region, draft)) {
+            draft.rebase(result.found());
+        }
+    }
+
+    /**
+     * Applies a draft that the writer has. It loses only to another value, whose writer has not
+     * waited: another client, or one for which the claim was evicted or had lapsed.
+     */
+    private ChangeResult applyWritten(CacheClient region, Draft<K, V> draft) {
         try {
-            for (ChangeResult result = apply(region, draft);
-                    !result.applied();
-                    result = apply(region, draft)) {
-                draft.rebase(result.found());
+            ChangeResult result = apply(region, draft);
+            if (result.applied() || result.found().isPresent()) {
+                return result;
             }
+            Payload seen = draft.payload();
+            draft.rebase(Optional.empty());
+            result = apply(region, draft);
+            draft.rebase(
+                    Optional.ofNullable(seen).map(payload -> new Value(payload, Codecs.plain())));
+            return result;
         } catch (MpregException refused) {
             try {
                 // The old value is stale now.

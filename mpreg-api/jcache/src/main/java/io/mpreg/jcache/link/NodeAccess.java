@@ -32,6 +32,7 @@ public final class NodeAccess implements AutoCloseable {
     private final ClassLoader loader;
     private final @Nullable NodeFinder finder;
     private final ClientThreads threads = ClientThreads.own();
+    private final long createdAt = threads.millis();
     private final List<Runnable> observers = new CopyOnWriteArrayList<>();
     private volatile @Nullable RemoteMpregClient remote;
     private volatile boolean joinOutwaited;
@@ -54,7 +55,17 @@ public final class NodeAccess implements AutoCloseable {
             return known != null ? known : connect();
         }
         MpregClient found = finder.current().orElse(null);
-        return found != null ? found : finder.await(settings.patience()).orElseThrow(this::noNode);
+        return found != null ? found : await(finder);
+    }
+
+    /* A server deploys the node and its applications side by side. */
+    private MpregClient await(NodeFinder local) {
+        long starting =
+                local.hasFound()
+                        ? 0
+                        : createdAt + settings.startTime().toMillis() - threads.millis();
+        Duration patience = Duration.ofMillis(Math.max(settings.patience().toMillis(), starting));
+        return local.await(patience).orElseThrow(() -> noNode(patience));
     }
 
     /** Returns whether {@link #client} returns without waiting. */
@@ -98,11 +109,11 @@ public final class NodeAccess implements AutoCloseable {
                 cause);
     }
 
-    private MpregException noNode() {
+    private static MpregException noNode(Duration patience) {
         return MpregException.of(
                 ErrorCode.UNAVAILABLE,
                 "this JVM has had no node for "
-                        + settings.patience().toMillis()
+                        + patience.toMillis()
                         + " ms (mpreg.wait); deploy mpreg.ear in this server, or give the cache manager"
                         + " the URL of a node elsewhere");
     }

@@ -211,6 +211,11 @@ public final class ManagerSettings {
         return patience;
     }
 
+    /** Returns the time after the manager's creation in which its server may still start a node. */
+    public Duration startTime() {
+        return text(WAIT).isEmpty() ? Duration.ofMinutes(1) : Duration.ZERO;
+    }
+
     /** Returns whether puts and removals may bypass the nodes' agreement. */
     public boolean plainWrites() {
         return plainWrites;
