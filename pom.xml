@@ -23,6 +23,7 @@
     <module>mpreg-api/jms</module>
     <module>mpreg-api/rar</module>
     <module>mpreg-api/jcache</module>
+    <module>mpreg-api/sessions</module>
     <module>mpreg-api/reactive</module>
     <module>it</module>
   </modules>

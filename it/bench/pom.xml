@@ -37,6 +37,12 @@
       <artifactId>mpreg-jcache</artifactId>
       <version>${project.version}</version>
     </dependency>
+    <dependency>
+      <groupId>io.mpreg</groupId>
+      <artifactId>mpreg-sessions</artifactId>
+      <version>${project.version}</version>
+      <scope>runtime</scope>
+    </dependency>
     <!-- Built before, and started by the integration tests. -->
     <dependency>
       <groupId>io.mpreg</groupId>

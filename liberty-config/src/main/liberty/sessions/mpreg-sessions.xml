@@ -1,10 +1,14 @@
 <?xml version="1.0" encoding="UTF-8"?>
 <!-- Keeps the HTTP sessions of all applications in MPREG (docs/how-to/sessions.md).
-     Put this file in configDropins/defaults, and mpreg-jcache.jar in the folder of the library "mpreg". -->
+     Put this file in configDropins/defaults, and mpreg-jcache.jar and mpreg-sessions.jar in the folder of the library "mpreg". -->
 <server>
   <featureManager>
     <feature>sessionCache-1.0</feature>
+    <feature>bells-1.0</feature>
   </featureManager>
+
+  <!-- Writes a session before the response ends. Liberty would write it afterwards. -->
+  <bell id="mpreg-sessions" libraryRef="mpreg" service="jakarta.servlet.ServletContainerInitializer"/>
 
   <!-- Otherwise the search for expired sessions begins before the node runs. In seconds. -->
   <httpSession delayInvalidationAlarmDuringServerStartup="60"/>

@@ -12,6 +12,7 @@ import io.mpreg.bench.WebArchive;
 import io.mpreg.bench.Workload;
 import io.mpreg.bench.report.Lines;
 import io.mpreg.bench.report.Series;
+import io.mpreg.bench.server.BuildTree;
 import io.mpreg.bench.server.NodeSpec;
 import io.mpreg.bench.server.Servers;
 import java.io.IOException;
@@ -24,6 +25,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The cost of a request that changes its HTTP session, with each provider behind Open Liberty's
@@ -101,14 +103,17 @@ public final class SessionsWorkload implements Workload {
     private void configure(JCacheProvider peer, ProviderCluster cluster, Path folder)
             throws IOException, InterruptedException {
         String library =
-                peer.jars(root).stream()
+                Stream.concat(
+                                peer.jars(root).stream(),
+                                Stream.of(new BuildTree(root).sessionFilter()))
                         .map("<file name=\"%s\"/>"::formatted)
                         .collect(Collectors.joining("", "<library id=\"peer\">", "</library>"));
         String uri = peer.uri(root).map(" uri=\"%s\""::formatted).orElse("");
         String dropIn =
                 Files.readString(root.resolve(DROP_IN))
                         .replaceFirst("(?s)<properties .*?/>", "")
-                        .replace("libraryRef=\"mpreg\"", "libraryRef=\"peer\"" + uri)
+                        .replace("libraryRef=\"mpreg\"", "libraryRef=\"peer\"")
+                        .replace("<httpSessionCache", "<httpSessionCache" + uri)
                         .replace("</server>", library + "</server>");
         Path file = Files.writeString(folder.resolve("peer-sessions.xml"), dropIn);
         for (NodeSpec spec : cluster.specs()) {

@@ -62,6 +62,13 @@ public record BuildTree(Path root) {
                 root.resolve("mpreg-api/jcache/target"), "mpreg-jcache-[0-9.]*(-SNAPSHOT)?\\.jar");
     }
 
+    /** The jar of the filter that writes an HTTP session before the response ends. */
+    public Path sessionFilter() {
+        return only(
+                root.resolve("mpreg-api/sessions/target"),
+                "mpreg-sessions-[0-9.]*(-SNAPSHOT)?\\.jar");
+    }
+
     /** Returns the shipped drop-in that keeps the HTTP sessions of Open Liberty in MPREG. */
     Path sessions() {
         return root.resolve("liberty-config/src/main/liberty/sessions");

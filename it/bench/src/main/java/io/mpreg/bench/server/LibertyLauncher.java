@@ -55,6 +55,7 @@ final class LibertyLauncher implements Launcher {
         }
         if (setup.sessions()) {
             Folders.replace(tree.cacheProvider(), server.resolve("mpreg/mpreg-jcache.jar"));
+            Folders.replace(tree.sessionFilter(), server.resolve("mpreg/mpreg-sessions.jar"));
             Folders.copy(tree.sessions(), defaults(spec));
         }
         if (setup.profile() == ServerSetup.Profile.LEAN) {

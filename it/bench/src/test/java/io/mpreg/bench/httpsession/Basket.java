@@ -3,6 +3,7 @@ package io.mpreg.bench.httpsession;
 import java.io.IOException;
 import java.io.ObjectOutputStream;
 import java.io.Serializable;
+import java.util.concurrent.locks.LockSupport;
 
 /** An attribute of the application's own class, which it changes in place. */
 public final class Basket implements Serializable {
@@ -13,9 +14,16 @@ public final class Basket implements Serializable {
     /** Whether the server dies when it writes this basket. */
     transient boolean fatal;
 
+    /** Whether the next write takes long enough for a request to overtake it. */
+    transient boolean slow;
+
     private void writeObject(ObjectOutputStream out) throws IOException {
         if (fatal) {
             Runtime.getRuntime().halt(1);
+        }
+        if (slow) {
+            slow = false;
+            LockSupport.parkNanos(300_000_000);
         }
         out.defaultWriteObject();
     }

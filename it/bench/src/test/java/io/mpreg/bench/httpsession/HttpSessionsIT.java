@@ -41,6 +41,8 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * A plain servlet application on two Open Liberty servers with the shipped drop-in for sessions.
@@ -69,15 +71,7 @@ class HttpSessionsIT {
             this.application = application;
         }
 
-        /** Sends a request, and waits until the server has written the session. */
         String ask(int node, String step) throws IOException, InterruptedException {
-            String answer = send(node, step);
-            // Liberty writes after its answer, but before it takes the connection's next request.
-            get(node, "health/live", "");
-            return answer;
-        }
-
-        String send(int node, String step) throws IOException, InterruptedException {
             HttpResponse<String> response = get(node, application + "/" + step, cookie);
             assertThat(response.statusCode()).as(response.body()).isEqualTo(200);
             if (cookie.isEmpty()) {
@@ -101,9 +95,7 @@ class HttpSessionsIT {
         List<Path> wars =
                 List.of(
                         war.writeTo(folder.resolve("shop.war")),
-                        war.writeTo(folder.resolve("kiosk.war")),
-                        war.type(WriteBeforeAnswer.class.getName())
-                                .writeTo(folder.resolve("till.war")));
+                        war.writeTo(folder.resolve("kiosk.war")));
         Path reaper =
                 Files.writeString(
                         folder.resolve("reaper.xml"),
@@ -168,13 +160,19 @@ class HttpSessionsIT {
     @Order(1)
     void requestsAlternateBetweenTheServers() throws Exception {
         Visitor plain = new Visitor("shop");
-        Visitor hasty = new Visitor("till");
         for (int visit = 1; visit <= 30; visit++) {
             assertThat(plain.ask(visit % 2, "visit")).isEqualTo(visit + " " + 10 * visit);
         }
-        for (int visit = 1; visit <= 30; visit++) {
-            assertThat(hasty.send(visit % 2, "visit")).isEqualTo(visit + " " + 10 * visit);
-        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"visit", "length", "close", "stream", "forward", "async", "redirect"})
+    @Order(1)
+    void aSlowWriteEndsBeforeTheResponse(String end) throws Exception {
+        Visitor visitor = new Visitor("shop");
+        visitor.ask(0, "visit");
+        assertThat(get(0, "shop/" + end + "?slow", visitor.cookie).statusCode()).isIn(200, 302);
+        assertThat(visitor.ask(1, "visit")).isEqualTo("3 30");
     }
 
     @Test
@@ -258,9 +256,9 @@ class HttpSessionsIT {
 
     @Test
     @Order(6)
-    void withTheListenerAChangeThatIsNotWrittenIsNotAnswered() throws Exception {
-        Visitor visitor = new Visitor("till");
+    void aChangeThatIsNotWrittenIsNotAnswered() throws Exception {
+        Visitor visitor = new Visitor("shop");
         visitor.ask(0, "visit");
-        assertThatIOException().isThrownBy(() -> visitor.send(0, "crash"));
+        assertThatIOException().isThrownBy(() -> visitor.ask(0, "crash"));
     }
 }

@@ -1,0 +1,61 @@
+package io.mpreg.sessions;
+
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpSession;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The write of a request's session to its cache, by Liberty's {@code IBMSession.sync()}. That
+ * interface is in no Maven artifact for Jakarta EE 10, so it is called by name.
+ *
+ * <p><b>Threads.</b> For the thread that works on the request.
+ */
+record SessionWrite(HttpServletRequest request) implements Runnable {
+    private static final System.Logger LOG = System.getLogger(SessionWrite.class.getName());
+
+    private static final ClassValue<Optional<Method>> SYNC =
+            new ClassValue<>() {
+                @Override
+                protected Optional<Method> computeValue(Class<?> type) {
+                    return Stream.of(type.getMethods())
+                            .filter(
+                                    one ->
+                                            one.getName().equals("sync")
+                                                    && one.getParameterCount() == 0)
+                            .findFirst();
+                }
+            };
+
+    @Override
+    public void run() {
+        HttpSession session = session();
+        Method sync = session == null ? null : SYNC.get(session.getClass()).orElse(null);
+        if (sync == null) {
+            return;
+        }
+        try {
+            sync.invoke(session);
+        } catch (InvocationTargetException e) {
+            // Another request of the user may just have ended the session.
+            if (session() != null) {
+                throw new IllegalStateException("the HTTP session was not stored", e.getCause());
+            }
+        } catch (IllegalAccessException e) {
+            throw new LinkageError("this server does not let a session be written", e);
+        }
+    }
+
+    private @Nullable HttpSession session() {
+        try {
+            return request.getSession(false);
+        } catch (RuntimeException e) {
+            // Liberty refuses the session of another user, so the request has not changed it.
+            LOG.log(System.Logger.Level.DEBUG, "the request has no session to write", e);
+            return null;
+        }
+    }
+}
