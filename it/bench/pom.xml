@@ -120,6 +120,12 @@
       <groupId>org.eclipse.microprofile.reactive.messaging</groupId>
       <artifactId>microprofile-reactive-messaging-api</artifactId>
     </dependency>
+    <dependency>
+      <groupId>org.eclipse.microprofile.reactive-streams-operators</groupId>
+      <artifactId>microprofile-reactive-streams-operators-api</artifactId>
+      <version>${microprofile.reactive.version}</version>
+      <scope>provided</scope>
+    </dependency>
     <!-- Peers -->
     <dependency>
       <groupId>io.nats</groupId>
