@@ -16,6 +16,7 @@ import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
 import java.lang.reflect.WildcardType;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
@@ -208,7 +209,16 @@ record IncomingSettings(String description, Origin origin, Type type, int prefet
      * @throws RuntimeException if it does not fit, or is null, which no stream can carry
      */
     Object convert(Value value) {
-        Object payload = type == byte[].class ? value.payload().bytes().clone() : value.as(type);
+        Object payload;
+        try {
+            payload = type == byte[].class ? value.payload().bytes().clone() : value.as(type);
+        } catch (LinkageError | StackOverflowError e) {
+            throw MpregException.of(
+                    ErrorCode.CONVERSION,
+                    "the payload cannot become a " + type.getTypeName() + ": " + e,
+                    Map.of(),
+                    e);
+        }
         if (payload == null) {
             throw MpregException.of(
                     ErrorCode.CONVERSION, "null cannot become a " + type.getTypeName());

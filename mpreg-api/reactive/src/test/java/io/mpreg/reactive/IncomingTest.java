@@ -81,6 +81,19 @@ class IncomingTest extends ChannelCase {
         assertThat(warnings).singleElement().asString().contains(name, "dead letters", "Order");
     }
 
+    public record Unloadable(int id) {
+        static final int BROKEN = Integer.parseInt("no number");
+    }
+
+    @Test
+    void aTypeThatCannotBeLoadedDoesNotStallTheChannel() {
+        send(List.of(Payload.json("{\"id\":1}"), Payload.json("{\"id\":2}")));
+
+        consume(Unloadable.class, 1);
+
+        assertThat(deadLetters(2)).allMatch(dead -> dead.lastError().contains("Unloadable"));
+    }
+
     @Test
     void aRejectedMessageIsRepeatedUntilItIsADeadLetter() throws Exception {
         send(List.of(1));
