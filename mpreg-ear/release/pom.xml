@@ -32,6 +32,21 @@
     </dependency>
     <dependency>
       <groupId>io.mpreg</groupId>
+      <artifactId>mpreg-jcache</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>io.mpreg</groupId>
+      <artifactId>mpreg-sessions</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>io.mpreg</groupId>
+      <artifactId>mpreg-reactive</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>io.mpreg</groupId>
       <artifactId>mpreg-ear</artifactId>
       <type>ear</type>
     </dependency>
@@ -67,6 +82,9 @@
                 <copy file="${io.mpreg:mpreg-api:jar}" tofile="${folder}/mpreg-api.jar"/>
                 <copy file="${io.mpreg:mpreg-jms:jar}" tofile="${folder}/mpreg-jms.jar"/>
                 <copy file="${io.mpreg:mpreg-jms-rar:rar}" tofile="${folder}/mpreg-jms.rar"/>
+                <copy file="${io.mpreg:mpreg-jcache:jar}" tofile="${folder}/mpreg-jcache.jar"/>
+                <copy file="${io.mpreg:mpreg-sessions:jar}" tofile="${folder}/mpreg-sessions.jar"/>
+                <copy file="${io.mpreg:mpreg-reactive:jar}" tofile="${folder}/mpreg-reactive.jar"/>
                 <copy file="${root}/mpreg-api/target/mpreg-api-${project.version}-javadoc.jar" tofile="${folder}/mpreg-api-javadoc.jar"/>
                 <copy todir="${folder}/bin" flatten="true">
                   <fileset dir="${root}/mpreg-ejb/cli" includes="mpreg,mpreg.cmd,target/mpreg-cli.jar"/>

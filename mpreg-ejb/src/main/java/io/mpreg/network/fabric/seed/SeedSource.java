@@ -17,6 +17,16 @@ public interface SeedSource {
 
     /** Returns a fixed list as a source. */
     static SeedSource of(List<URI> urls) {
-        return () -> urls.stream().map(Seed::of).toList();
+        return new SeedSource() {
+            @Override
+            public List<Seed> find() {
+                return urls.stream().map(Seed::of).toList();
+            }
+
+            @Override
+            public String toString() {
+                return "the seeds of mpreg.cluster.seeds";
+            }
+        };
     }
 }
