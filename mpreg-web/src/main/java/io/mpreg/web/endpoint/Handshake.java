@@ -1,6 +1,7 @@
 package io.mpreg.web.endpoint;
 
 import io.mpreg.network.User;
+import io.mpreg.web.security.SessionlessRequest;
 import jakarta.servlet.FilterChain;
 import jakarta.servlet.ServletException;
 import jakarta.servlet.http.HttpServletRequest;
@@ -50,7 +51,7 @@ public final class Handshake extends ServerEndpointConfig.Configurator {
             throws IOException, ServletException {
         REQUEST.set(request);
         try {
-            chain.doFilter(request, response);
+            chain.doFilter(new SessionlessRequest(request), response);
         } finally {
             REQUEST.remove();
         }

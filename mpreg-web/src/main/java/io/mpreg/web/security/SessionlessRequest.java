@@ -7,11 +7,12 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A request that never creates an HTTP session. Open Liberty asks for one at every WebSocket
- * handshake; it would linger until its timeout and then close the connection.
+ * handshake; it would linger until its timeout and then close the connection. If sessions are kept
+ * in MPREG, a node would also wait for its cluster before it lets a member in.
  */
-class SessionlessRequest extends HttpServletRequestWrapper {
+public class SessionlessRequest extends HttpServletRequestWrapper {
 
-    SessionlessRequest(HttpServletRequest request) {
+    public SessionlessRequest(HttpServletRequest request) {
         super(request);
     }
 
