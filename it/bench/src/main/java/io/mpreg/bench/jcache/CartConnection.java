@@ -63,16 +63,28 @@ final class CartConnection implements Closeable {
         if (!status.startsWith("HTTP/1.1 200")) {
             throw failure(status.strip());
         }
+        boolean chunked = false;
         for (String header = input.line(); !header.isBlank(); header = input.line()) {
+            chunked |= header.strip().equalsIgnoreCase("Transfer-Encoding: chunked");
             if (header.startsWith(SET_COOKIE)) {
                 String cookie = header.substring(SET_COOKIE.length(), header.indexOf(';'));
                 cart.cookie = "Cookie: " + cookie + "\r\n";
             }
         }
-        String changes = input.line();
+        String changes = chunked ? chunkedLine() : input.line();
         if (!changes.equals(Long.toString(cart.changes))) {
             throw failure("'" + changes + "' to " + method + " after " + cart.changes + " changes");
         }
+    }
+
+    /** Reads a body of one line in one chunk, up to the end of the response. */
+    private String chunkedLine() throws IOException {
+        input.skipPast('\n');
+        String line = input.line();
+        if (!input.line().isBlank() || !input.line().equals("0\r") || !input.line().isBlank()) {
+            throw failure("more than the line '" + line + "'");
+        }
+        return line;
     }
 
     private IOException failure(String answer) {
