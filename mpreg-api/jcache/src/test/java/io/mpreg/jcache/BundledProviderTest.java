@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.mpreg.api.MpregClient;
 import io.mpreg.api.spi.BridgePublication;
+import java.io.ObjectStreamClass;
 import java.io.Serializable;
 import java.lang.ref.WeakReference;
 import java.net.URL;
@@ -89,6 +90,9 @@ class BundledProviderTest extends OneNodeCase {
                                                         Arrays.fill(
                                                                 new long[Integer.MAX_VALUE - 8], 0))
                                         .isInstanceOf(OutOfMemoryError.class);
+                                // The JDK drops a cleared entry only when it next fills one.
+                                assertThat(ObjectStreamClass.lookup(Shop.Article.class))
+                                        .isNotNull();
                                 return war.get() == null;
                             });
         }
