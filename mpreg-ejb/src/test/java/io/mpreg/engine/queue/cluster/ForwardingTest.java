@@ -31,10 +31,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 /** Operations on a queue of another node. */
 class ForwardingTest {
@@ -58,6 +60,28 @@ class ForwardingTest {
         }
         assertThat(lab.waiting("c", "q")).hasSize(3);
         assertThat(b.create(QueueSpec.named("q"))).isFalse();
+    }
+
+    @Test
+    @Timeout(60)
+    void aQueueThatIsListedIsNeverSaidNotToExist() {
+        QueueClient a = lab.at("a");
+        for (int round = 0; round < 100; round++) {
+            String name = "q" + round;
+            // Another thread looks at the moment at which the definition arrives.
+            var browsed =
+                    CompletableFuture.supplyAsync(
+                            () -> {
+                                while (!a.list().contains(name)) {
+                                    Thread.onSpinWait();
+                                }
+                                return a.browse(name, 1);
+                            },
+                            task -> new Thread(task).start());
+            lab.create("a", name);
+            assertThat(lab.nodes.blocking(browsed::join)).isEmpty();
+            a.delete(name);
+        }
     }
 
     @Test

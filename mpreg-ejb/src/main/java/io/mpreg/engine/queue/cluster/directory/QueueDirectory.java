@@ -112,6 +112,10 @@ public final class QueueDirectory {
         if (place == null && TemporaryQueue.isTemporary(name)) {
             return locateUnannounced(name);
         }
+        if (place == null && definitions.find(name) != null) {
+            // A definition is listed a moment before it has its place.
+            return QueueLocation.unknown("", "it is taking in the queue's definition; try again");
+        }
         QueueLocation known = place == null ? QueueLocation.ABSENT : place.location();
         boolean trusted =
                 switch (known.state()) {
