@@ -4,9 +4,9 @@ import io.mpreg.api.Ulid;
 import io.mpreg.engine.queue.spi.client.NodeDelivery;
 import io.mpreg.engine.route.UnifiedMessage;
 import java.util.ArrayDeque;
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.List;
-import java.util.Set;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,6 +31,8 @@ final class NameWindow {
 
     private record Marked(long mark, Item item) {}
 
+    private record FirstCopy(String copying, int content) {}
+
     private final ArrayDeque<Item> waiting = new ArrayDeque<>();
     private final ArrayDeque<Marked> marked = new ArrayDeque<>();
 
@@ -42,13 +44,14 @@ final class NameWindow {
     /** The deliveries since the start. */
     private long received;
 
-    private final Set<Ulid> seen = new HashSet<>(0);
+    /** The copy that came first of each message of the past. */
+    private final Map<Ulid, FirstCopy> firstCopies = new HashMap<>(0);
 
     /** Begins the deliveries to a new listener, for which all present ones are replayed. */
     void begin(NameStart next) {
         start = next;
         received = 0;
-        seen.clear();
+        firstCopies.clear();
         for (int left = waiting.size(); left > 0; left--) {
             waiting.add(waiting.remove().asReplayed());
         }
@@ -56,13 +59,20 @@ final class NameWindow {
 
     void add(NodeDelivery delivery, UnifiedMessage message) {
         asked = Math.max(0, asked - 1);
-        boolean repeated =
-                received < start.depth()
-                        && start.past().contains(message.id())
-                        && !seen.add(message.id());
+        boolean repeated = start.past().contains(message.id()) && isSecondCopy(delivery, message);
         boolean replayed = received < start.replays() && message.timestamp() <= start.until();
         waiting.add(new Item(delivery, message, replayed, repeated));
         received++;
+    }
+
+    /* The copy that another node has sent may arrive at any later time. A redelivery is no second copy, and neither is other content under the same id. */
+    private boolean isSecondCopy(NodeDelivery delivery, UnifiedMessage message) {
+        FirstCopy copy =
+                new FirstCopy(
+                        QueuedPublication.copying(delivery.headers()),
+                        message.payload().hashCode());
+        FirstCopy first = firstCopies.computeIfAbsent(message.id(), id -> copy);
+        return !first.copying.equals(copy.copying) && first.content == copy.content;
     }
 
     /**

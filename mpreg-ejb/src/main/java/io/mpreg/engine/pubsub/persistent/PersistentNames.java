@@ -163,17 +163,22 @@ public final class PersistentNames implements AutoCloseable {
     }
 
     private void store(String queue, SubscribeRequest request, List<UnifiedMessage> past) {
+        Ulid copying = shared.ulids.next();
         for (int from = 0; from < past.size(); from += WRITES_AT_ONCE) {
             List<UnifiedMessage> part =
                     past.subList(from, Math.min(past.size(), from + WRITES_AT_ONCE));
             queues.await(
                     Futures.forAll(
-                            part, message -> queues.send(queue, entry(message, request.terms()))));
+                            part,
+                            message ->
+                                    queues.send(queue, entry(message, request.terms(), copying))));
         }
     }
 
-    private SubscriptionQueues.Entry entry(UnifiedMessage message, SubscriptionTerms terms) {
-        return QueuedPublication.entry(message, shared.node.node(), terms.coalesceBy(), PAST);
+    private SubscriptionQueues.Entry entry(
+            UnifiedMessage message, SubscriptionTerms terms, @Nullable Ulid copying) {
+        return QueuedPublication.entry(
+                message, shared.node.node(), terms.coalesceBy(), PAST, copying);
     }
 
     private NameStart start(NameSeats.Seated seated, List<UnifiedMessage> past) {
@@ -290,7 +295,7 @@ public final class PersistentNames implements AutoCloseable {
 
                     @Override
                     public SubscriptionQueues.Entry next() {
-                        return entry(messages.next(), terms);
+                        return entry(messages.next(), terms, null);
                     }
                 };
         queues.restore(name.queue(), seats.definition(name, terms, false), entries);

@@ -23,7 +23,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The format of a publication in a subscription queue. One further header has what a queue does not
  * deliver, separated by blanks: the timestamp, the guarantee, the time to live in milliseconds (0
- * for none), the publisher's node, and for selectors a priority that is not normal.
+ * for none), the publisher's node, and for selectors a priority that is not normal. A copy that a
+ * subscription has stored has the priority in any case, and then the id of that copying.
  */
 final class QueuedPublication {
 
@@ -38,10 +39,26 @@ final class QueuedPublication {
      */
     static SubscriptionQueues.Entry entry(
             UnifiedMessage message, String node, @Nullable String keyHeader, int priority) {
+        return entry(message, node, keyHeader, priority, null);
+    }
+
+    /**
+     * Returns a message as its queue gets it.
+     *
+     * @param copying tells this copy from others in the queue; null if that is not needed
+     */
+    static SubscriptionQueues.Entry entry(
+            UnifiedMessage message,
+            String node,
+            @Nullable String keyHeader,
+            int priority,
+            @Nullable Ulid copying) {
         boolean expires = message.deadline() != UnifiedMessage.NO_DEADLINE;
         long life = expires ? Math.max(1, message.deadline() - message.timestamp()) : 0;
         String fields = message.timestamp() + " " + message.guarantee() + " " + life + " " + node;
-        if (message.priority() != Priority.NORMAL) {
+        if (copying != null) {
+            fields += " " + message.priority() + " " + copying;
+        } else if (message.priority() != Priority.NORMAL) {
             fields += " " + message.priority();
         }
         // A later subscriber may coalesce by another header, which has the same values.
@@ -72,6 +89,12 @@ final class QueuedPublication {
                         .inSeries()
                         .undirected()
                         .canonical());
+    }
+
+    /** Returns the id of the copying that has stored a message; empty if there is none. */
+    static String copying(Headers stored) {
+        String[] fields = stored.get(HEADER).orElseThrow().split(" ");
+        return fields.length > 5 ? fields[5] : "";
     }
 
     /** Returns the publication that a message of a subscription queue stands for. */

@@ -2,21 +2,26 @@ package io.mpreg.engine.pubsub.names;
 
 import static io.mpreg.engine.pubsub.names.NameLab.NAME;
 import static io.mpreg.engine.pubsub.names.NameLab.numbers;
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.mpreg.api.MpregUnavailableException;
 import io.mpreg.api.Payload;
+import io.mpreg.api.Ulid;
 import io.mpreg.api.queue.QueueMessage;
 import io.mpreg.api.queue.QueueSpec;
 import io.mpreg.api.route.RoutePolicy;
 import io.mpreg.api.topic.Publication;
 import io.mpreg.api.topic.SubscriptionSpec;
 import io.mpreg.api.topic.TopicClient;
+import io.mpreg.engine.cluster.SimulatedNetwork;
 import io.mpreg.engine.pubsub.names.NameLab.Listener;
 import io.mpreg.engine.pubsub.spi.BatchedListener;
 import io.mpreg.engine.pubsub.spi.MessageBatch;
+import java.nio.ByteBuffer;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -310,6 +315,55 @@ class NameSubscribersTest {
             assertThat(late.numbers().stream().filter(n -> n % 2 == 0)).isSorted();
             assertThat(late.numbers().stream().filter(n -> n % 2 == 1)).isSorted();
         }
+    }
+
+    @Test
+    void aMessageOfTheBacklogIsNotRepeatedByACopyThatReachesTheQueueLate() {
+        try (NameLab lab = NameLab.ofThree("mpreg.queue.owner-wait", "60s")) {
+            SimulatedNetwork network = lab.nodes.network();
+            TopicClient topics = lab.client("b").topics();
+            for (int n : numbers(0, 100)) {
+                Runnable publish =
+                        () -> {
+                            var unused = topics.publishAsync(Publication.on("t").payload(n));
+                        };
+                network.time().schedule(Duration.ofNanos(n * 250_000L), publish);
+            }
+            // The sends to the queue get no answer, and are repeated long after the subscription.
+            network.intercept((from, to, batch) -> withoutSends(batch));
+            Listener late = lab.instance("a", NAME.backlog(Duration.ofMinutes(1)));
+            network.intercept((from, to, batch) -> batch);
+            lab.pass(30_000);
+
+            assertThat(late.numbers()).isEqualTo(numbers(0, 100));
+        }
+    }
+
+    @Test
+    void otherContentUnderTheIdOfAMessageOfTheBacklogIsDelivered() {
+        try (NameLab lab = NameLab.ofThree()) {
+            TopicClient topics = lab.client("b").topics();
+            Ulid id = topics.publish(Publication.on("t").payload(0)).messageId();
+            Listener late = lab.instance("a", NAME.backlog(Duration.ofMinutes(1)));
+            lab.pass(100);
+            topics.publish(Publication.on("t").payload(1).messageId(id));
+            lab.pass(100);
+
+            assertThat(late.numbers()).containsExactly(0, 1);
+        }
+    }
+
+    private static byte[] withoutSends(byte[] batch) {
+        ByteBuffer in = ByteBuffer.wrap(batch).position(batch[1]);
+        ByteBuffer out = ByteBuffer.allocate(batch.length).put(batch, 0, in.position());
+        while (in.hasRemaining()) {
+            byte[] frame = new byte[4 + in.getChar(in.position() + 2)];
+            in.get(frame);
+            if (!new String(frame, ISO_8859_1).contains("mpreg.publication")) {
+                out.put(frame);
+            }
+        }
+        return Arrays.copyOf(out.array(), out.position());
     }
 
     @Test
