@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 import org.eclipse.microprofile.reactive.messaging.Message;
@@ -144,6 +145,7 @@ class ReactiveStreamsTest {
             private final String name;
             private final long elements;
             private final AtomicLong passed = new AtomicLong();
+            private final AtomicBoolean failed = new AtomicBoolean();
 
             Supplied(
                     Subscriber<? super Message<?>> subscriber,
@@ -158,7 +160,22 @@ class ReactiveStreamsTest {
 
             @Override
             public void onSubscribe(Subscription subscription) {
-                subscriber.onSubscribe(subscription);
+                subscriber.onSubscribe(
+                        new Subscription() {
+                            @Override
+                            public void request(long messages) {
+                                subscription.request(messages);
+                                // The TCK looks for the error only once, whatever its time-out.
+                                if (messages <= 0) {
+                                    ChannelCase.await().until(failed::get);
+                                }
+                            }
+
+                            @Override
+                            public void cancel() {
+                                subscription.cancel();
+                            }
+                        });
             }
 
             @Override
@@ -176,6 +193,7 @@ class ReactiveStreamsTest {
             @Override
             public void onError(Throwable failure) {
                 subscriber.onError(failure);
+                failed.set(true);
             }
 
             @Override
