@@ -81,6 +81,9 @@ class BundledProviderTest extends OneNodeCase {
             WeakReference<ClassLoader> war = deployAndStop();
 
             assertThat(fresh("bundled").get("seen")).isEqualTo("apple");
+            // JDK 17 holds the last record whose equals was linked, so the next deployment has to
+            // come.
+            var unused = deployAndStop();
             await().atMost(Duration.ofMinutes(1))
                     .until(
                             () -> {
