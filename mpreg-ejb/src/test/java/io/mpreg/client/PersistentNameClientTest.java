@@ -26,6 +26,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executor;
@@ -133,6 +134,7 @@ class PersistentNameClientTest {
         assertThat(got.poll(TIMEOUT_S, TimeUnit.SECONDS)).isEqualTo("next 3");
     }
 
+    /* A name is not listed at the moment at which its subscriber leaves. */
     private void awaitKept(int messages) {
         Awaitility.await()
                 .pollInterval(Duration.ofMillis(5))
@@ -140,10 +142,10 @@ class PersistentNameClientTest {
                 .until(
                         () ->
                                 node.exchange()
-                                                .subscriptionViews()
-                                                .mapToInt(SubscriptionView::pending)
-                                                .sum()
-                                        == messages);
+                                        .subscriptionViews()
+                                        .mapToInt(SubscriptionView::pending)
+                                        .reduce(Integer::sum)
+                                        .equals(OptionalInt.of(messages)));
     }
 
     @ParameterizedTest
