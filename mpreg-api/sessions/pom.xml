@@ -21,6 +21,12 @@
 
   <dependencies>
     <dependency>
+      <groupId>io.mpreg</groupId>
+      <artifactId>mpreg-jcache</artifactId>
+      <version>${project.version}</version>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
       <groupId>jakarta.platform</groupId>
       <artifactId>jakarta.jakartaee-api</artifactId>
     </dependency>

@@ -27,7 +27,7 @@ final class SessionFilter implements Filter {
             chain.doFilter(request, response);
             return;
         }
-        SessionWrite write = new SessionWrite(http);
+        SessionWrite write = new SessionWrite(http, answer);
         if (request.getDispatcherType() == DispatcherType.REQUEST) {
             chain.doFilter(new WritingRequest(http, write), new WritingResponse(answer, write));
         } else {

@@ -9,12 +9,18 @@ import java.io.PrintWriter;
 
 /**
  * A response that writes the session before the application can complete it: by a redirect, an
- * error, a content length, or closing its stream.
+ * error, a content length, or closing its stream. It also writes before a flush or a full buffer
+ * sends the status.
  *
  * <p><b>Threads.</b> For the thread that works on the request.
  */
 final class WritingResponse extends HttpServletResponseWrapper {
+    private static final long MAX_BYTES_PER_CHAR = 3;
+
     private final SessionWrite session;
+
+    /** An upper bound of the bytes in the buffer; negative once it may have been full. */
+    private long output;
 
     WritingResponse(HttpServletResponse response, SessionWrite session) {
         super(response);
@@ -82,20 +88,78 @@ final class WritingResponse extends HttpServletResponseWrapper {
     }
 
     @Override
-    public PrintWriter getWriter() throws IOException {
-        PrintWriter target = super.getWriter();
-        return new PrintWriter(target) {
-            @Override
-            public void close() {
-                session.run();
-                super.close();
+    public void flushBuffer() throws IOException {
+        beforeFlush();
+        super.flushBuffer();
+    }
+
+    private void beforeFlush() {
+        if (!isCommitted()) {
+            session.run();
+        }
+    }
+
+    /* A full buffer is sent with the status. The session is written once for that. */
+    private void beforeOutput(long bytes) {
+        if (output >= 0) {
+            output += bytes;
+            if (output >= getBufferSize()) {
+                output = -1;
+                beforeFlush();
             }
-        };
+        }
+    }
+
+    @Override
+    public PrintWriter getWriter() throws IOException {
+        return new Text(super.getWriter());
     }
 
     @Override
     public ServletOutputStream getOutputStream() throws IOException {
         return new Body(super.getOutputStream());
+    }
+
+    private final class Text extends PrintWriter {
+        Text(PrintWriter target) {
+            super(target);
+        }
+
+        @Override
+        public void write(int character) {
+            beforeOutput(MAX_BYTES_PER_CHAR);
+            super.write(character);
+        }
+
+        @Override
+        public void write(char[] text, int offset, int length) {
+            beforeOutput(MAX_BYTES_PER_CHAR * length);
+            super.write(text, offset, length);
+        }
+
+        @Override
+        public void write(String text, int offset, int length) {
+            beforeOutput(MAX_BYTES_PER_CHAR * length);
+            super.write(text, offset, length);
+        }
+
+        @Override
+        public void println() {
+            beforeOutput(MAX_BYTES_PER_CHAR);
+            super.println();
+        }
+
+        @Override
+        public void flush() {
+            beforeFlush();
+            super.flush();
+        }
+
+        @Override
+        public void close() {
+            session.run();
+            super.close();
+        }
     }
 
     private final class Body extends ServletOutputStream {
@@ -107,21 +171,25 @@ final class WritingResponse extends HttpServletResponseWrapper {
 
         @Override
         public void write(int octet) throws IOException {
+            beforeOutput(1);
             target.write(octet);
         }
 
         @Override
         public void write(byte[] bytes, int offset, int length) throws IOException {
+            beforeOutput(length);
             target.write(bytes, offset, length);
         }
 
         @Override
         public void print(String text) throws IOException {
+            beforeOutput(MAX_BYTES_PER_CHAR * String.valueOf(text).length());
             target.print(text);
         }
 
         @Override
         public void flush() throws IOException {
+            beforeFlush();
             target.flush();
         }
 

@@ -107,7 +107,7 @@ class HttpSessionsIT {
                         "liberty",
                         2,
                         Integer.getInteger("port", 9820),
-                        Map.of(),
+                        Map.of("mpreg.node.memory", "20MiB"),
                         Set.of(Application.MPREG));
         for (NodeSpec spec : specs) {
             servers.install(
@@ -166,7 +166,18 @@ class HttpSessionsIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"visit", "length", "close", "stream", "forward", "async", "redirect"})
+    @ValueSource(
+            strings = {
+                "visit",
+                "length",
+                "close",
+                "flush",
+                "page",
+                "stream",
+                "forward",
+                "async",
+                "redirect"
+            })
     @Order(1)
     void aSlowWriteEndsBeforeTheResponse(String end) throws Exception {
         Visitor visitor = new Visitor("shop");
@@ -254,8 +265,31 @@ class HttpSessionsIT {
         }
     }
 
-    @Test
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "visit",
+                "length",
+                "close",
+                "flush",
+                "page",
+                "stream",
+                "forward",
+                "async",
+                "redirect"
+            })
     @Order(6)
+    void aChangeThatTheNodeRefusesFailsItsRequest(String end) throws Exception {
+        Visitor visitor = new Visitor("shop");
+        visitor.ask(0, "visit");
+        HttpResponse<String> refused = get(0, "shop/" + end + "?huge", visitor.cookie);
+        assertThat(refused.statusCode()).isEqualTo(500);
+        assertThat(refused.body()).doesNotContain("2 20");
+        assertThat(new Visitor("shop").ask(0, "visit")).isEqualTo("1 10");
+    }
+
+    @Test
+    @Order(7)
     void aChangeThatIsNotWrittenIsNotAnswered() throws Exception {
         Visitor visitor = new Visitor("shop");
         visitor.ask(0, "visit");

@@ -17,6 +17,9 @@ import java.io.UncheckedIOException;
 public class ShopServlet extends HttpServlet {
     private static final long serialVersionUID = 1;
 
+    /** More than a node with a small heap has for sessions. */
+    private static final int HUGE = 12 << 20;
+
     @Override
     protected void doGet(HttpServletRequest request, HttpServletResponse response)
             throws IOException, ServletException {
@@ -51,12 +54,16 @@ public class ShopServlet extends HttpServlet {
         Basket basket = (Basket) session.getAttribute("basket");
         basket.items += 10;
         basket.slow = request.getParameter("slow") != null;
+        if (request.getParameter("huge") != null) {
+            session.setAttribute("scan", new byte[HUGE]);
+        }
         String answer = visits + " " + basket.items;
         switch (request.getPathInfo()) {
             case "/leave" -> session.invalidate();
             case "/glance" -> session.setMaxInactiveInterval(1);
             case "/crash" -> basket.fatal = true;
             case "/length" -> response.setContentLength(answer.length());
+            case "/page" -> response.getWriter().println(" ".repeat(100_000));
             case "/redirect" -> {
                 response.sendRedirect("visit");
                 return;
@@ -72,6 +79,8 @@ public class ShopServlet extends HttpServlet {
         response.getWriter().print(answer);
         if (request.getPathInfo().equals("/close")) {
             response.getWriter().close();
+        } else if (request.getPathInfo().equals("/flush")) {
+            response.getWriter().flush();
         }
     }
 }

@@ -12,6 +12,7 @@ public final class CacheErrors {
 
     /** Returns an exception whose message begins with the code, and whose cause has it. */
     public static CacheException of(MpregException cause) {
+        ErrorWatch.report(cause);
         return new CacheException(cause.code().id() + ": " + cause.getMessage(), cause);
     }
 

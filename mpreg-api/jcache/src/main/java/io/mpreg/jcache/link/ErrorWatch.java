@@ -1,0 +1,43 @@
+package io.mpreg.jcache.link;
+
+import io.mpreg.api.MpregException;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The first error of any cache on one thread, for a caller from which a container hides it. The
+ * filter for HTTP sessions uses it, because Open Liberty only logs a write that has failed.
+ *
+ * <p><b>Threads.</b> Confined to the thread that begins it.
+ */
+public final class ErrorWatch implements AutoCloseable {
+    private static final ThreadLocal<ErrorWatch> CURRENT = new ThreadLocal<>();
+
+    private @Nullable MpregException first;
+
+    private ErrorWatch() {}
+
+    /** Watches the present thread until the result is closed. Watches do not nest. */
+    public static ErrorWatch begin() {
+        ErrorWatch watch = new ErrorWatch();
+        CURRENT.set(watch);
+        return watch;
+    }
+
+    static void report(MpregException error) {
+        ErrorWatch watch = CURRENT.get();
+        if (watch != null && watch.first == null) {
+            watch.first = error;
+        }
+    }
+
+    /** Returns the first error since the beginning. */
+    public Optional<MpregException> first() {
+        return Optional.ofNullable(first);
+    }
+
+    @Override
+    public void close() {
+        CURRENT.remove();
+    }
+}
