@@ -148,6 +148,18 @@ class PullClientTest {
 
     @ParameterizedTest
     @EnumSource
+    void aTakeThatCrossesTheDeletionOfItsQueueNamesThatCause(Way way) {
+        QueueClient queues = queues(way);
+        for (int round = 0; round < 300; round++) {
+            direct.create(QueueSpec.builder("q").durability(Durability.MEMORY).build());
+            PullConsumer<Integer> consumer = queues.openPull(SPEC, Integer.class);
+            direct.delete("q");
+            fails(ErrorCode.NOT_FOUND, () -> consumer.take(LONG));
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource
     void aConsumerGetsMessagesOnlyWhileItTakes(Way way) {
         QueueClient queues = queues(way);
         PullConsumer<Integer> consumer = queues.openPull(SPEC, Integer.class);

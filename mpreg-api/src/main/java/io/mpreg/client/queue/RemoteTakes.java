@@ -104,12 +104,15 @@ final class RemoteTakes<T> implements TakeSource {
             // The node may have begun the take.
             withdraw(take);
         }
-        take.answered.completeExceptionally(
-                why.code() == ErrorCode.NOT_FOUND
-                        ? ClientFailures.unavailable(
-                                consumer.name() + " is not restored at its node yet; take again",
-                                why)
-                        : why);
+        if (why.code() != ErrorCode.NOT_FOUND) {
+            take.answered.completeExceptionally(why);
+            return;
+        }
+        MpregException absent =
+                ClientFailures.unavailable(
+                        consumer.name() + " is not restored at its node yet; take again", why);
+        // If the node has ended the consumer, that notice waits in front and gives the cause.
+        consumer.afterDeliveries(() -> take.answered.completeExceptionally(absent));
     }
 
     private void withdraw(Take take) {

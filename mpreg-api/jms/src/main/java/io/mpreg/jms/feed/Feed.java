@@ -14,8 +14,10 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
@@ -54,9 +56,11 @@ public final class Feed {
     private boolean started;
     private boolean taking;
     private int lent;
-    private boolean failing;
     private int returning;
     private long generation;
+
+    /** The causes that were reported since the last take that succeeded. */
+    private final Set<ErrorCode> reported = EnumSet.noneOf(ErrorCode.class);
 
     Feed(
             ConnectionScope scope,
@@ -263,7 +267,7 @@ public final class Feed {
         List<Received> all = got.stream().map(one -> new Received(this, one, keeper)).toList();
         Runnable action;
         synchronized (this) {
-            failing = false;
+            reported.clear();
             action = isCurrent(turn) && !all.isEmpty() ? onArrival : null;
             if (action != null) {
                 buffer.addAll(all);
@@ -282,15 +286,15 @@ public final class Feed {
     }
 
     private void failed(long turn, Throwable failure) {
+        MpregException why = Waits.typed(failure);
         boolean withdrawn;
         boolean first;
         synchronized (this) {
             withdrawn = !isCurrent(turn);
-            first = !withdrawn && !failing;
-            failing |= first;
+            first = !withdrawn && reported.add(why.code());
         }
         if (first) {
-            scope.reports().report(Waits.typed(failure));
+            scope.reports().report(why);
         }
         endTake();
         if (withdrawn) {

@@ -3,7 +3,11 @@ package io.mpreg.jms.behaviour;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.mpreg.api.codec.Codecs;
 import io.mpreg.api.spi.NodeRegistry;
+import io.mpreg.engine.gate.Caller;
+import io.mpreg.engine.gate.ClientContext;
+import io.mpreg.engine.queue.QueueAdministration;
 import io.mpreg.jms.MpregConnectionFactory;
 import io.mpreg.jms.RunningNode;
 import jakarta.jms.InvalidDestinationException;
@@ -12,6 +16,7 @@ import jakarta.jms.JMSContext;
 import jakarta.jms.JMSException;
 import jakarta.jms.TransactionRolledBackRuntimeException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.Future;
@@ -122,6 +127,33 @@ class OutageTest extends ProviderCase {
         node.client("shop").queues().delete("orders");
 
         assertThat(take(reports, 1).get(0)).isInstanceOf(InvalidDestinationException.class);
+    }
+
+    @Test
+    void theDeletionIsAlsoReportedAfterAnotherFailure() throws Exception {
+        JMSContext context = watched(JMSContext.AUTO_ACKNOWLEDGE);
+        context.createConsumer(ORDERS).setMessageListener(heard::add);
+        QueueAdministration operator =
+                node.node()
+                        .queues()
+                        .administration(
+                                new ClientContext(
+                                        Caller.NODE,
+                                        Codecs.plain(),
+                                        node.node().gate(),
+                                        Runnable::run));
+
+        await(
+                () -> {
+                    operator.consumers("orders")
+                            .forEach(one -> operator.disconnect("orders", one.key()));
+                    return !reports.isEmpty();
+                });
+        node.client("shop").queues().delete("orders");
+
+        List<JMSException> both = take(reports, 2);
+        assertThat(both.get(0).getErrorCode()).isEqualTo("MPREG-1409");
+        assertThat(both.get(1)).isInstanceOf(InvalidDestinationException.class);
     }
 
     @Test

@@ -144,10 +144,11 @@ final class ConsumerFeed implements DeliverySink<NodeDelivery> {
         notifyEnded(why);
     }
 
+    /* The notice comes first, so that it precedes the refusal of any request for this consumer. */
     private void notifyEnded(MpregException why) {
-        consumers.remove(id, this);
         forget();
         session.send(new ConsumerEnded(this, why), false);
+        consumers.remove(id, this);
     }
 
     /** Starts sending deliveries. Called once the reply to {@code queue.consume} is queued. */
