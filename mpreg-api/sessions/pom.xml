@@ -22,9 +22,7 @@
   <dependencies>
     <dependency>
       <groupId>io.mpreg</groupId>
-      <artifactId>mpreg-jcache</artifactId>
-      <version>${project.version}</version>
-      <scope>provided</scope>
+      <artifactId>mpreg-api</artifactId>
     </dependency>
     <dependency>
       <groupId>jakarta.platform</groupId>

@@ -1,6 +1,6 @@
 package io.mpreg.sessions;
 
-import io.mpreg.jcache.link.ErrorWatch;
+import io.mpreg.client.ErrorWatch;
 import jakarta.servlet.DispatcherType;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;

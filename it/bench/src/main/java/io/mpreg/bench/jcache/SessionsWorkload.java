@@ -102,10 +102,9 @@ public final class SessionsWorkload implements Workload {
     /** Gives the servers of a peer the shipped drop-in, with only the provider replaced. */
     private void configure(JCacheProvider peer, ProviderCluster cluster, Path folder)
             throws IOException, InterruptedException {
+        BuildTree tree = new BuildTree(root);
         String library =
-                Stream.concat(
-                                peer.jars(root).stream(),
-                                Stream.of(new BuildTree(root).sessionFilter()))
+                Stream.concat(peer.jars(root).stream(), Stream.of(tree.sessionFilter(), tree.api()))
                         .map("<file name=\"%s\"/>"::formatted)
                         .collect(Collectors.joining("", "<library id=\"peer\">", "</library>"));
         String uri = peer.uri(root).map(" uri=\"%s\""::formatted).orElse("");

@@ -109,7 +109,7 @@ public record BuildTree(Path root) {
     }
 
     /** The jar of the API. */
-    Path api() {
+    public Path api() {
         return only(root.resolve("mpreg-api/target"), "mpreg-api-[0-9.]*(-SNAPSHOT)?\\.jar");
     }
 

@@ -1,6 +1,7 @@
 package io.mpreg.jcache.link;
 
 import io.mpreg.api.MpregException;
+import io.mpreg.client.ErrorWatch;
 import java.util.function.Supplier;
 import javax.cache.CacheException;
 import org.jspecify.annotations.Nullable;

@@ -1,14 +1,17 @@
-package io.mpreg.jcache.link;
+package io.mpreg.client;
 
 import io.mpreg.api.MpregException;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The first error of any cache on one thread, for a caller from which a container hides it. The
- * filter for HTTP sessions uses it, because Open Liberty only logs a write that has failed.
+ * The first error that an adapter reports on one thread, for a caller from which a container hides
+ * it. The filter for HTTP sessions watches the JCache provider so, because Open Liberty only logs a
+ * write that has failed.
  *
  * <p><b>Threads.</b> Confined to the thread that begins it.
+ *
+ * @since 0.1
  */
 public final class ErrorWatch implements AutoCloseable {
     private static final ThreadLocal<ErrorWatch> CURRENT = new ThreadLocal<>();
@@ -24,7 +27,8 @@ public final class ErrorWatch implements AutoCloseable {
         return watch;
     }
 
-    static void report(MpregException error) {
+    /** Notes an error that an adapter is about to throw, if the present thread is watched. */
+    public static void report(MpregException error) {
         ErrorWatch watch = CURRENT.get();
         if (watch != null && watch.first == null) {
             watch.first = error;
