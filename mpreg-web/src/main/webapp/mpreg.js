@@ -23,6 +23,8 @@ const TOO_LARGE = "MPREG-1413";
 /** The size up to which requests are batched in one frame, in characters. */
 const BATCH_CHARACTERS = 16_384;
 const MISSED_BEATS = 3;
+/** A server may accept a connection for a node that stops, and then leave it open. */
+const HELLO_MS = 10_000;
 /** The longest delay of a JavaScript timer; a longer one fires at once. */
 const MAX_TIMER_MS = 2 ** 31 - 1;
 /** A hundred years, which the node treats as unlimited; JSON has no infinity. */
@@ -2105,7 +2107,7 @@ export class Mpreg {
     try {
       this.#frameBytes = Infinity;
       const greeting = { client: this.#options.client, features: ["leaving", ...FEATURES, "redelivered"] };
-      const hello = await this.#ask("hello", greeting, this.#options.timeoutMs, true);
+      const hello = await this.#ask("hello", greeting, Math.min(HELLO_MS, this.#options.timeoutMs), true);
       this.#frameBytes = hello.limits?.frameBytes ?? Infinity;
       this.#features = hello.features ?? [];
       await this.#restore();

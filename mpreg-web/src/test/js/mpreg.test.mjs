@@ -720,6 +720,19 @@ test("keeps trying with new tickets while a secured node cannot check them", asy
   assert.equal(tickets, 5);
 });
 
+test("replaces a connection without a greeting long before a request times out", async (t) => {
+  const it = node({ hello: () => it.sockets.length !== 2 && {} });
+  await it.connect();
+  const after = setTimeout;
+  // Ten seconds pass at once; the timeout of a request stays.
+  t.mock.method(globalThis, "setTimeout", (action, ms) => after(action, ms === 10_000 ? 1 : ms));
+  it.last().end(1006);
+  for (let i = 0; i < 1000 && it.sockets.length < 3; i++) {
+    await tick();
+  }
+  assert.equal(it.sockets[1].closedWith, 4000);
+});
+
 test("reports a refused origin", async () => {
   const it = node({ hello: (_frame, socket) => socket.end(1008, "origin 'x' may not connect") });
   await assert.rejects(it.connect(), { code: "MPREG-1403", message: /origin 'x'/ });

@@ -34,6 +34,9 @@ final class LinkAttempt implements Link.Inbound {
     private static final Duration DRAIN_POLL = Duration.ofMillis(20);
     private static final Duration FLUSH_TIME = Duration.ofSeconds(5);
 
+    /** A server may accept a connection for a node that stops, and then leave it open. */
+    private static final Duration HELLO_TIME = Duration.ofSeconds(10);
+
     /** The phases of a link. It may skip some, but never goes back. */
     private enum Phase {
         /** Until the requests that waited for this link are sent; new ones wait behind them. */
@@ -152,7 +155,8 @@ final class LinkAttempt implements Link.Inbound {
                                                 Feature.WORKFLOWS,
                                                 Feature.COPIES,
                                                 Feature.REDELIVERED));
-        direct(hello)
+        Duration timeout = settings.timeout();
+        direct(hello, timeout.compareTo(HELLO_TIME) < 0 ? timeout : HELLO_TIME)
                 .thenAccept(this::greeted)
                 .thenCompose(
                         ignored ->
@@ -271,8 +275,12 @@ final class LinkAttempt implements Link.Inbound {
 
     /** Sends a request of the connection itself, even if the link is not ready. */
     CompletionStage<Fields> direct(Request request) {
+        return direct(request, settings.timeout());
+    }
+
+    private CompletionStage<Fields> direct(Request request, Duration timeout) {
         Reply.Raw reply = new Reply.Raw(arrived -> leader.beforeBlocking());
-        sendOnce(pending.addAlways(request, settings.timeout(), reply));
+        sendOnce(pending.addAlways(request, timeout, reply));
         return reply;
     }
 

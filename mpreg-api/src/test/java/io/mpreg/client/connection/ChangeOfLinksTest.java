@@ -136,6 +136,18 @@ class ChangeOfLinksTest implements Connector, Link {
     }
 
     @Test
+    void aLinkWithoutAGreetingIsReplacedLongBeforeARequestTimesOut() {
+        connection.start(PushHandler.NONE);
+        threads.pass(Duration.ofSeconds(9));
+        assertThat(links).hasSize(1);
+
+        threads.pass(Duration.ofSeconds(3));
+        assertThat(links).hasSize(2);
+        answer("hello");
+        assertThat(connection.state()).isEqualTo(ConnectionState.CONNECTED);
+    }
+
+    @Test
     void aLinkIsReplacedOnceAndNotAfterTheClose() {
         connection.start(PushHandler.NONE);
         answer("hello");
