@@ -15,6 +15,7 @@ import io.mpreg.engine.system.NodeIdentity;
 import io.mpreg.engine.system.NodeSettings;
 import io.mpreg.wire.Fields;
 import io.mpreg.wire.json.Json;
+import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -49,19 +50,10 @@ import org.junit.jupiter.params.provider.FieldSource;
  */
 class RecordedRestTest extends RestFixture {
     static final List<String> FILES =
-            List.of(
-                    "queues",
-                    "holds",
-                    "streams",
-                    "systems",
-                    "locks",
-                    "branches",
-                    "schedules",
-                    "workflows",
-                    "permissions",
-                    "cluster",
-                    "repair",
-                    "federation");
+            Arrays.stream(new File("src/test/resources/rest").list())
+                    .map(file -> file.replace(".txt", ""))
+                    .sorted()
+                    .toList();
 
     /** The optional fields that no recording has. */
     private static final Set<String> UNRECORDED =
