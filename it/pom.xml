@@ -13,6 +13,7 @@
   <name>MPREG :: Integration</name>
   <modules>
     <module>history</module>
+    <module>container</module>
     <module>sample</module>
     <module>orders</module>
     <module>billing</module>
