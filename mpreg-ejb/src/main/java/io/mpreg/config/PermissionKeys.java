@@ -1,5 +1,6 @@
 package io.mpreg.config;
 
+import io.mpreg.engine.access.RuleParser;
 import io.mpreg.engine.gate.AccessSettings;
 import io.mpreg.engine.gate.PermissionRule;
 import io.mpreg.engine.gate.PublicPage;
@@ -45,13 +46,13 @@ final class PermissionKeys {
         List<PermissionRule> rules = new ArrayList<>();
         for (String key : ruleKeys(keys, names)) {
             String name = key.substring(RULE.length());
-            new RuleParser(keys, key, roles)
+            parser(keys, key, roles)
                     .rule(key.contains(".") ? name : name.toLowerCase(Locale.ROOT))
                     .ifPresent(rules::add);
         }
         PublicPage page =
                 new PublicPage(
-                        new RuleParser(keys, PAGE + "members", roles).subjects(),
+                        parser(keys, PAGE + "members", roles).subjects(),
                         pagePatterns(keys, PAGE + "subscribe"),
                         pagePatterns(keys, PAGE + "call"),
                         keys.number(PAGE + "rate", preset.page().rate(), 1, MANY),
@@ -68,8 +69,7 @@ final class PermissionKeys {
                         roles,
                         rules,
                         page,
-                        keys.number("mpreg.security.user-sessions", preset.userSessions(), 1, MANY),
-                        share);
+                        keys.number("mpreg.security.user-sessions", preset.userSessions(), 1, MANY), share, keys.flag("mpreg.security.exempt-admins", preset.exemptAdmins()));
         for (PermissionRule rule : rules) {
             RuleReview.warnings(settings, rule, OperationTable.ALL.actions())
                     .forEach(warning -> keys.notices().add(RULE + rule.name() + " " + warning));
@@ -77,8 +77,13 @@ final class PermissionKeys {
         return settings;
     }
 
-    private static List<TopicPattern> pagePatterns(ConfigReader keys, String key) {
-        List<TopicPattern> patterns = new RuleParser(keys, key, List.of()).patterns();
+    private static RuleParser parser(ConfigReader keys, String key, List<String> roles) {
+String text = keys.text(key, "");
+return new RuleParser(text, roles, reason -> keys.problem(key + " = '" + text + "' is not valid, " + reason));
+}
+
+private static List<TopicPattern> pagePatterns(ConfigReader keys, String key) {
+        List<TopicPattern> patterns = parser(keys, key, List.of()).patterns();
         if (patterns.size() > 1 && patterns.contains(TopicPattern.of("#"))) {
             keys.notices().add(key + " has the pattern '#' among others, so it allows every name");
         }

@@ -97,8 +97,7 @@ public class TransportBean {
         clients.open(
                 node.sessions(),
                 configuration.socket(),
-                configuration.node().gate().access(),
-                node.gate().denials());
+                node.gate());
         parts.onClose(clients::shut);
         tcp.open(configuration.tcp(), platform, gauges);
         fabric.ifPresent(

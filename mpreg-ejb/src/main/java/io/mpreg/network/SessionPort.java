@@ -21,7 +21,12 @@ public interface SessionPort {
      */
     FrameReceiver open(Peer peer, Channel channel);
 
-    /** Returns the node's time. */
+    /** Returns whether an administrator has blocked a user, whom {@link #open} would refuse. */
+default boolean isBlocked(User user) {
+return false;
+}
+
+/** Returns the node's time. */
     Instant now();
 
     /** Returns the applications' role names that the configuration lists. */

@@ -1,5 +1,6 @@
 package io.mpreg.ejb.session;
 
+import io.mpreg.engine.gate.Gate;
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.engine.gate.AccessSettings;
@@ -33,14 +34,14 @@ public class SessionAcceptor implements SessionPort {
 
     private volatile SocketSettings settings = SocketSettings.defaults();
     private volatile @Nullable Sessions sessions;
-    private volatile @Nullable Denials denials;
+    private volatile @Nullable Gate gate;
     private volatile Set<String> listedRoles = Set.of();
 
     /** Starts accepting connections. */
-    public void open(Sessions to, SocketSettings how, AccessSettings access, Denials refusals) {
-        denials = refusals;
+    public void open(Sessions to, SocketSettings how, Gate by) {
+gate = by;
         listedRoles =
-                access.roles().stream()
+                by.configured().roles().stream()
                         .filter(role -> !RoleNames.ALL.contains(role))
                         .collect(Collectors.toUnmodifiableSet());
         settings = how;
@@ -77,6 +78,12 @@ public class SessionAcceptor implements SessionPort {
     }
 
     @Override
+public boolean isBlocked(User user) {
+Gate by = gate;
+return by != null && by.isBlocked(new Caller("", user.name(), user.roles(), Caller.Origin.REMOTE));
+}
+
+@Override
     public Instant now() {
         return Clock.system().instant();
     }
@@ -88,9 +95,9 @@ public class SessionAcceptor implements SessionPort {
 
     @Override
     public void refused(String address, User user, String cause) {
-        Denials to = denials;
-        if (to != null) {
-            to.refusedConnection(user.name(), address, cause);
+        Gate to = gate;
+if (to != null) {
+to.denials().refusedConnection(user.name(), address, cause);
         }
     }
 }

@@ -107,7 +107,7 @@ public final class Administration implements AutoCloseable {
                     checkLogin(caller);
                     OpenApi.Match match = api.match(request.method(), request.path());
                     Inquiry in = new Inquiry(node, caller, reader.read(match, request));
-                    in.permissions().limits().charge(1);
+                    in.permissions().admitRequest();
                     return response(
                             request,
                             request.method().equals("GET")

@@ -13,6 +13,7 @@ import java.util.Set;
  * @param page the profile for public pages
  * @param userSessions the maximum number of sessions of one user
  * @param userShare the fraction of a node's limit that one user may take
+ * @param exemptAdmins whether stored rules, limits and blocks spare administrators
  */
 public record AccessSettings(
         boolean secured,
@@ -21,7 +22,7 @@ public record AccessSettings(
         List<PermissionRule> rules,
         PublicPage page,
         int userSessions,
-        double userShare) {
+        double userShare, boolean exemptAdmins) {
 
     public AccessSettings {
         roles = List.copyOf(roles);
@@ -30,8 +31,18 @@ public record AccessSettings(
 
     public static AccessSettings defaults() {
         return new AccessSettings(
-                false, false, RoleNames.ALL, List.of(), PublicPage.defaults(), 10_000, 0.8);
-    }
+                false, false, RoleNames.ALL, List.of(), PublicPage.defaults(), 10_000, 0.8, false);
+}
+
+/** Returns these settings with other rules, and without the exemption of administrators. */
+public AccessSettings withRules(List<PermissionRule> others) {
+return new AccessSettings(secured, denyByDefault, roles, others, page, userSessions, userShare, false);
+}
+
+/** Returns whether stored rules, limits and blocks spare a caller. */
+public boolean exempts(Caller caller) {
+return exemptAdmins && (caller.hasRole(RoleNames.ADMIN) || (!secured && caller.isAnonymous()));
+}
 
     /** Returns the words of the start line that say who may use the node. */
     public String summary() {

@@ -1,5 +1,6 @@
 package io.mpreg.engine.gate;
 
+import java.util.Locale;
 import io.mpreg.wire.form.Form;
 import java.text.Normalizer;
 import java.util.Collections;
@@ -69,7 +70,10 @@ public record Caller(String application, String principal, Set<String> roles, Or
      * may ignore case, blanks and the encoding of letters, and report the name as it was typed.
      */
     public static String folded(String user) {
-        StringBuilder folded = new StringBuilder();
+        if (user.chars().allMatch(c -> c > ' ' && c < 0x7f)) {
+return user.toLowerCase(Locale.ROOT);
+}
+StringBuilder folded = new StringBuilder();
         Normalizer.normalize(user, Normalizer.Form.NFKC)
                 .strip()
                 .replaceAll("\\s+", " ")

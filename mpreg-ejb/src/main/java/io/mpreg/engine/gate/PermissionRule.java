@@ -1,12 +1,14 @@
 package io.mpreg.engine.gate;
 
+import java.util.stream.Collectors;
+import java.util.function.Function;
 import io.mpreg.engine.topic.TopicPattern;
 import java.util.List;
 
 /**
- * A configured rule.
+ * A rule of the configuration or the registry.
  *
- * @param name the last part of its key
+ * @param name its name; in the configuration the last part of its key
  * @param allows whether it allows or denies
  * @param actions the actions that it decides
  * @param patterns the topics, queues, functions, regions or operations
@@ -31,7 +33,20 @@ public record PermissionRule(
         exceptions = List.copyOf(exceptions);
     }
 
-    /* A denial holds for every spelling, and spares only the exact one. */
+    /** Returns the rule in the grammar of the configuration. */
+public String text() {
+return (allows ? "allow " : "deny ")
+ + (actions.size() == Action.values().length ? "all" : joined(actions, Action::word))
+ + " on " + joined(patterns, TopicPattern::value)
+ + " to " + joined(subjects, Subject::written)
+ + (exceptions.isEmpty() ? "" : " except " + joined(exceptions, Subject::written));
+}
+
+private static <T> String joined(List<T> parts, Function<T, String> word) {
+return parts.stream().map(word).collect(Collectors.joining(", "));
+}
+
+/* A denial holds for every spelling, and spares only the exact one. */
     boolean appliesTo(Caller caller, Subject.Spelling spelling) {
         return Subject.anyIncludes(subjects, caller, allows ? spelling : Subject.Spelling.FOLDED)
                 && !Subject.anyIncludes(

@@ -1,5 +1,7 @@
 package io.mpreg.engine.gate;
 
+import java.util.function.Consumer;
+import java.util.List;
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.cache.GuardedRegions;
@@ -11,7 +13,8 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * The gate as one client sees it: every decision about that client is made here.
+ * The gate as one client sees it: every decision about that client is made here, by the rules
+ * that are in force at that moment.
  *
  * <p><b>Failure.</b> The {@code authorize} methods record a denial and throw {@link
  * ErrorCode#FORBIDDEN}. The predicates record nothing.
@@ -22,46 +25,42 @@ public final class Permissions {
     /** The name on which {@link Action#MONITOR} shows the calls and events of other users. */
     public static final String OTHERS = "monitor.others";
 
-    /** The prefix of the subscriber groups through which topics call functions. */
+    /** The name on which {@link Action#TRANSPORT} changes rules, limits and blocks. */
+public static final String CHANGE = "security.change";
+
+/** The reason that a blocked user is given. */
+public static final String BLOCKED = "an administrator has blocked this user until further notice";
+
+/** The prefix of the subscriber groups through which topics call functions. */
     public static final String FUNCTION_GROUP = "function ";
 
     private static final int MAX_SHOWN_LENGTH = 1024;
+private static final long RETRY_AFTER_MS = 1_000;
 
     private final AccessPolicy policy;
     private final Caller caller;
-    private final Grant[] grants;
-    private final UserLimits limits;
-    private final boolean unrestricted;
+private final Rights rights;
+private final UserLimits limits;
 
-    /** The temporary queues of this client, on which it needs no right. */
-    private final Predicate<String> temporaries;
+/** The temporary queues of this client, on which it needs no right. */
+private final Predicate<String> temporaries;
 
-    Permissions(AccessPolicy policy, Caller caller, Grant[] grants, UserLimits limits) {
-        this(policy, caller, grants, limits, name -> false);
-    }
+Permissions(AccessPolicy policy, Caller caller, Rights rights, UserLimits limits) {
+this(policy, caller, rights, limits, name -> false);
+}
 
-    private Permissions(
-            AccessPolicy policy,
-            Caller caller,
-            Grant[] grants,
-            UserLimits limits,
-            Predicate<String> temporaries) {
-        this.temporaries = temporaries;
-        this.policy = policy;
-        this.caller = caller;
-        this.grants = grants;
-        this.limits = limits;
-        boolean total = true;
-        for (Grant grant : grants) {
-            total &= grant.isTotal();
-        }
-        this.unrestricted = total;
-    }
+private Permissions(AccessPolicy policy, Caller caller, Rights rights, UserLimits limits, Predicate<String> temporaries) {
+this.temporaries = temporaries;
+this.policy = policy;
+this.caller = caller;
+this.rights = rights;
+this.limits = limits;
+}
 
-    /** Returns these permissions with every right on the temporary queues of one client. */
-    public Permissions withTemporaries(Predicate<String> temporaryQueues) {
-        return new Permissions(policy, caller, grants, limits, temporaryQueues);
-    }
+/** Returns these permissions with every right on the temporary queues of one client. */
+public Permissions withTemporaries(Predicate<String> temporaryQueues) {
+return new Permissions(policy, caller, rights, limits, name -> temporaryQueues.test(name) && !isBlocked());
+}
 
     public Caller caller() {
         return caller;
@@ -77,8 +76,74 @@ public final class Permissions {
 
     /** Returns whether every action is allowed on every name. */
     public boolean isUnrestricted() {
-        return unrestricted;
-    }
+        return rights.isUnrestricted();
+}
+
+/** Returns the rules of the registry, which {@link #settings} lacks. */
+public List<PermissionRule> storedRules() {
+return policy.stored().rules();
+}
+
+/** Returns an object that stays the same instance while the rules stay, for keeping decisions. */
+public Object edition() {
+return rights.present();
+}
+
+public boolean isBlocked() {
+return rights.present().blocked();
+}
+
+/**
+ * Checks that the caller may connect, or make a request without a connection.
+ *
+ * @throws MpregException {@link ErrorCode#FORBIDDEN} for a blocked user; {@link ErrorCode#UNAVAILABLE} while a starting node expects rules
+ */
+public void admit() {
+if (caller.origin() != Caller.Origin.REMOTE) {
+return;
+}
+checkNotBlocked();
+if (policy.awaitsRules() && !caller.hasRole(RoleNames.ADMIN) && !caller.hasRole(RoleNames.OPERATOR)) {
+throw MpregException.of(ErrorCode.UNAVAILABLE, "the node is starting, and waits for the rules of its cluster; try again", Map.of("uncertain", false, "retryAfterMs", RETRY_AFTER_MS));
+}
+}
+
+/** Admits a request without a connection, and counts it against the caller's rates. */
+public void admitRequest() {
+admit();
+limits.charge(1);
+limits.chargeUser();
+}
+
+private void checkNotBlocked() {
+if (isBlocked()) {
+policy.denials().refusedConnection(caller.principal(), caller.application(), BLOCKED);
+throw MpregException.of(ErrorCode.FORBIDDEN, BLOCKED, Map.of("blocked", true));
+}
+}
+
+/**
+ * Has something that stays open authorized again whenever the rules change. What a blocked user has open over a connection ends with that connection instead, so that its client can restore it later.
+ *
+ * @param check calls the {@code authorize} methods; it must not block
+ * @param end ends the thing with the denial; it runs once at most, on a worker
+ */
+public OpenRights.Watch watch(Runnable check, Consumer<MpregException> end) {
+return switch (caller.origin()) {
+case NODE -> policy.open().none();
+case LOCAL -> policy.open().add(check, end);
+case REMOTE -> policy.open().add(() -> {
+if (!isBlocked()) {
+check.run();
+}
+}, end);
+};
+}
+
+/** Has a connection ended when its user is blocked. */
+public OpenRights.Watch watchConnection(Consumer<MpregException> end) {
+return caller.origin() == Caller.Origin.REMOTE && !caller.principal().isEmpty() ? policy.open().add(this::checkNotBlocked, end) : policy.open().none();
+}
 
     /** Returns whether the caller is a member of the profile for public pages. */
     public boolean isPage() {
@@ -87,7 +152,7 @@ public final class Permissions {
 
     /** Returns whether an action is allowed on a topic or name. */
     public boolean allows(Action action, String name) {
-        return (unrestricted || grant(action).allows(name) || temporaries.test(name))
+        return (isUnrestricted() || grant(action).allows(name) || temporaries.test(name))
                 && (action != Action.CACHE_WRITE || passesGuard(name));
     }
 
@@ -120,7 +185,7 @@ public final class Permissions {
 
     /** Returns whether a rule denies an action on this name. */
     public boolean isDenied(Action action, String name) {
-        return !unrestricted && grant(action).denies(name);
+        return !isUnrestricted() && grant(action).denies(name);
     }
 
     /** Returns whether the caller may know of a queue. */
@@ -296,8 +361,7 @@ public final class Permissions {
         if (action == Action.CACHE_READ && !passesGuard(name)) {
             return false;
         }
-        return unrestricted
-                || temporaries.test(name)
+        return isUnrestricted() || temporaries.test(name)
                 || (allows(action, name) && DataSources.readsContents(this, action, name));
     }
 
@@ -336,19 +400,22 @@ public final class Permissions {
     }
 
     private MpregException deny(
-            Action action, String name, String reason, Map<String, String> more) {
+            Action action, String name, String reason, Map<String, ?> more) {
         String shown = shown(name);
         String message =
                 caller.label() + " is denied " + action.word() + " on '" + shown + "': " + reason;
         policy.denials().record(caller, action, shown, message);
-        Map<String, String> details = new HashMap<>(more);
+        Map<String, Object> details = new HashMap<>(more);
         details.put("action", action.word());
         details.put("name", shown);
         return MpregException.of(ErrorCode.FORBIDDEN, message, details);
     }
 
     private MpregException refusal(Action action, String name, Optional<String> rule) {
-        if (rule.isPresent()) {
+if (isBlocked()) {
+return deny(action, name, BLOCKED, Map.of("blocked", true));
+}
+if (rule.isPresent()) {
             return deny(
                     action,
                     name,
@@ -377,8 +444,8 @@ public final class Permissions {
         };
     }
 
-    @SuppressWarnings("EnumOrdinal") // indexes an array in memory
+    @SuppressWarnings("EnumOrdinal") // indexes a list in memory
     Grant grant(Action action) {
-        return grants[action.ordinal()];
+        return rights.present().grants().get(action.ordinal());
     }
 }

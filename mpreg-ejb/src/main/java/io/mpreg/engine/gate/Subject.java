@@ -44,7 +44,12 @@ public record Subject(Kind kind, String name) {
         };
     }
 
-    @Override
+    /** Returns the subject as a rule has it. */
+String written() {
+return name.matches("[^\\s,]*") ? toString() : new Subject(kind, '"' + name + '"').toString();
+}
+
+@Override
     public String toString() {
         return kind.name().toLowerCase(Locale.ROOT) + (name.isEmpty() ? "" : ":" + name);
     }

@@ -1,5 +1,7 @@
 package io.mpreg.engine.gate;
 
+import io.mpreg.engine.time.TokenBucket;
+import java.util.concurrent.atomic.AtomicIntegerArray;
 import io.mpreg.api.MpregLimitException;
 import java.util.Collection;
 import java.util.Locale;
@@ -27,18 +29,29 @@ public final class UserLimits {
         REGIONS
     }
 
-    private final AccessPolicy policy;
+    /** The usage of one user, over all of the user's clients. */
+static final class Account {
+private final TokenBucket rate;
+private final AtomicIntegerArray held = new AtomicIntegerArray(Resource.values().length);
+
+Account(TokenBucket rate) {
+this.rate = rate;
+}
+}
+
+private final AccessPolicy policy;
     private final Caller caller;
-    private final @Nullable UserAccount account;
+private final Rights rights;
+    private final @Nullable Account account;
     private final @Nullable TokenBucket rate;
 
     UserLimits(
             AccessPolicy policy,
-            Caller caller,
-            @Nullable UserAccount account,
+            Caller caller, Rights rights, @Nullable Account account,
             @Nullable TokenBucket rate) {
         this.policy = policy;
         this.caller = caller;
+this.rights = rights;
         this.account = account;
         this.rate = rate;
     }
@@ -116,7 +129,22 @@ public final class UserLimits {
         }
     }
 
-    private int share(int nodeLimit) {
+    /** Returns whether an administrator has limited the user's rate. */
+public boolean isLimited() {
+return rights.present().rate() != null;
+}
+
+/** Counts a request against the rate of a limited user, or throws {@link MpregLimitException}. */
+public void chargeUser() {
+TokenBucket bucket = rights.present().rate();
+long wait = bucket == null ? 0 : bucket.take(1);
+if (bucket != null && wait > 0) {
+policy.denials().countLimited();
+throw MpregLimitException.refusal("an administrator has limited " + caller.label() + " to " + bucket.rate() + " requests a second on each node; send fewer", bucket.rate(), wait);
+}
+}
+
+private int share(int nodeLimit) {
         return (int) Math.ceil(nodeLimit * policy.settings().userShare());
     }
 

@@ -1,5 +1,6 @@
 package io.mpreg.engine.node;
 
+import io.mpreg.engine.access.AccessRules;
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregClient;
 import io.mpreg.api.MpregException;
@@ -241,7 +242,12 @@ public final class LocalNode implements MpregNode, AutoCloseable {
         return systems.gate();
     }
 
-    public Router router() {
+    /** Returns the rules, limits and blocks that change while the node runs. */
+public AccessRules access() {
+return systems.access();
+}
+
+public Router router() {
         return systems.router();
     }
 

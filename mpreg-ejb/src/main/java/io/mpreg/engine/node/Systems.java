@@ -1,5 +1,6 @@
 package io.mpreg.engine.node;
 
+import io.mpreg.engine.access.AccessRules;
 import io.mpreg.api.MpregSystem;
 import io.mpreg.api.NodeInfo;
 import io.mpreg.engine.cache.CacheEngine;
@@ -204,7 +205,11 @@ final class Systems implements AutoCloseable {
         return node.gate();
     }
 
-    MemoryBudget memory() {
+    AccessRules access() {
+return node.access();
+}
+
+MemoryBudget memory() {
         return node.memory();
     }
 

@@ -96,7 +96,8 @@ final class Subscribing {
             shared.checkOpen();
         }
         if (context.caller().origin() != Caller.Origin.NODE) {
-            shared.router.otherClusters().ifPresent(clusters -> announce(clusters, terms, handle));
+            request.listener().endWithRight(terms, handle::unsubscribe);
+shared.router.otherClusters().ifPresent(clusters -> announce(clusters, terms, handle));
         }
         return handle;
     }

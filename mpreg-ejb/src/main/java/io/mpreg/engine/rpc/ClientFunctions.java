@@ -1,5 +1,9 @@
 package io.mpreg.engine.rpc;
 
+import io.mpreg.engine.gate.OpenRights;
+import java.util.function.Consumer;
+import java.util.Optional;
+import java.util.HashMap;
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.Registration;
@@ -57,7 +61,20 @@ final class ClientFunctions {
 
     private record Provided(String function, Version version) {}
 
-    Registration register(FunctionSpec spec, FunctionHandler handler) {
+    private void authorize(FunctionSpec spec) {
+Permissions permissions = owner.permissions();
+permissions.authorize(Action.REGISTER, spec.name());
+spec.topics().stream().map(TopicPattern::of).forEach(permissions::authorizeSubscription);
+spec.publishTo().ifPresent(topic -> permissions.authorize(Action.PUBLISH, topic));
+}
+
+private static MpregException withdrawn(FunctionSpec spec, MpregException denial) {
+Map<String, Object> details = new HashMap<>(denial.details());
+details.putAll(Map.of("function", spec.name(), "version", spec.version()));
+return MpregException.of(denial.code(), "function '" + spec.name() + "' is withdrawn: " + denial.getMessage(), details);
+}
+
+Registration register(FunctionSpec spec, FunctionHandler handler, Consumer<MpregException> revoked) {
         if (requests.isClosed()) {
             throw OpenRequests.stopping();
         }
@@ -75,9 +92,7 @@ final class ClientFunctions {
                             "function");
         }
         Permissions permissions = owner.permissions();
-        permissions.authorize(Action.REGISTER, spec.name());
-        spec.topics().stream().map(TopicPattern::of).forEach(permissions::authorizeSubscription);
-        spec.publishTo().ifPresent(topic -> permissions.authorize(Action.PUBLISH, topic));
+authorize(spec);
         spec.publishTo()
                 .ifPresent(topic -> owner.gate().admitPublish(owner.caller(), TopicName.of(topic)));
         Provided entry = new Provided(descriptor.name(), descriptor.version());
@@ -107,8 +122,12 @@ final class ClientFunctions {
         if (requests.isClosed()) {
             registered.close();
             throw OpenRequests.stopping();
-        }
-        return registered;
+}
+registered.watch = permissions.watch(() -> authorize(spec), why -> {
+registered.close();
+revoked.accept(withdrawn(spec, why));
+});
+return registered;
     }
 
     private final class Registered implements Registration {
@@ -116,6 +135,7 @@ final class ClientFunctions {
         private final Provider provider;
         private final Provided entry;
         private @Nullable Runnable closeTrigger;
+private volatile OpenRights.@Nullable Watch watch;
         private final AtomicBoolean closed = new AtomicBoolean();
 
         Registered(Provider provider, Provided entry) {
@@ -142,6 +162,7 @@ final class ClientFunctions {
         @Override
         public void close() {
             if (closed.compareAndSet(false, true)) {
+Optional.ofNullable(watch).ifPresent(OpenRights.Watch::close);
                 updateTrigger();
                 if (catalog == null) {
                     providers.remove(provider);

@@ -1,5 +1,7 @@
 package io.mpreg.engine.rpc;
 
+import io.mpreg.wire.text.LogText;
+import java.util.function.Consumer;
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.Guarantee;
 import io.mpreg.api.MpregException;
@@ -46,6 +48,8 @@ import org.jspecify.annotations.Nullable;
 
 /** The RPC operations of one client of the node. */
 final class NodeRpcClient implements SessionRpc {
+private static final System.Logger LOG = System.getLogger(NodeRpcClient.class.getName());
+
 
     private static final String SINGLE = "call";
 
@@ -224,7 +228,7 @@ final class NodeRpcClient implements SessionRpc {
 
     @Override
     public Registration register(FunctionSpec spec, FunctionHandler handler) {
-        Registration registration = registerHere(spec, handler);
+        Registration registration = registerHere(spec, handler, why -> LOG.log(System.Logger.Level.WARNING, "{0}", LogText.of(why.toString())));
         if (cluster != null) {
             cluster.requests().await(cluster.announced());
         }
@@ -233,8 +237,8 @@ final class NodeRpcClient implements SessionRpc {
     }
 
     @Override
-    public Registration registerHere(FunctionSpec spec, FunctionHandler handler) {
-        return registry.register(spec, handler);
+    public Registration registerHere(FunctionSpec spec, FunctionHandler handler, Consumer<MpregException> revoked) {
+return registry.register(spec, handler, revoked);
     }
 
     @Override

@@ -121,9 +121,9 @@ final class BinaryRequests {
         boolean takesRanges = PublishCodec.takesRanges(in);
         Publication publication = session.principalHeader().stamp(PublishCodec.publication(in));
         session.wellFormed();
-        if (!session.health().breaker().isClosed()) {
+        if (!session.health().breaker().isClosed() || session.permissions().limits().isLimited()) {
             burst.end();
-            if (!passesBreaker(number, "publish", BreakerRule.IF_ALLOWED)) {
+            if (!admits(number, "publish", BreakerRule.IF_ALLOWED)) {
                 return;
             }
         }
@@ -140,28 +140,28 @@ final class BinaryRequests {
             case MessageType.PUBLISH -> {
                 long number = in.number();
                 Publication publication = PublishCodec.publication(in);
-                if (passesBreaker(number, "publish", BreakerRule.IF_ALLOWED)) {
+                if (admits(number, "publish", BreakerRule.IF_ALLOWED)) {
                     TopicOperations.publish(session, number, publication);
                 }
             }
             case MessageType.SEND -> {
                 long number = in.number();
                 QueueCodec.Addressed addressed = QueueCodec.addressed(in);
-                if (passesBreaker(number, "queue.send", BreakerRule.IF_ALLOWED)) {
+                if (admits(number, "queue.send", BreakerRule.IF_ALLOWED)) {
                     SendOperations.send(session, number, addressed);
                 }
             }
             case MessageType.ACK -> {
                 long number = in.number();
                 String delivery = in.text();
-                if (passesBreaker(number, "queue.ack", BreakerRule.UNLESS_FORCED)) {
+                if (admits(number, "queue.ack", BreakerRule.UNLESS_FORCED)) {
                     handlers.consumers().ack(number, delivery);
                 }
             }
             case MessageType.ACKS -> {
                 long number = in.number();
                 List<String> deliveries = QueueCodec.acknowledged(in);
-                if (passesBreaker(number, "queue.ack", BreakerRule.UNLESS_FORCED)) {
+                if (admits(number, "queue.ack", BreakerRule.UNLESS_FORCED)) {
                     handlers.consumers().ack(number, deliveries);
                 }
             }
@@ -177,8 +177,8 @@ final class BinaryRequests {
         session.wellFormed();
     }
 
-    private boolean passesBreaker(long number, String op, BreakerRule rule) {
-        return !session.admission().refuseIfBreakerOpen(number, op, rule);
+    private boolean admits(long number, String op, BreakerRule rule) {
+        return !session.admission().refuseCompact(number, op, rule);
     }
 
     /** Refuses the first request of a skipped frame. */

@@ -139,7 +139,8 @@ public final class Sessions implements AutoCloseable {
             throw stopping();
         }
         SessionClient client = clients.client(caller);
-        client.permissions().limits().acquireSession();
+        client.permissions().admit();
+client.permissions().limits().acquireSession();
         Session session = new Session(host, caller, client, channel, dialect);
         open.add(session.core());
         if (closed) {

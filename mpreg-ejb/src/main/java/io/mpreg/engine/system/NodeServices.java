@@ -1,5 +1,7 @@
 package io.mpreg.engine.system;
 
+import io.mpreg.engine.cluster.Questions;
+import io.mpreg.engine.access.AccessRules;
 import io.mpreg.api.NodeInfo;
 import io.mpreg.api.codec.ValueCodec;
 import io.mpreg.engine.cluster.Cluster;
@@ -30,6 +32,7 @@ import java.util.concurrent.ThreadLocalRandom;
  * @param cluster the other members; empty for a node that is alone. It starts when all systems
  *     listen to it
  * @param registry the definitions of the cluster, or those of a node that is alone
+ * @param access the rules of the registry, which are in force before any system opens
  * @param parts the services that must be closed
  */
 public record NodeServices(
@@ -43,8 +46,7 @@ public record NodeServices(
         Metrics metrics,
         Optional<NodeStores> stores,
         Optional<Cluster> cluster,
-        Registry registry,
-        OpenParts parts)
+        Registry registry, AccessRules access, OpenParts parts)
         implements AutoCloseable {
 
     /**
@@ -123,19 +125,20 @@ public record NodeServices(
             Optional<ReplicaDisk> own = stores.isPresent() ? given : Optional.of(disk);
             registry = parts.add(new LoneRegistry(info, own, ulids, memory));
         }
-        return new NodeServices(
+        Gate gate = new Gate(settings.gate(), platform.clock());
+Questions questions = Questions.of(Optional.ofNullable(cluster), info.node());
+AccessRules access = parts.add(new AccessRules(gate, registry, questions, platform));
+return new NodeServices(
                 settings,
                 info,
                 platform,
-                ulids,
-                new Gate(settings.gate(), platform.clock()),
+                ulids, gate,
                 memory,
                 monitor,
                 new Metrics(platform.clock()),
                 stores,
                 Optional.ofNullable(cluster),
-                registry,
-                parts);
+                registry, access, parts);
     }
 
     /** Returns the registry of the cluster; empty for a node that is alone. */

@@ -1,5 +1,6 @@
 package io.mpreg.network.tcp;
 
+import io.mpreg.engine.gate.Permissions;
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.network.Peer;
@@ -129,7 +130,11 @@ final class NodeAdmission implements TcpAdmission {
             throw refusal(
                     socket, user, "the role " + User.FEDERATION_ROLE + " is valid only for links");
         }
-        Peer peer = new Peer(scheme, socket.address(), "mpreg.v1.bin", user);
+        if (ports.sessions().isBlocked(user)) {
+ports.sessions().refused(socket.address(), user, Permissions.BLOCKED);
+throw MpregException.of(ErrorCode.FORBIDDEN, Permissions.BLOCKED);
+}
+Peer peer = new Peer(scheme, socket.address(), "mpreg.v1.bin", user);
         return new Service(settings.maxFrame(), channel -> ports.sessions().open(peer, channel));
     }
 

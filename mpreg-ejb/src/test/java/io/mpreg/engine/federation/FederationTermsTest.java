@@ -115,8 +115,7 @@ class FederationTermsTest extends FederationFixture {
                                                                 RoleNames.ALL,
                                                                 List.of(denial),
                                                                 PublicPage.defaults(),
-                                                                10,
-                                                                1))
+                                                                10, 1, false))
                                                 .build())
                                 .build());
         start("b", "a");

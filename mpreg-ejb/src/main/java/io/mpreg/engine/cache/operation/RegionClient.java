@@ -64,8 +64,7 @@ public final class RegionClient implements CacheClient, RegionDifferences, Clust
 
     private final RegionRights rights;
 
-    /** Whether a read may use the hot slots, which record and check nothing. */
-    private final boolean readsHot;
+    
 
     private final AtomicUpdates updates;
     private final DecodedValues decoded;
@@ -78,12 +77,17 @@ public final class RegionClient implements CacheClient, RegionDifferences, Clust
         this.cause = cause;
         this.correlated = cause.correlation().isPresent();
         this.rights = new RegionRights(context.permissions(), name);
-        this.readsHot = !correlated && rights.reads();
+        
         this.decoded = new DecodedValues(context.codec());
         this.updates = new AtomicUpdates(core, context, cause);
     }
 
-    @Override
+    /** Returns whether a read may use the hot slots, which record and check nothing. */
+private boolean readsHot() {
+return !correlated && rights.reads();
+}
+
+@Override
     public String region() {
         return name;
     }
@@ -111,7 +115,7 @@ public final class RegionClient implements CacheClient, RegionDifferences, Clust
     @Override
     public Optional<Value> get(String key) {
         // No check for a closed cache is needed here: it has no hot slots.
-        Region region = readsHot ? known : null;
+        Region region = readsHot() ? known : null;
         checkAwake(region);
         Payload hot = region == null ? null : region.readHot(key);
         if (region == null || hot == null) {

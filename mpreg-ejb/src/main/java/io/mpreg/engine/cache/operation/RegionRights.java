@@ -1,12 +1,13 @@
 package io.mpreg.engine.cache.operation;
 
+import org.jspecify.annotations.Nullable;
 import io.mpreg.api.rpc.Cacheability;
 import io.mpreg.engine.gate.Action;
 import io.mpreg.engine.gate.Permissions;
 import java.util.Locale;
 import java.util.Set;
 
-/** The rights of one caller on one region, decided once so that a read tests only a flag. */
+/** The rights of one caller on one region, decided once for each edition of the rules. */
 final class RegionRights {
     private static final Set<String> READING =
             Set.of(
@@ -23,34 +24,47 @@ final class RegionRights {
                     "slice",
                     "peek");
 
-    private final Permissions permissions;
-    private final String region;
-    private final boolean reads;
-    private final boolean invalidates;
-    private final boolean writes;
+private record Decided(Object edition, boolean reads, boolean invalidates, boolean writes) {}
 
-    RegionRights(Permissions permissions, String region) {
-        this.permissions = permissions;
-        this.region = region;
-        this.reads = permissions.reads(Action.CACHE_READ, region);
-        this.invalidates = permissions.allows(Action.CACHE_WRITE, region);
-        // An entry among the cached results would be served as a function's own answer.
-        this.writes =
-                invalidates
-                        && (!region.equals(Cacheability.REGION)
-                                || permissions.allows(Action.ADMINISTER, region));
-    }
+private final Permissions permissions;
+private final String region;
+private final boolean passesGuard;
+private volatile @Nullable Decided decided;
 
-    boolean reads() {
-        return reads;
-    }
+RegionRights(Permissions permissions, String region) {
+this.permissions = permissions;
+this.region = region;
+this.passesGuard = permissions.passesGuard(region);
+}
 
-    boolean writes() {
-        return writes;
-    }
+@SuppressWarnings("ReferenceEquality") // An edition is known by its instance.
+private Decided decided() {
+Object edition = permissions.edition();
+Decided known = decided;
+if (known == null || known.edition != edition) {
+boolean invalidates = permissions.allows(Action.CACHE_WRITE, region);
+// An entry among the cached results would be served as a function's own answer.
+boolean writes = invalidates && (!region.equals(Cacheability.REGION) || permissions.allows(Action.ADMINISTER, region));
+known = new Decided(edition, permissions.reads(Action.CACHE_READ, region), invalidates, writes);
+decided = known;
+}
+return known;
+}
+
+boolean reads() {
+return permissions.isUnrestricted() ? passesGuard : decided().reads;
+}
+
+boolean writes() {
+return permissions.isUnrestricted() ? passesGuard : decided().writes;
+}
+
+private boolean invalidates() {
+return permissions.isUnrestricted() ? passesGuard : decided().invalidates;
+}
 
     void read() {
-        if (!reads) {
+        if (!reads()) {
             permissions.authorizeRead(Action.CACHE_READ, region);
         }
     }
@@ -71,13 +85,13 @@ final class RegionRights {
     }
 
     void invalidate() {
-        if (!invalidates) {
+        if (!invalidates()) {
             permissions.authorize(Action.CACHE_WRITE, region);
         }
     }
 
     void write() {
-        if (!writes) {
+        if (!writes()) {
             invalidate();
             permissions.authorize(Action.ADMINISTER, region);
         }
@@ -88,13 +102,13 @@ final class RegionRights {
     }
 
     void structure(String operation) {
-        if (!writes && !onlyReads(operation)) {
+        if (!writes() && !onlyReads(operation)) {
             write();
         }
     }
 
     void administer(String owner) {
         passGuard();
-        permissions.authorizeOwned(Action.ADMINISTER, region, owner, invalidates);
+        permissions.authorizeOwned(Action.ADMINISTER, region, owner, invalidates());
     }
 }

@@ -1,5 +1,8 @@
 package io.mpreg.engine.pubsub.deliver;
 
+import io.mpreg.engine.pubsub.spi.SubscriptionTerms;
+import io.mpreg.engine.gate.Permissions;
+import io.mpreg.engine.gate.OpenRights;
 import io.mpreg.api.Correlation;
 import io.mpreg.api.Headers;
 import io.mpreg.api.Message;
@@ -64,6 +67,8 @@ public final class ListenerAdapter {
     private boolean ended;
     private @Nullable MpregException failure;
     private @Nullable CompletableFuture<Void> endStage;
+private OpenRights.@Nullable Watch watch;
+private @Nullable MpregException revocation;
 
     public ListenerAdapter(
             ExchangeContext shared,
@@ -162,19 +167,46 @@ public final class ListenerAdapter {
     }
 
     /**
+ * Ends the subscription with a denial as soon as its subscriber has lost the right to it.
+ *
+ * @param unsubscribe ends the subscription as its subscriber would
+ */
+public void endWithRight(SubscriptionTerms terms, Runnable unsubscribe) {
+Permissions permissions = context.permissions();
+OpenRights.Watch made = permissions.watch(terms.recheck(permissions), why -> {
+synchronized (this) {
+revocation = why;
+}
+unsubscribe.run();
+});
+synchronized (this) {
+if (ended) {
+made.close();
+} else {
+watch = made;
+}
+}
+}
+
+/**
      * Signals the end; later calls do nothing.
      *
-     * @param why the node's reason; null if the subscriber left or the node stops
-     */
-    public void end(@Nullable MpregException why) {
-        CompletableFuture<Void> stage;
+     * @param reason the node's reason; null if the subscriber left or the node stops
+ */
+public void end(@Nullable MpregException reason) {
+CompletableFuture<Void> stage;
+MpregException why;
         synchronized (this) {
             if (ended) {
                 return;
             }
             ended = true;
-            failure = why;
+            why = reason == null ? revocation : reason;
+failure = why;
             stage = endStage;
+if (watch != null) {
+watch.close();
+}
         }
         if (batched != null && why != null) {
             batched.ended(why);

@@ -1,5 +1,8 @@
 package io.mpreg.engine.queue.host;
 
+import io.mpreg.engine.topic.TopicPattern;
+import io.mpreg.engine.gate.Permissions;
+import io.mpreg.engine.gate.OpenRights;
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.MpregLimitException;
@@ -166,6 +169,7 @@ public final class TemporaryQueues {
                 throw e;
             }
             handles.put(name, handle);
+handle.watch();
             LiveQueue queue = handle.queue;
             // The sender's thread must not wait for the deletion.
             var unused =
@@ -190,11 +194,21 @@ public final class TemporaryQueues {
                 throw ended(name);
             }
             before.end(ended(name));
+handle.watch();
             changed(name);
             return handle;
         }
 
-        /** Deletes a queue; returns false if this client does not have it. */
+        /** Checks the client's right to a queue again, after a binding that the rules may have overtaken. */
+public void confirm(String queue) {
+Handle handle = handles.get(queue);
+OpenRights.Watch watch = handle == null ? null : handle.watch;
+if (watch != null) {
+watch.confirm();
+}
+}
+
+/** Deletes a queue; returns false if this client does not have it. */
         public boolean delete(String queue) {
             Handle handle = handles.get(queue);
             return handle != null && handle.scope == this && handle.delete();
@@ -221,6 +235,7 @@ public final class TemporaryQueues {
         private final String key;
 
         private final CompletableFuture<Void> ended = new CompletableFuture<>();
+private volatile OpenRights.@Nullable Watch watch;
 
         Handle(Scope scope, LiveQueue queue, String key) {
             this.scope = scope;
@@ -228,7 +243,18 @@ public final class TemporaryQueues {
             this.key = key;
         }
 
-        boolean isOfSession() {
+        /** Ends the queue when its client may no longer have one, or subscribe to its bindings. */
+void watch() {
+Permissions permissions = scope.client.permissions();
+OpenRights.Watch made = permissions.watch(() -> {
+permissions.authorizeTemporary(Action.CONSUME, name());
+queue.bindings().all().stream().flatMap(binding -> binding.patterns().stream()).map(TopicPattern::of).forEach(permissions::authorizeSubscription);
+}, this::delete);
+watch = made;
+ended.whenComplete((none, failure) -> made.close());
+}
+
+boolean isOfSession() {
             return !key.isEmpty();
         }
 
@@ -273,13 +299,17 @@ public final class TemporaryQueues {
         }
 
         boolean delete() {
-            if (!handles.remove(name(), this)) {
+return delete(null);
+}
+
+private boolean delete(@Nullable MpregException why) {
+if (!handles.remove(name(), this)) {
                 return false;
             }
             try {
                 return own.delete(queue);
             } finally {
-                end(null);
+end(why);
             }
         }
 

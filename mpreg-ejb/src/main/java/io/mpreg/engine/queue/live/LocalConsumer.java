@@ -194,8 +194,8 @@ public final class LocalConsumer extends ConsumerState implements NodeConsumer {
         reportEnd(why);
     }
 
-    /** Ends the consumer because another node leads its queue. */
-    void deposed(MpregException why) {
+    @Override
+public void disconnect(MpregException why) {
         live.run(s -> s.detach(this, ConsumerEnd.LOST));
         reportEnd(why);
     }
@@ -211,8 +211,7 @@ public final class LocalConsumer extends ConsumerState implements NodeConsumer {
      * Ends the consumer for an operator. Its listener may be stuck, so this does not wait for it.
      */
     public void disconnect() {
-        live.run(s -> s.detach(this, ConsumerEnd.LOST));
-        reportEnd(
+disconnect(
                 MpregException.of(
                         ErrorCode.CONFLICT,
                         "an operator has disconnected consumer '"

@@ -1,5 +1,6 @@
 package io.mpreg.engine.rpc.await;
 
+import io.mpreg.engine.gate.Action;
 import io.mpreg.api.MpregRequestException;
 import io.mpreg.api.Payload;
 import io.mpreg.api.rpc.EventDependency;
@@ -31,7 +32,8 @@ public final class EventMatcher {
     /** Returns whether a message passes the header filter, entry pattern and conditions. */
     public boolean matches(UnifiedMessage message) {
         if (!message.headers().contains(plan.spec().filter())
-                || ControlView.hides(message, plan.viewer())) {
+                || !plan.viewer().allows(Action.SUBSCRIBE, message.topic().value())
+|| ControlView.hides(message, plan.viewer())) {
             return false;
         }
         if (plan.entries().isPresent() && !isEntry(plan.entries().get(), message)) {

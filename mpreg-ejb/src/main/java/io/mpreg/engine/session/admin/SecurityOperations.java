@@ -1,5 +1,8 @@
 package io.mpreg.engine.session.admin;
 
+import io.mpreg.engine.gate.Permissions;
+import java.util.stream.Stream;
+import java.util.Optional;
 import static io.mpreg.engine.gate.Action.MONITOR;
 import static io.mpreg.engine.gate.Action.TRANSPORT;
 import static io.mpreg.engine.session.core.BreakerRule.UNLESS_FORCED;
@@ -39,7 +42,8 @@ public final class SecurityOperations {
             List<String> patterns,
             List<String> subjects,
             List<String> except,
-            List<String> warnings) {}
+            List<String> warnings,
+Optional<String> source) {}
 
     private record Page(
             List<String> members,
@@ -65,17 +69,18 @@ public final class SecurityOperations {
         rows.breaker(UNLESS_FORCED).add(SessionForms.LIST, MONITOR, WORKER, SessionDirectory::list);
         rows.breaker(UNLESS_FORCED)
                 .addByHand(SessionForms.END, TRANSPORT, WORKER, SessionDirectory::endAndReply);
-        rows.on(context -> context.client().permissions().settings())
-                .add(RULES, MONITOR, WORKER, (settings, none) -> rules(settings, rows.actions()));
+        rows.on(context -> context.client().permissions()).add(RULES, MONITOR, WORKER, (caller, none) -> rules(caller, rows.actions()));
     }
 
-    private static Rules rules(AccessSettings settings, Map<String, Action> actions) {
+    private static Rules rules(Permissions caller, Map<String, Action> actions) {
+AccessSettings settings = caller.settings();
+List<PermissionRule> stored = caller.storedRules();
         PublicPage page = settings.page();
         return new Rules(
                 settings.secured(),
                 settings.denyByDefault() ? "deny" : "roles",
                 List.copyOf(settings.roles()),
-                settings.rules().stream().map(rule -> rule(settings, rule, actions)).toList(),
+                Stream.concat(settings.rules().stream().map(rule -> rule(settings, rule, actions, Optional.empty())), stored.stream().map(rule -> rule(settings, rule, actions, Optional.of("registry")))).toList(),
                 new Page(
                         texts(page.members()),
                         texts(page.subscribe()),
@@ -86,7 +91,7 @@ public final class SecurityOperations {
     }
 
     private static Rule rule(
-            AccessSettings settings, PermissionRule rule, Map<String, Action> actions) {
+            AccessSettings settings, PermissionRule rule, Map<String, Action> actions, Optional<String> source) {
         return new Rule(
                 rule.name(),
                 rule.allows() ? "allow" : "deny",
@@ -94,7 +99,7 @@ public final class SecurityOperations {
                 texts(rule.patterns()),
                 texts(rule.subjects()),
                 texts(rule.exceptions()),
-                RuleReview.warnings(settings, rule, actions));
+                RuleReview.warnings(settings, rule, actions), source);
     }
 
     private static List<String> texts(List<?> values) {

@@ -1,5 +1,7 @@
 package io.mpreg.engine.session.core;
 
+import io.mpreg.engine.gate.UserLimits;
+import java.util.Set;
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.MpregLimitException;
@@ -21,7 +23,10 @@ public final class RequestAdmission {
     /** Retry delay for a client with too many open requests. */
     private static final long RETRY_AFTER_MS = 50;
 
-    private final SessionCore session;
+    /** The requests that a client repeats all at once on a new connection. It would give up those that a rate refuses. */
+private static final Set<String> RESTORED = Set.of("subscribe", "queue.consume", "queue.pull", "temporary.resume", "rpc.register");
+
+private final SessionCore session;
     private final Map<String, PendingReply> open = new ConcurrentHashMap<>();
     private final AtomicInteger refused = new AtomicInteger();
 
@@ -52,17 +57,21 @@ public final class RequestAdmission {
         if (rule != BreakerRule.IF_ALLOWED) {
             answer.excludeFromBreaker();
         }
-        MpregException refusal = rule == BreakerRule.IF_ALLOWED ? overRate() : null;
-        refusal = refusal == null ? refusal(rule) : refusal;
+        MpregException refusal = rule == BreakerRule.IF_ALLOWED ? overRate(answer.op()) : null;
+refusal = refusal == null ? refusal(rule) : refusal;
         if (refusal != null) {
             answer.refuse(refusal);
         }
         return refusal == null;
     }
 
-    private @Nullable MpregException overRate() {
-        try {
-            session.permissions().limits().charge(1);
+    private @Nullable MpregException overRate(String op) {
+try {
+UserLimits limits = session.permissions().limits();
+limits.charge(1);
+if (limits.isLimited() && !RESTORED.contains(op)) {
+limits.chargeUser();
+}
             return null;
         } catch (MpregLimitException e) {
             return e;
@@ -70,12 +79,13 @@ public final class RequestAdmission {
     }
 
     /**
-     * Refuses a request in compact form while the breaker is open.
+     * Refuses a request in compact form beyond the rate of a limited user, or while the breaker is open.
      *
      * @return whether it was refused
      */
-    public boolean refuseIfBreakerOpen(long number, String op, BreakerRule rule) {
-        MpregException refusal = refusal(rule);
+    public boolean refuseCompact(long number, String op, BreakerRule rule) {
+MpregException refusal = rule == BreakerRule.IF_ALLOWED && session.permissions().limits().isLimited() ? overRate(op) : null;
+refusal = refusal == null ? refusal(rule) : refusal;
         if (refusal == null) {
             return false;
         }

@@ -1,5 +1,7 @@
 package io.mpreg.engine.session.core;
 
+import io.mpreg.engine.gate.OpenRights;
+import java.util.Optional;
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.MpregSystem;
@@ -72,6 +74,7 @@ public final class SessionCore {
     private volatile boolean endExpected;
     private volatile boolean broken;
     private volatile boolean closedByClient;
+private volatile OpenRights.@Nullable Watch block;
     private final AtomicInteger malformed = new AtomicInteger();
 
     /**
@@ -114,9 +117,14 @@ public final class SessionCore {
         recordEvent("transport.opened", Map.of("caller", caller.application()));
     }
 
-    /** Starts the heartbeat. */
-    public void start() {
-        heartbeat.start();
+    /** Starts the heartbeat, and has the session ended if its user is blocked. */
+public void start() {
+heartbeat.start();
+OpenRights.Watch watch = permissions().watchConnection(why -> close(CloseCode.POLICY, why.code().id() + ": " + why.getMessage()));
+block = watch;
+if (closed.get()) {
+watch.close();
+}
     }
 
     public String id() {
@@ -488,6 +496,7 @@ public final class SessionCore {
         outbox.close();
         releaseMemory.run();
         heartbeat.stop();
+Optional.ofNullable(block).ifPresent(OpenRights.Watch::close);
         recordEvent("transport.closed", Map.of("reason", Fields.shortened(reason)));
         host.sessions().remove(this);
         permissions().limits().release(UserLimits.Resource.SESSIONS);

@@ -7,7 +7,7 @@ import io.mpreg.engine.transport.SizeEstimate;
 import io.mpreg.wire.json.JsonWriter;
 
 /**
- * The notice that a consumer's queue was deleted, or that an operator has disconnected it. It
+ * The notice that a consumer's queue was deleted, or that an operator or a rule has disconnected it. It
  * follows the last delivery.
  */
 record ConsumerEnded(ConsumerFeed feed, MpregException why) implements Outgoing {
@@ -43,7 +43,8 @@ record ConsumerEnded(ConsumerFeed feed, MpregException why) implements Outgoing 
     /* A consumer that started while its queue had no owner learns only now that its position is refused. */
     private boolean isDisconnected() {
         return why.code() == ErrorCode.CONFLICT
-                || why.code() == ErrorCode.BAD_REQUEST
+                || why.code() == ErrorCode.FORBIDDEN
+|| why.code() == ErrorCode.BAD_REQUEST
                 || why.code() == ErrorCode.BAD_SELECTOR;
     }
 }

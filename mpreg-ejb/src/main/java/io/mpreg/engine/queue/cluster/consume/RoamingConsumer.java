@@ -177,7 +177,15 @@ public final class RoamingConsumer implements NodeConsumer {
         ended.complete(null);
     }
 
-    /** Detaches for a replacement, or attaches again because that was refused. */
+    @Override
+public void disconnect(MpregException why) {
+OwnerAttachment at = leave();
+CompletableFuture<?> known = at == null ? started : at.end(ConsumerEnd.LOST);
+fail(why);
+context.awaitDone(known, GOODBYE);
+}
+
+/** Detaches for a replacement, or attaches again because that was refused. */
     void suspend(boolean value) {
         life.fire(value ? Event.SUSPEND : Event.RESUME);
         wake();

@@ -1,13 +1,11 @@
-package io.mpreg.engine.gate;
-
-import io.mpreg.engine.time.Clock;
+package io.mpreg.engine.time;
 
 /**
  * A rate per second, with a burst of one second.
  *
  * <p><b>Threads.</b> Thread-safe.
  */
-final class TokenBucket {
+public final class TokenBucket {
     private static final double NANOS = 1e9;
     private static final double MILLIS = 1e3;
 
@@ -16,19 +14,19 @@ final class TokenBucket {
     private double tokens;
     private long refilled;
 
-    TokenBucket(int rate, Clock clock) {
+    public TokenBucket(int rate, Clock clock) {
         this.rate = rate;
         this.clock = clock;
         this.tokens = rate;
         this.refilled = clock.nanos();
     }
 
-    int rate() {
+    public int rate() {
         return rate;
     }
 
     /** Takes tokens and returns 0, or returns the milliseconds until there are enough. */
-    synchronized long take(int count) {
+    public synchronized long take(int count) {
         long now = clock.nanos();
         tokens = Math.min(rate, tokens + (now - refilled) / NANOS * rate);
         refilled = now;

@@ -1,5 +1,6 @@
-package io.mpreg.config;
+package io.mpreg.engine.access;
 
+import java.util.function.Consumer;
 import io.mpreg.api.MpregRequestException;
 import io.mpreg.engine.gate.Action;
 import io.mpreg.engine.gate.PermissionRule;
@@ -19,30 +20,43 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Parses the value of one permission key, and reports everything that is wrong with it.
+ * Parses the text of one rule or list, and reports everything that is wrong with it.
  *
  * <p><b>Not</b> safe for use by several threads.
  */
-final class RuleParser {
+public final class RuleParser {
     private static final String FORM =
             "it takes 'allow|deny <actions> on <patterns> to <subjects> [except <subjects>]'";
 
     /** Signs of a wildcard or of wrong quotes, with which a name would match nobody. */
     private static final Pattern MISTYPED_NAME = Pattern.compile("[*\"]|^['“„«‘]");
 
-    private final ConfigReader keys;
-    private final String key;
-    private final String text;
+    private final Consumer<String> problems;
+private final boolean lenient;
     private final List<String> roles;
     private final ListText list;
     private final List<String> words;
     private boolean valid = true;
 
-    RuleParser(ConfigReader keys, String key, List<String> roles) {
-        this.keys = keys;
-        this.key = key;
-        this.roles = roles;
-        this.text = keys.text(key, "");
+/**
+ * Creates a parser.
+ *
+ * @param roles the roles that the text may name
+ * @param problems gets a reason for each mistake
+ */
+public RuleParser(String text, List<String> roles, Consumer<String> problems) {
+this(text, roles, problems, false);
+}
+
+/**
+ * Creates a parser.
+ *
+ * @param lenient whether unknown roles and actions pass, because another node has accepted them
+ */
+RuleParser(String text, List<String> roles, Consumer<String> problems, boolean lenient) {
+this.problems = problems;
+this.lenient = lenient;
+this.roles = roles;
         this.list = checked(() -> ListText.of(text), ListText.of(""));
         this.words = list.written();
     }
@@ -61,7 +75,7 @@ final class RuleParser {
     }
 
     /** Reads the value as a rule. An empty value is wrong, because it may be a lost denial. */
-    Optional<PermissionRule> rule(String name) {
+    public Optional<PermissionRule> rule(String name) {
         List<String> lower = words.stream().map(RuleParser::lower).toList();
         int on = lower.indexOf("on");
         int to = Math.max(lower.lastIndexOf("to"), lower.lastIndexOf("for"));
@@ -98,7 +112,7 @@ final class RuleParser {
                     Arrays.stream(Action.values())
                             .filter(action -> word.equals("all") || action.word().equals(spelled))
                             .toList();
-            if (meant.isEmpty()) {
+            if (meant.isEmpty() && !lenient) {
                 problem(
                         "the action '"
                                 + word
@@ -111,7 +125,7 @@ final class RuleParser {
     }
 
     /** Reads the value as a list of patterns. */
-    List<TopicPattern> patterns() {
+    public List<TopicPattern> patterns() {
         return patterns(checked(list::words, List.of()));
     }
 
@@ -128,7 +142,7 @@ final class RuleParser {
     }
 
     /** Reads the value as a list of subjects. */
-    List<Subject> subjects() {
+    public List<Subject> subjects() {
         return subjects(checked(list::words, List.of()));
     }
 
@@ -167,7 +181,10 @@ final class RuleParser {
                 Stream.of(name, lower(name), "mpreg-" + lower(name))
                         .filter(roles::contains)
                         .findFirst();
-        if (role.isEmpty()) {
+        if (role.isEmpty() && lenient) {
+return Optional.of(name);
+}
+if (role.isEmpty()) {
             problem(
                     "the role '"
                             + name
@@ -188,6 +205,6 @@ final class RuleParser {
 
     private void problem(String reason) {
         valid = false;
-        keys.problem(key + " = '" + text + "' is not valid, " + reason);
+        problems.accept(reason);
     }
 }
