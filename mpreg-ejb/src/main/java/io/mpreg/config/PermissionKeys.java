@@ -69,7 +69,9 @@ final class PermissionKeys {
                         roles,
                         rules,
                         page,
-                        keys.number("mpreg.security.user-sessions", preset.userSessions(), 1, MANY), share, keys.flag("mpreg.security.exempt-admins", preset.exemptAdmins()));
+                        keys.number("mpreg.security.user-sessions", preset.userSessions(), 1, MANY),
+                        share,
+                        keys.flag("mpreg.security.exempt-admins", preset.exemptAdmins()));
         for (PermissionRule rule : rules) {
             RuleReview.warnings(settings, rule, OperationTable.ALL.actions())
                     .forEach(warning -> keys.notices().add(RULE + rule.name() + " " + warning));
@@ -78,11 +80,14 @@ final class PermissionKeys {
     }
 
     private static RuleParser parser(ConfigReader keys, String key, List<String> roles) {
-String text = keys.text(key, "");
-return new RuleParser(text, roles, reason -> keys.problem(key + " = '" + text + "' is not valid, " + reason));
-}
+        String text = keys.text(key, "");
+        return new RuleParser(
+                text,
+                roles,
+                reason -> keys.problem(key + " = '" + text + "' is not valid, " + reason));
+    }
 
-private static List<TopicPattern> pagePatterns(ConfigReader keys, String key) {
+    private static List<TopicPattern> pagePatterns(ConfigReader keys, String key) {
         List<TopicPattern> patterns = parser(keys, key, List.of()).patterns();
         if (patterns.size() > 1 && patterns.contains(TopicPattern.of("#"))) {
             keys.notices().add(key + " has the pattern '#' among others, so it allows every name");

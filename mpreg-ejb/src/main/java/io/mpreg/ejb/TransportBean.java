@@ -94,10 +94,7 @@ public class TransportBean {
         tickets.open(tickets(configuration, node, platform));
         parts.onClose(tickets::shut);
         Departure departure = fabric.isPresent() ? departure(node, platform, parts) : null;
-        clients.open(
-                node.sessions(),
-                configuration.socket(),
-                node.gate());
+        clients.open(node.sessions(), configuration.socket(), node.gate());
         parts.onClose(clients::shut);
         tcp.open(configuration.tcp(), platform, gauges);
         fabric.ifPresent(

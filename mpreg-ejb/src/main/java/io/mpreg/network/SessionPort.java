@@ -1,8 +1,10 @@
 package io.mpreg.network;
 
+import io.mpreg.api.MpregException;
 import io.mpreg.engine.transport.spi.Channel;
 import io.mpreg.engine.transport.spi.FrameReceiver;
 import java.time.Instant;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -21,12 +23,12 @@ public interface SessionPort {
      */
     FrameReceiver open(Peer peer, Channel channel);
 
-    /** Returns whether an administrator has blocked a user, whom {@link #open} would refuse. */
-default boolean isBlocked(User user) {
-return false;
-}
+    /** Returns the refusal of a user whom an administrator has blocked; empty for all others. */
+    default Optional<MpregException> block(User user) {
+        return Optional.empty();
+    }
 
-/** Returns the node's time. */
+    /** Returns the node's time. */
     Instant now();
 
     /** Returns the applications' role names that the configuration lists. */

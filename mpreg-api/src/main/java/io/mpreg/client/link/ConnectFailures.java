@@ -70,7 +70,9 @@ final class ConnectFailures {
             case FORBIDDEN ->
                     MpregException.of(
                             ErrorCode.FORBIDDEN,
-                            url + " denies access to this client (HTTP 403); its user needs a role",
+                            url
+                                    + " denies access to this client (HTTP 403); "
+                                    + (cause.isEmpty() ? "its user needs a role" : cause),
                             Map.of("status", status));
             case NOT_FOUND ->
                     unavailable(url, status, "there is no node at this path; it ends in /mpreg/ws");

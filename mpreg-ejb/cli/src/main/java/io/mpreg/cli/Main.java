@@ -4,6 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.mpreg.api.Guarantee;
 import io.mpreg.api.stream.StreamPosition;
+import io.mpreg.cli.access.RuleCommands;
+import io.mpreg.cli.access.UserCommands;
 import io.mpreg.cli.command.BenchCommand;
 import io.mpreg.cli.command.CacheCommands;
 import io.mpreg.cli.command.CallCommand;
@@ -174,6 +176,8 @@ public final class Main {
         root.addSubcommand(new ClusterCommands(connector))
                 .addSubcommand(new ReplicaCommands(connector))
                 .addSubcommand(new LinkCommands(connector))
+                .addSubcommand(new RuleCommands(connector))
+                .addSubcommand(new UserCommands(connector))
                 .addSubcommand(new BranchCommands(connector));
         ListCommand.nouns(connector).forEach(root::addSubcommand);
         return root.addSubcommand(new JournalCommands(terminal))

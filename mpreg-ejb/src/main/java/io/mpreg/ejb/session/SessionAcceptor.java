@@ -1,11 +1,10 @@
 package io.mpreg.ejb.session;
 
-import io.mpreg.engine.gate.Gate;
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
-import io.mpreg.engine.gate.AccessSettings;
 import io.mpreg.engine.gate.Caller;
-import io.mpreg.engine.gate.Denials;
+import io.mpreg.engine.gate.Gate;
+import io.mpreg.engine.gate.Permissions;
 import io.mpreg.engine.gate.RoleNames;
 import io.mpreg.engine.session.Session;
 import io.mpreg.engine.session.Sessions;
@@ -19,6 +18,7 @@ import io.mpreg.network.SocketSettings;
 import io.mpreg.network.User;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.time.Instant;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -39,7 +39,7 @@ public class SessionAcceptor implements SessionPort {
 
     /** Starts accepting connections. */
     public void open(Sessions to, SocketSettings how, Gate by) {
-gate = by;
+        gate = by;
         listedRoles =
                 by.configured().roles().stream()
                         .filter(role -> !RoleNames.ALL.contains(role))
@@ -78,12 +78,14 @@ gate = by;
     }
 
     @Override
-public boolean isBlocked(User user) {
-Gate by = gate;
-return by != null && by.isBlocked(new Caller("", user.name(), user.roles(), Caller.Origin.REMOTE));
-}
+    public Optional<MpregException> block(User user) {
+        Caller caller = new Caller("", user.name(), user.roles(), Caller.Origin.REMOTE);
+        return Optional.ofNullable(gate)
+                .filter(by -> by.isBlocked(caller))
+                .map(by -> Permissions.blockError());
+    }
 
-@Override
+    @Override
     public Instant now() {
         return Clock.system().instant();
     }
@@ -96,8 +98,8 @@ return by != null && by.isBlocked(new Caller("", user.name(), user.roles(), Call
     @Override
     public void refused(String address, User user, String cause) {
         Gate to = gate;
-if (to != null) {
-to.denials().refusedConnection(user.name(), address, cause);
+        if (to != null) {
+            to.denials().refusedConnection(user.name(), address, cause);
         }
     }
 }

@@ -12,7 +12,14 @@ import io.mpreg.engine.gate.Caller;
  * @param changed the time of that change in milliseconds, later than those before it
  * @param removed true for the mark of a removal, which wins against an older entry in a merge
  */
-public record AccessEntry(Kind kind, String name, String text, int perSecond, String by, long changed, boolean removed) {
+public record AccessEntry(
+        Kind kind,
+        String name,
+        String text,
+        int perSecond,
+        String by,
+        long changed,
+        boolean removed) {
 
     /** The kinds of entries. */
     public enum Kind {

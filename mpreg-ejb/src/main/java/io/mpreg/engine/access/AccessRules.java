@@ -1,7 +1,5 @@
 package io.mpreg.engine.access;
 
-import io.mpreg.engine.registry.spi.SharedRegistry;
-import java.util.stream.Collectors;
 import io.mpreg.api.MpregRequestException;
 import io.mpreg.engine.access.AccessEntry.Kind;
 import io.mpreg.engine.cluster.Questions;
@@ -10,6 +8,7 @@ import io.mpreg.engine.gate.Gate;
 import io.mpreg.engine.gate.Permissions;
 import io.mpreg.engine.registry.spi.Definition;
 import io.mpreg.engine.registry.spi.Registry;
+import io.mpreg.engine.registry.spi.SharedRegistry;
 import io.mpreg.engine.time.Clock;
 import io.mpreg.engine.time.Platform;
 import java.util.List;
@@ -18,6 +17,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -37,10 +37,12 @@ public final class AccessRules implements AutoCloseable {
      *
      * @param changed false if everything was as asked
      * @param created whether a rule, limit or block is new
-     * @param provisional whether only this node has the change, until the registry has a leader again
+     * @param provisional whether only this node has the change, until the registry has a leader
+     *     again
      * @param unanswered the nodes that have not confirmed that it is in force
      */
-    public record Outcome(boolean changed, boolean created, boolean provisional, List<String> unanswered) {}
+    public record Outcome(
+            boolean changed, boolean created, boolean provisional, List<String> unanswered) {}
 
     private final Gate gate;
     private final Registry registry;
@@ -63,8 +65,10 @@ public final class AccessRules implements AutoCloseable {
     /** Returns the rules of this node's configuration, then those of the registry. */
     public List<RuleInfo> rules(Permissions by) {
         return Stream.concat(
-                gate.configured().rules().stream().map(RuleInfo::configured),
-                read(by).living(Kind.RULE).map(entry -> RuleInfo.stored(entry, gate.configured()))).toList();
+                        gate.configured().rules().stream().map(RuleInfo::configured),
+                        read(by).living(Kind.RULE)
+                                .map(entry -> RuleInfo.stored(entry, gate.configured())))
+                .toList();
     }
 
     /** Returns the texts of the registry's rules by name. */
@@ -90,8 +94,8 @@ public final class AccessRules implements AutoCloseable {
     }
 
     /**
-     * Puts rules and removes others in one step. Absent names are ignored, and a caller who changes nothing needs
-     * only the right to read.
+     * Puts rules and removes others in one step. Absent names are ignored, and a caller who changes
+     * nothing needs only the right to read.
      */
     public Outcome change(Permissions by, Map<String, String> put, Set<String> remove) {
         by.authorize(Action.MONITOR, LIST);
@@ -100,8 +104,19 @@ public final class AccessRules implements AutoCloseable {
 
     private static List<AccessEntry> entries(Map<String, String> put, Set<String> remove) {
         return Stream.concat(
-                new TreeMap<>(put).entrySet().stream().map(rule -> AccessEntry.of(Kind.RULE, rule.getKey(), rule.getValue().strip(), 0)),
-                remove.stream().filter(name -> !put.containsKey(name)).map(name -> AccessEntry.removal(Kind.RULE, name))).toList();
+                        new TreeMap<>(put)
+                                .entrySet().stream()
+                                        .map(
+                                                rule ->
+                                                        AccessEntry.of(
+                                                                Kind.RULE,
+                                                                rule.getKey(),
+                                                                rule.getValue().strip(),
+                                                                0)),
+                        remove.stream()
+                                .filter(name -> !put.containsKey(name))
+                                .map(name -> AccessEntry.removal(Kind.RULE, name)))
+                .toList();
     }
 
     /** Adds a rule, or replaces the stored one of that name. */
@@ -121,7 +136,8 @@ public final class AccessRules implements AutoCloseable {
     /** Limits the requests that a user makes on each node, over connections and REST. */
     public Outcome limit(Permissions by, String user, long perSecond, String reason) {
         if (perSecond < 1 || perSecond > ChangeCheck.MAX_RATE) {
-            throw MpregRequestException.field("perSecond", "it must be 1 to " + ChangeCheck.MAX_RATE + ", was " + perSecond);
+            throw MpregRequestException.field(
+                    "perSecond", "it must be 1 to " + ChangeCheck.MAX_RATE + ", was " + perSecond);
         }
         return storeOne(by, AccessEntry.of(Kind.LIMIT, user, reason, (int) perSecond));
     }
@@ -154,13 +170,25 @@ public final class AccessRules implements AutoCloseable {
     }
 
     private Outcome store(Permissions by, List<AccessEntry> wanted) {
-        Registry.Edit edit = present -> next(by, AccessBook.of(present), wanted).map(AccessBook::toBytes).or(() -> present.map(Definition::value));
-        Registry.Update update = registry.await(registry.update(AccessBook.KIND, AccessBook.KEY, edit));
-        Set<String> known = AccessBook.of(update.before()).living().map(AccessEntry::key).collect(Collectors.toSet());
+        Registry.Edit edit =
+                present ->
+                        next(by, AccessBook.of(present), wanted)
+                                .map(AccessBook::toBytes)
+                                .or(() -> present.map(Definition::value));
+        Registry.Update update =
+                registry.await(registry.update(AccessBook.KIND, AccessBook.KEY, edit));
+        Set<String> known =
+                AccessBook.of(update.before())
+                        .living()
+                        .map(AccessEntry::key)
+                        .collect(Collectors.toSet());
         return new Outcome(
                 update.changed(),
                 wanted.stream().anyMatch(entry -> !entry.removed() && !known.contains(entry.key())),
-                registry instanceof SharedRegistry && registry.find(AccessBook.KIND, AccessBook.KEY).filter(Definition::isProvisional).isPresent(),
+                registry instanceof SharedRegistry
+                        && registry.find(AccessBook.KIND, AccessBook.KEY)
+                                .filter(Definition::isProvisional)
+                                .isPresent(),
                 enforcement.settle());
     }
 

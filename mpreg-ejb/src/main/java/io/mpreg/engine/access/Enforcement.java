@@ -1,6 +1,5 @@
 package io.mpreg.engine.access;
 
-import io.mpreg.engine.cluster.Cluster;
 import io.mpreg.engine.cluster.Questions;
 import io.mpreg.engine.cluster.spi.BodyCodec;
 import io.mpreg.engine.cluster.spi.FrameType;
@@ -16,7 +15,6 @@ import io.mpreg.engine.time.Timers;
 import io.mpreg.wire.form.FieldTypes;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -35,10 +33,15 @@ final class Enforcement implements AutoCloseable {
     private static final Duration PATIENCE = Duration.ofSeconds(3);
 
     /**
-     * Has a member end what has lost its right. The request is the time of a change, and the answer tells
-     * whether the member has that change and is done.
+     * Has a member end what has lost its right. The request is the time of a change, and the answer
+     * tells whether the member has that change and is done.
      */
-    private static final MemberQuestion<Long, Boolean> SETTLE = MemberQuestion.of(FrameType.ACCESS_SETTLE, BodyCodec.of(FieldTypes.WHOLE), BodyCodec.of(FieldTypes.FLAG)).within(PATIENCE.plusSeconds(2));
+    private static final MemberQuestion<Long, Boolean> SETTLE =
+            MemberQuestion.of(
+                            FrameType.ACCESS_SETTLE,
+                            BodyCodec.of(FieldTypes.WHOLE),
+                            BodyCodec.of(FieldTypes.FLAG))
+                    .within(PATIENCE.plusSeconds(2));
 
     private final Gate gate;
     private final Registry registry;
@@ -53,7 +56,12 @@ final class Enforcement implements AutoCloseable {
         this.registry = registry;
         this.questions = questions;
         this.workers = new Scheduler(platform.workers(), platform, () -> closed);
-        this.reviewLater = workers.loop().coalescing(() -> { var unused = gate.openRights().review(workers); });
+        this.reviewLater =
+                workers.loop()
+                        .coalescing(
+                                () -> {
+                                    var unused = gate.openRights().review(workers);
+                                });
         gate.openRights().whenDue(reviewLater);
         if (registry instanceof SharedRegistry shared) {
             gate.awaitRulesWhile(shared::isStarting);
@@ -78,30 +86,43 @@ final class Enforcement implements AutoCloseable {
         if (gate.openRights().size() > 0) {
             reviewLater.run();
         }
-        LOG.log(System.Logger.Level.INFO, "in force beside the configuration: {0} rules, {1} limited and {2} blocked users", stored.rules().size(), stored.rates().size(), stored.blocked().size());
+        LOG.log(
+                System.Logger.Level.INFO,
+                "in force beside the configuration: {0} rules, {1} limited and {2} blocked users",
+                stored.rules().size(),
+                stored.rates().size(),
+                stored.blocked().size());
         if (stored.rules().size() < next.living(AccessEntry.Kind.RULE).count()) {
-            LOG.log(System.Logger.Level.WARNING, "this node cannot read some stored rules, and ignores them; 'mpreg rule ls' names them. Upgrade the node");
+            LOG.log(
+                    System.Logger.Level.WARNING,
+                    "this node cannot read some stored rules, and ignores them; 'mpreg rule ls' names them. Upgrade the node");
         }
     }
 
-    /** Blocks until the nodes have ended what has lost its right, and returns those that do not confirm it. */
+    /**
+     * Blocks until the nodes have ended what has lost its right, and returns those that do not
+     * confirm it.
+     */
     List<String> settle() {
         long time = book.changed();
         CompletableFuture<MemberAnswers<Boolean>> others = questions.askOthers(SETTLE, time);
         boolean here = questions.await(settleHere(time));
         MemberAnswers<Boolean> all = questions.await(others).with(questions.self().node(), here);
         Set<String> open = new TreeSet<>(all.silent());
-        all.byNode().forEach((node, done) -> {
-            if (!done) {
-                open.add(node);
-            }
-        });
+        all.byNode()
+                .forEach(
+                        (node, done) -> {
+                            if (!done) {
+                                open.add(node);
+                            }
+                        });
         return List.copyOf(open);
     }
 
     private CompletableFuture<Boolean> settleHere(long time) {
         boolean known = book.changed() >= time;
-        CompletableFuture<Boolean> done = gate.openRights().review(workers).thenApply(ended -> known);
+        CompletableFuture<Boolean> done =
+                gate.openRights().review(workers).thenApply(ended -> known);
         if (!done.isDone()) {
             Timers.Timer limit = workers.after(PATIENCE, () -> done.complete(false));
             done.whenComplete((any, failure) -> limit.cancel());

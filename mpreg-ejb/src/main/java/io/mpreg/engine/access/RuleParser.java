@@ -1,6 +1,5 @@
 package io.mpreg.engine.access;
 
-import java.util.function.Consumer;
 import io.mpreg.api.MpregRequestException;
 import io.mpreg.engine.gate.Action;
 import io.mpreg.engine.gate.PermissionRule;
@@ -15,6 +14,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -32,31 +32,31 @@ public final class RuleParser {
     private static final Pattern MISTYPED_NAME = Pattern.compile("[*\"]|^['“„«‘]");
 
     private final Consumer<String> problems;
-private final boolean lenient;
+    private final boolean lenient;
     private final List<String> roles;
     private final ListText list;
     private final List<String> words;
     private boolean valid = true;
 
-/**
- * Creates a parser.
- *
- * @param roles the roles that the text may name
- * @param problems gets a reason for each mistake
- */
-public RuleParser(String text, List<String> roles, Consumer<String> problems) {
-this(text, roles, problems, false);
-}
+    /**
+     * Creates a parser.
+     *
+     * @param roles the roles that the text may name
+     * @param problems gets a reason for each mistake
+     */
+    public RuleParser(String text, List<String> roles, Consumer<String> problems) {
+        this(text, roles, problems, false);
+    }
 
-/**
- * Creates a parser.
- *
- * @param lenient whether unknown roles and actions pass, because another node has accepted them
- */
-RuleParser(String text, List<String> roles, Consumer<String> problems, boolean lenient) {
-this.problems = problems;
-this.lenient = lenient;
-this.roles = roles;
+    /**
+     * Creates a parser.
+     *
+     * @param lenient whether unknown roles and actions pass, because another node has accepted them
+     */
+    RuleParser(String text, List<String> roles, Consumer<String> problems, boolean lenient) {
+        this.problems = problems;
+        this.lenient = lenient;
+        this.roles = roles;
         this.list = checked(() -> ListText.of(text), ListText.of(""));
         this.words = list.written();
     }
@@ -182,9 +182,9 @@ this.roles = roles;
                         .filter(roles::contains)
                         .findFirst();
         if (role.isEmpty() && lenient) {
-return Optional.of(name);
-}
-if (role.isEmpty()) {
+            return Optional.of(name);
+        }
+        if (role.isEmpty()) {
             problem(
                     "the role '"
                             + name

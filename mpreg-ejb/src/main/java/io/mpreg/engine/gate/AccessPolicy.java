@@ -1,19 +1,19 @@
 package io.mpreg.engine.gate;
 
-import java.util.stream.Stream;
-import io.mpreg.engine.time.TokenBucket;
-import java.util.function.BooleanSupplier;
-import java.util.HashMap;
-import java.util.Map;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import io.mpreg.engine.gate.Subject.Spelling;
 import io.mpreg.engine.time.Clock;
+import io.mpreg.engine.time.TokenBucket;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /**
  * Compiles the settings and the stored rules into the permissions of callers.
@@ -29,17 +29,17 @@ final class AccessPolicy {
             String application, String principal, Set<String> roles, Caller.Origin origin) {}
 
     /** The stored access, with the buckets of its rates. */
-private record InForce(StoredAccess stored, Map<String, TokenBucket> rates) {}
+    private record InForce(StoredAccess stored, Map<String, TokenBucket> rates) {}
 
-private final AccessSettings settings;
+    private final AccessSettings settings;
     private final Clock clock;
     private final Denials denials;
     private final Cache<Grant.Terms, Grant> grants = weak();
     private final Cache<Identity, Rights> rights = weak();
     private final Cache<String, UserLimits.Account> accounts = weak();
-private final OpenRights open = new OpenRights();
-private volatile InForce inForce = new InForce(StoredAccess.NONE, Map.of());
-private volatile BooleanSupplier starting = () -> false;
+    private final OpenRights open = new OpenRights();
+    private volatile InForce inForce = new InForce(StoredAccess.NONE, Map.of());
+    private volatile BooleanSupplier starting = () -> false;
     private volatile UnaryOperator<String> regionOwners = region -> "";
 
     AccessPolicy(AccessSettings settings, Clock clock) {
@@ -53,10 +53,10 @@ private volatile BooleanSupplier starting = () -> false;
     }
 
     Clock clock() {
-return clock;
-}
+        return clock;
+    }
 
-AccessSettings settings() {
+    AccessSettings settings() {
         return settings;
     }
 
@@ -73,31 +73,38 @@ AccessSettings settings() {
     }
 
     OpenRights open() {
-return open;
-}
+        return open;
+    }
 
-StoredAccess stored() {
-return inForce.stored;
-}
+    StoredAccess stored() {
+        return inForce.stored;
+    }
 
-/* An identity that the loop misses is compiled after the assignment. */
-synchronized void enforce(StoredAccess stored) {
-Map<String, TokenBucket> rates = new HashMap<>(inForce.rates);
-rates.entrySet().removeIf(old -> stored.rates().getOrDefault(old.getKey(), 0) != old.getValue().rate());
-stored.rates().forEach((user, rate) -> rates.computeIfAbsent(user, any -> new TokenBucket(rate, clock)));
-inForce = new InForce(stored, rates);
-rights.asMap().values().forEach(Rights::outdate);
-}
+    /* An identity that the loop misses is compiled after the assignment. */
+    synchronized void enforce(StoredAccess stored) {
+        Map<String, TokenBucket> rates = new HashMap<>(inForce.rates);
+        rates.entrySet()
+                .removeIf(
+                        old ->
+                                stored.rates().getOrDefault(old.getKey(), 0)
+                                        != old.getValue().rate());
+        stored.rates()
+                .forEach(
+                        (user, rate) ->
+                                rates.computeIfAbsent(user, any -> new TokenBucket(rate, clock)));
+        inForce = new InForce(stored, rates);
+        rights.asMap().values().forEach(Rights::outdate);
+    }
 
-void awaitRulesWhile(BooleanSupplier condition) {
-starting = condition;
-}
+    void awaitRulesWhile(BooleanSupplier condition) {
+        starting = condition;
+    }
 
-boolean awaitsRules() {
-return settings.secured() && starting.getAsBoolean();
-}
+    boolean awaitsRules() {
+        return settings.secured() && starting.getAsBoolean();
+    }
 
-Permissions permissions(Caller caller) {
+    Permissions permissions(Caller caller) {
         boolean remote = caller.origin() == Caller.Origin.REMOTE;
         boolean named = !caller.principal().isEmpty();
         boolean page = isPage(caller, Spelling.FOLDED);
@@ -118,9 +125,9 @@ Permissions permissions(Caller caller) {
                                                 new TokenBucket(settings.page().userRate(), clock)))
                         : null;
         TokenBucket rate = page && remote ? new TokenBucket(settings.page().rate(), clock) : null;
-Rights own = rights.get(identity, key -> new Rights(() -> compile(caller)));
-return new Permissions(this, caller, own, new UserLimits(this, caller, own, account, rate));
-}
+        Rights own = rights.get(identity, key -> new Rights(() -> compile(caller)));
+        return new Permissions(this, caller, own, new UserLimits(this, caller, own, account, rate));
+    }
 
     /* Anonymous pages at one address count as one user. */
     private static String withoutPort(String connection) {
@@ -132,36 +139,55 @@ return new Permissions(this, caller, own, new UserLimits(this, caller, own, acco
                 && settings.page().includes(caller, spelling);
     }
 
-private Rights.Compiled compile(Caller caller) {
-InForce now = settings.exempts(caller) ? new InForce(StoredAccess.NONE, Map.of()) : inForce;
-String user = Caller.folded(caller.principal());
-boolean blocked = now.stored.blocked().contains(user);
-Function<Action, Grant.Terms> terms = blocked ? action -> Grant.Terms.BLOCKED : terms(caller, now.stored);
-List<Grant> all = Arrays.stream(Action.values()).map(action -> grants.get(terms.apply(action), Grant::new)).toList();
-return new Rights.Compiled(all, all.stream().allMatch(Grant::isTotal), blocked, caller.origin() == Caller.Origin.REMOTE ? now.rates.get(user) : null);
-}
+    private Rights.Compiled compile(Caller caller) {
+        InForce now = settings.exempts(caller) ? new InForce(StoredAccess.NONE, Map.of()) : inForce;
+        String user = Caller.folded(caller.principal());
+        boolean blocked = now.stored.blocked().contains(user);
+        Function<Action, Grant.Terms> terms =
+                blocked ? action -> Grant.Terms.BLOCKED : terms(caller, now.stored);
+        List<Grant> all =
+                Arrays.stream(Action.values())
+                        .map(action -> grants.get(terms.apply(action), Grant::new))
+                        .toList();
+        return new Rights.Compiled(
+                all,
+                all.stream().allMatch(Grant::isTotal),
+                blocked,
+                caller.origin() == Caller.Origin.REMOTE ? now.rates.get(user) : null);
+    }
 
-/* The caller gets what it would get both if other spellings are the same user and if they are not. */
-private Function<Action, Grant.Terms> terms(Caller caller, StoredAccess stored) {
-Function<Action, Grant.Terms> exact = terms(caller, stored, Spelling.EXACT);
-Function<Action, Grant.Terms> folded = terms(caller, stored, Spelling.FOLDED);
-return action -> exact.apply(action).within(folded.apply(action));
-}
+    /* The caller gets what it would get both if other spellings are the same user and if they are not. */
+    private Function<Action, Grant.Terms> terms(Caller caller, StoredAccess stored) {
+        Function<Action, Grant.Terms> exact = terms(caller, stored, Spelling.EXACT);
+        Function<Action, Grant.Terms> folded = terms(caller, stored, Spelling.FOLDED);
+        return action -> exact.apply(action).within(folded.apply(action));
+    }
 
-private Function<Action, Grant.Terms> terms(Caller caller, StoredAccess stored, Spelling spelling) {
-List<PermissionRule> configured = applying(settings.rules(), caller, spelling);
-List<PermissionRule> added = applying(stored.rules(), caller, spelling);
-boolean page = isPage(caller, spelling);
-return action -> Grant.Terms.of(settings, joined(configured, added, action), caller, page, action);
-}
+    private Function<Action, Grant.Terms> terms(
+            Caller caller, StoredAccess stored, Spelling spelling) {
+        List<PermissionRule> configured = applying(settings.rules(), caller, spelling);
+        List<PermissionRule> added = applying(stored.rules(), caller, spelling);
+        boolean page = isPage(caller, spelling);
+        return action ->
+                Grant.Terms.of(settings, joined(configured, added, action), caller, page, action);
+    }
 
-private static List<PermissionRule> applying(List<PermissionRule> rules, Caller caller, Spelling spelling) {
-return caller.origin() == Caller.Origin.NODE ? List.of() : rules.stream().filter(rule -> rule.appliesTo(caller, spelling)).toList();
-}
+    private static List<PermissionRule> applying(
+            List<PermissionRule> rules, Caller caller, Spelling spelling) {
+        return caller.origin() == Caller.Origin.NODE
+                ? List.of()
+                : rules.stream().filter(rule -> rule.appliesTo(caller, spelling)).toList();
+    }
 
-/* A configured allow rule confines its callers, and a stored one must not undo that. */
-private static List<PermissionRule> joined(List<PermissionRule> configured, List<PermissionRule> stored, Action action) {
-boolean confined = configured.stream().anyMatch(rule -> rule.allows() && rule.actions().contains(action));
-return Stream.concat(configured.stream(), stored.stream().filter(rule -> !(confined && rule.allows()))).toList();
-}
+    /* A configured allow rule confines its callers, and a stored one must not undo that. */
+    private static List<PermissionRule> joined(
+            List<PermissionRule> configured, List<PermissionRule> stored, Action action) {
+        boolean confined =
+                configured.stream()
+                        .anyMatch(rule -> rule.allows() && rule.actions().contains(action));
+        return Stream.concat(
+                        configured.stream(),
+                        stored.stream().filter(rule -> !(confined && rule.allows())))
+                .toList();
+    }
 }

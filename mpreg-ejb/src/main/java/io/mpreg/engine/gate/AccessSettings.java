@@ -22,7 +22,8 @@ public record AccessSettings(
         List<PermissionRule> rules,
         PublicPage page,
         int userSessions,
-        double userShare, boolean exemptAdmins) {
+        double userShare,
+        boolean exemptAdmins) {
 
     public AccessSettings {
         roles = List.copyOf(roles);
@@ -32,17 +33,19 @@ public record AccessSettings(
     public static AccessSettings defaults() {
         return new AccessSettings(
                 false, false, RoleNames.ALL, List.of(), PublicPage.defaults(), 10_000, 0.8, false);
-}
+    }
 
-/** Returns these settings with other rules, and without the exemption of administrators. */
-public AccessSettings withRules(List<PermissionRule> others) {
-return new AccessSettings(secured, denyByDefault, roles, others, page, userSessions, userShare, false);
-}
+    /** Returns these settings with other rules, and without the exemption of administrators. */
+    public AccessSettings withRules(List<PermissionRule> others) {
+        return new AccessSettings(
+                secured, denyByDefault, roles, others, page, userSessions, userShare, false);
+    }
 
-/** Returns whether stored rules, limits and blocks spare a caller. */
-public boolean exempts(Caller caller) {
-return exemptAdmins && (caller.hasRole(RoleNames.ADMIN) || (!secured && caller.isAnonymous()));
-}
+    /** Returns whether stored rules, limits and blocks spare a caller. */
+    public boolean exempts(Caller caller) {
+        return exemptAdmins
+                && (caller.hasRole(RoleNames.ADMIN) || (!secured && caller.isAnonymous()));
+    }
 
     /** Returns the words of the start line that say who may use the node. */
     public String summary() {

@@ -1,9 +1,9 @@
 package io.mpreg.engine.gate;
 
-import java.util.Locale;
 import io.mpreg.wire.form.Form;
 import java.text.Normalizer;
 import java.util.Collections;
+import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -71,9 +71,9 @@ public record Caller(String application, String principal, Set<String> roles, Or
      */
     public static String folded(String user) {
         if (user.chars().allMatch(c -> c > ' ' && c < 0x7f)) {
-return user.toLowerCase(Locale.ROOT);
-}
-StringBuilder folded = new StringBuilder();
+            return user.toLowerCase(Locale.ROOT);
+        }
+        StringBuilder folded = new StringBuilder();
         Normalizer.normalize(user, Normalizer.Form.NFKC)
                 .strip()
                 .replaceAll("\\s+", " ")

@@ -1,7 +1,5 @@
 package io.mpreg.engine.gate;
 
-import java.util.regex.Pattern;
-import java.util.regex.Matcher;
 import io.mpreg.api.Headers;
 import io.mpreg.api.MpregRequestException;
 import io.mpreg.api.Payload;
@@ -17,6 +15,8 @@ import io.mpreg.wire.json.RawPaths;
 import io.mpreg.wire.name.SegmentEscape;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * Traces copied data to the queue, region, function or topic that they come from, so that a copy
@@ -26,9 +26,11 @@ public final class DataSources {
     private static final String TOPIC_QUEUES = TopicQueues.name("");
     private static final RawPaths UNPARSED = RawPaths.of("payload", "value", "values", "result");
 
-    private static final Pattern REGION_EVENTS = Pattern.compile("mpreg\\.cache\\.(?:changes|events|invalidation)\\.([^.*#]+)(?:\\..*)?");
+    private static final Pattern REGION_EVENTS =
+            Pattern.compile(
+                    "mpreg\\.cache\\.(?:changes|events|invalidation)\\.([^.*#]+)(?:\\..*)?");
 
-private DataSources() {}
+    private DataSources() {}
 
     /**
      * Returns whether an event must not reach a caller at all, because its topic and headers show a
@@ -41,16 +43,18 @@ private DataSources() {}
     }
 
     /** Returns the region whose entries a pattern follows; empty unless it names exactly one. */
-public static Optional<String> followedRegion(TopicPattern pattern) {
-Matcher events = REGION_EVENTS.matcher(pattern.value());
-try {
-return events.matches() ? Optional.of(SegmentEscape.text(events.group(1))) : Optional.empty();
-} catch (MpregRequestException noRegion) {
-return Optional.empty();
-}
-}
+    public static Optional<String> followedRegion(TopicPattern pattern) {
+        Matcher events = REGION_EVENTS.matcher(pattern.value());
+        try {
+            return events.matches()
+                    ? Optional.of(SegmentEscape.text(events.group(1)))
+                    : Optional.empty();
+        } catch (MpregRequestException noRegion) {
+            return Optional.empty();
+        }
+    }
 
-/** Returns whether a caller may read the payload of an event below {@code mpreg.}. */
+    /** Returns whether a caller may read the payload of an event below {@code mpreg.}. */
     public static boolean readsEvent(
             Permissions reader, TopicName topic, Headers headers, Payload payload) {
         String name = topic.value();

@@ -1,6 +1,5 @@
 package io.mpreg.engine.gate;
 
-import java.util.function.BooleanSupplier;
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.Headers;
 import io.mpreg.api.MpregException;
@@ -12,6 +11,7 @@ import io.mpreg.engine.topic.TopicName;
 import io.mpreg.wire.json.Utf8;
 import io.mpreg.wire.name.NameGrammar;
 import java.util.Map;
+import java.util.function.BooleanSupplier;
 import java.util.function.UnaryOperator;
 
 /**
@@ -57,40 +57,44 @@ public final class Gate {
     }
 
     /** Returns the configured permissions. */
-public AccessSettings configured() {
-return settings.access();
-}
+    public AccessSettings configured() {
+        return settings.access();
+    }
 
-/**
- * Puts stored rules, limits and blocks in force for all later decisions, in the place of the former ones. Things that are
- * open need a {@linkplain OpenRights#review review}.
- */
-public void enforce(StoredAccess stored) {
-policy.enforce(stored);
-}
+    /**
+     * Puts stored rules, limits and blocks in force for all later decisions, in the place of the
+     * former ones. Things that are open need a {@linkplain OpenRights#review review}.
+     */
+    public void enforce(StoredAccess stored) {
+        policy.enforce(stored);
+    }
 
-/** Returns the permissions that a caller would have under stored access, without any exemption. */
-public Permissions preview(StoredAccess stored, Caller caller) {
-AccessPolicy trial = new AccessPolicy(configured().withRules(configured().rules()), policy.clock());
-trial.enforce(stored);
-return trial.permissions(caller);
-}
+    /**
+     * Returns the permissions that a caller would have under stored access, without any exemption.
+     */
+    public Permissions preview(StoredAccess stored, Caller caller) {
+        AccessPolicy trial =
+                new AccessPolicy(configured().withRules(configured().rules()), policy.clock());
+        trial.enforce(stored);
+        return trial.permissions(caller);
+    }
 
-/** Returns whether a caller's user is blocked, without compiling any permissions. */
-public boolean isBlocked(Caller caller) {
-return !configured().exempts(caller) && policy.stored().blocked().contains(Caller.folded(caller.principal()));
-}
+    /** Returns whether a caller's user is blocked, without compiling any permissions. */
+    public boolean isBlocked(Caller caller) {
+        return !configured().exempts(caller)
+                && policy.stored().blocked().contains(Caller.folded(caller.principal()));
+    }
 
-/** Sets the condition under which the node expects to learn of rules that it has missed. */
-public void awaitRulesWhile(BooleanSupplier starting) {
-policy.awaitRulesWhile(starting);
-}
+    /** Sets the condition under which the node expects to learn of rules that it has missed. */
+    public void awaitRulesWhile(BooleanSupplier starting) {
+        policy.awaitRulesWhile(starting);
+    }
 
-public OpenRights openRights() {
-return policy.open();
-}
+    public OpenRights openRights() {
+        return policy.open();
+    }
 
-/** Sets the lookup of a region's owner, which must not block. */
+    /** Sets the lookup of a region's owner, which must not block. */
     public void findRegionOwnersBy(UnaryOperator<String> lookup) {
         policy.findRegionOwnersBy(lookup);
     }

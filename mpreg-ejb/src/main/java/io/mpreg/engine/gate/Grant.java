@@ -38,9 +38,20 @@ final class Grant {
             List<PermissionRule> denying) {
 
         /** The terms of a blocked user. The denial also stops what an owner needs no right for. */
-static final Terms BLOCKED = new Terms(Source.RULES, List.of(), List.of(new PermissionRule("block", false, List.of(Action.values()), RoleDefaults.EVERYTHING, List.of(), List.of())));
+        static final Terms BLOCKED =
+                new Terms(
+                        Source.RULES,
+                        List.of(),
+                        List.of(
+                                new PermissionRule(
+                                        "block",
+                                        false,
+                                        List.of(Action.values()),
+                                        RoleDefaults.EVERYTHING,
+                                        List.of(),
+                                        List.of())));
 
-Terms(Source source, List<TopicPattern> allowed, List<PermissionRule> denying) {
+        Terms(Source source, List<TopicPattern> allowed, List<PermissionRule> denying) {
             this(source, allowed, RoleDefaults.EVERYTHING, denying);
         }
 

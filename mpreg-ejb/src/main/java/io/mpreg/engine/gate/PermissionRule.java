@@ -1,9 +1,9 @@
 package io.mpreg.engine.gate;
 
-import java.util.stream.Collectors;
-import java.util.function.Function;
 import io.mpreg.engine.topic.TopicPattern;
 import java.util.List;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /**
  * A rule of the configuration or the registry.
@@ -34,19 +34,21 @@ public record PermissionRule(
     }
 
     /** Returns the rule in the grammar of the configuration. */
-public String text() {
-return (allows ? "allow " : "deny ")
- + (actions.size() == Action.values().length ? "all" : joined(actions, Action::word))
- + " on " + joined(patterns, TopicPattern::value)
- + " to " + joined(subjects, Subject::written)
- + (exceptions.isEmpty() ? "" : " except " + joined(exceptions, Subject::written));
-}
+    public String text() {
+        return (allows ? "allow " : "deny ")
+                + (actions.size() == Action.values().length ? "all" : joined(actions, Action::word))
+                + " on "
+                + joined(patterns, TopicPattern::value)
+                + " to "
+                + joined(subjects, Subject::written)
+                + (exceptions.isEmpty() ? "" : " except " + joined(exceptions, Subject::written));
+    }
 
-private static <T> String joined(List<T> parts, Function<T, String> word) {
-return parts.stream().map(word).collect(Collectors.joining(", "));
-}
+    private static <T> String joined(List<T> parts, Function<T, String> word) {
+        return parts.stream().map(word).collect(Collectors.joining(", "));
+    }
 
-/* A denial holds for every spelling, and spares only the exact one. */
+    /* A denial holds for every spelling, and spares only the exact one. */
     boolean appliesTo(Caller caller, Subject.Spelling spelling) {
         return Subject.anyIncludes(subjects, caller, allows ? spelling : Subject.Spelling.FOLDED)
                 && !Subject.anyIncludes(

@@ -1,20 +1,20 @@
 package io.mpreg.engine.gate;
 
-import java.util.function.Consumer;
-import java.util.List;
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.cache.GuardedRegions;
 import io.mpreg.engine.topic.TopicName;
 import io.mpreg.engine.topic.TopicPattern;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /**
- * The gate as one client sees it: every decision about that client is made here, by the rules
- * that are in force at that moment.
+ * The gate as one client sees it: every decision about that client is made here, by the rules that
+ * are in force at that moment.
  *
  * <p><b>Failure.</b> The {@code authorize} methods record a denial and throw {@link
  * ErrorCode#FORBIDDEN}. The predicates record nothing.
@@ -26,41 +26,48 @@ public final class Permissions {
     public static final String OTHERS = "monitor.others";
 
     /** The name on which {@link Action#TRANSPORT} changes rules, limits and blocks. */
-public static final String CHANGE = "security.change";
+    public static final String CHANGE = "security.change";
 
-/** The reason that a blocked user is given. */
-public static final String BLOCKED = "an administrator has blocked this user until further notice";
+    /** The reason that a blocked user is given. */
+    private static final String BLOCKED =
+            "an administrator has blocked this user until further notice";
 
-/** The prefix of the subscriber groups through which topics call functions. */
+    /** The prefix of the subscriber groups through which topics call functions. */
     public static final String FUNCTION_GROUP = "function ";
 
     private static final int MAX_SHOWN_LENGTH = 1024;
-private static final long RETRY_AFTER_MS = 1_000;
+    private static final long RETRY_AFTER_MS = 1_000;
 
     private final AccessPolicy policy;
     private final Caller caller;
-private final Rights rights;
-private final UserLimits limits;
+    private final Rights rights;
+    private final UserLimits limits;
 
-/** The temporary queues of this client, on which it needs no right. */
-private final Predicate<String> temporaries;
+    /** The temporary queues of this client, on which it needs no right. */
+    private final Predicate<String> temporaries;
 
-Permissions(AccessPolicy policy, Caller caller, Rights rights, UserLimits limits) {
-this(policy, caller, rights, limits, name -> false);
-}
+    Permissions(AccessPolicy policy, Caller caller, Rights rights, UserLimits limits) {
+        this(policy, caller, rights, limits, name -> false);
+    }
 
-private Permissions(AccessPolicy policy, Caller caller, Rights rights, UserLimits limits, Predicate<String> temporaries) {
-this.temporaries = temporaries;
-this.policy = policy;
-this.caller = caller;
-this.rights = rights;
-this.limits = limits;
-}
+    private Permissions(
+            AccessPolicy policy,
+            Caller caller,
+            Rights rights,
+            UserLimits limits,
+            Predicate<String> temporaries) {
+        this.temporaries = temporaries;
+        this.policy = policy;
+        this.caller = caller;
+        this.rights = rights;
+        this.limits = limits;
+    }
 
-/** Returns these permissions with every right on the temporary queues of one client. */
-public Permissions withTemporaries(Predicate<String> temporaryQueues) {
-return new Permissions(policy, caller, rights, limits, name -> temporaryQueues.test(name) && !isBlocked());
-}
+    /** Returns these permissions with every right on the temporary queues of one client. */
+    public Permissions withTemporaries(Predicate<String> temporaryQueues) {
+        return new Permissions(
+                policy, caller, rights, limits, name -> temporaryQueues.test(name) && !isBlocked());
+    }
 
     public Caller caller() {
         return caller;
@@ -77,73 +84,94 @@ return new Permissions(policy, caller, rights, limits, name -> temporaryQueues.t
     /** Returns whether every action is allowed on every name. */
     public boolean isUnrestricted() {
         return rights.isUnrestricted();
-}
+    }
 
-/** Returns the rules of the registry, which {@link #settings} lacks. */
-public List<PermissionRule> storedRules() {
-return policy.stored().rules();
-}
+    /** Returns the rules of the registry, which {@link #settings} lacks. */
+    public List<PermissionRule> storedRules() {
+        return policy.stored().rules();
+    }
 
-/** Returns an object that stays the same instance while the rules stay, for keeping decisions. */
-public Object edition() {
-return rights.present();
-}
+    /**
+     * Returns an object that stays the same instance while the rules stay, for keeping decisions.
+     */
+    public Object edition() {
+        return rights.present();
+    }
 
-public boolean isBlocked() {
-return rights.present().blocked();
-}
+    public boolean isBlocked() {
+        return rights.present().blocked();
+    }
 
-/**
- * Checks that the caller may connect, or make a request without a connection.
- *
- * @throws MpregException {@link ErrorCode#FORBIDDEN} for a blocked user; {@link ErrorCode#UNAVAILABLE} while a starting node expects rules
- */
-public void admit() {
-if (caller.origin() != Caller.Origin.REMOTE) {
-return;
-}
-checkNotBlocked();
-if (policy.awaitsRules() && !caller.hasRole(RoleNames.ADMIN) && !caller.hasRole(RoleNames.OPERATOR)) {
-throw MpregException.of(ErrorCode.UNAVAILABLE, "the node is starting, and waits for the rules of its cluster; try again", Map.of("uncertain", false, "retryAfterMs", RETRY_AFTER_MS));
-}
-}
+    /**
+     * Checks that the caller may connect, or make a request without a connection.
+     *
+     * @throws MpregException {@link ErrorCode#FORBIDDEN} for a blocked user; {@link
+     *     ErrorCode#UNAVAILABLE} while a starting node expects rules
+     */
+    public void admit() {
+        if (caller.origin() != Caller.Origin.REMOTE) {
+            return;
+        }
+        checkNotBlocked();
+        if (policy.awaitsRules()
+                && !caller.hasRole(RoleNames.ADMIN)
+                && !caller.hasRole(RoleNames.OPERATOR)) {
+            throw MpregException.of(
+                    ErrorCode.UNAVAILABLE,
+                    "the node is starting, and waits for the rules of its cluster; try again",
+                    Map.of("uncertain", false, "retryAfterMs", RETRY_AFTER_MS));
+        }
+    }
 
-/** Admits a request without a connection, and counts it against the caller's rates. */
-public void admitRequest() {
-admit();
-limits.charge(1);
-limits.chargeUser();
-}
+    /** Admits a request without a connection, and counts it against the caller's rates. */
+    public void admitRequest() {
+        admit();
+        limits.charge(1);
+        limits.chargeUser();
+    }
 
-private void checkNotBlocked() {
-if (isBlocked()) {
-policy.denials().refusedConnection(caller.principal(), caller.application(), BLOCKED);
-throw MpregException.of(ErrorCode.FORBIDDEN, BLOCKED, Map.of("blocked", true));
-}
-}
+    private void checkNotBlocked() {
+        if (isBlocked()) {
+            policy.denials().refusedConnection(caller.principal(), caller.application(), BLOCKED);
+            throw blockError();
+        }
+    }
 
-/**
- * Has something that stays open authorized again whenever the rules change. What a blocked user has open over a connection ends with that connection instead, so that its client can restore it later.
- *
- * @param check calls the {@code authorize} methods; it must not block
- * @param end ends the thing with the denial; it runs once at most, on a worker
- */
-public OpenRights.Watch watch(Runnable check, Consumer<MpregException> end) {
-return switch (caller.origin()) {
-case NODE -> policy.open().none();
-case LOCAL -> policy.open().add(check, end);
-case REMOTE -> policy.open().add(() -> {
-if (!isBlocked()) {
-check.run();
-}
-}, end);
-};
-}
+    /** Returns the refusal of a blocked user's connection. */
+    public static MpregException blockError() {
+        return MpregException.of(ErrorCode.FORBIDDEN, BLOCKED, Map.of("blocked", true));
+    }
 
-/** Has a connection ended when its user is blocked. */
-public OpenRights.Watch watchConnection(Consumer<MpregException> end) {
-return caller.origin() == Caller.Origin.REMOTE && !caller.principal().isEmpty() ? policy.open().add(this::checkNotBlocked, end) : policy.open().none();
-}
+    /**
+     * Has something that stays open authorized again whenever the rules change. What a blocked user
+     * has open over a connection ends with that connection instead, so that its client can restore
+     * it later.
+     *
+     * @param check calls the {@code authorize} methods; it must not block
+     * @param end ends the thing with the denial; it runs once at most, on a worker
+     */
+    public OpenRights.Watch watch(Runnable check, Consumer<MpregException> end) {
+        return switch (caller.origin()) {
+            case NODE -> policy.open().none();
+            case LOCAL -> policy.open().add(check, end);
+            case REMOTE ->
+                    policy.open()
+                            .add(
+                                    () -> {
+                                        if (!isBlocked()) {
+                                            check.run();
+                                        }
+                                    },
+                                    end);
+        };
+    }
+
+    /** Has a connection ended when its user is blocked. */
+    public OpenRights.Watch watchConnection(Consumer<MpregException> end) {
+        return caller.origin() == Caller.Origin.REMOTE && !caller.principal().isEmpty()
+                ? policy.open().add(this::checkNotBlocked, end)
+                : policy.open().none();
+    }
 
     /** Returns whether the caller is a member of the profile for public pages. */
     public boolean isPage() {
@@ -361,7 +389,8 @@ return caller.origin() == Caller.Origin.REMOTE && !caller.principal().isEmpty() 
         if (action == Action.CACHE_READ && !passesGuard(name)) {
             return false;
         }
-        return isUnrestricted() || temporaries.test(name)
+        return isUnrestricted()
+                || temporaries.test(name)
                 || (allows(action, name) && DataSources.readsContents(this, action, name));
     }
 
@@ -399,8 +428,7 @@ return caller.origin() == Caller.Origin.REMOTE && !caller.principal().isEmpty() 
         return deny(action, name, reason, Map.of());
     }
 
-    private MpregException deny(
-            Action action, String name, String reason, Map<String, ?> more) {
+    private MpregException deny(Action action, String name, String reason, Map<String, ?> more) {
         String shown = shown(name);
         String message =
                 caller.label() + " is denied " + action.word() + " on '" + shown + "': " + reason;
@@ -412,10 +440,10 @@ return caller.origin() == Caller.Origin.REMOTE && !caller.principal().isEmpty() 
     }
 
     private MpregException refusal(Action action, String name, Optional<String> rule) {
-if (isBlocked()) {
-return deny(action, name, BLOCKED, Map.of("blocked", true));
-}
-if (rule.isPresent()) {
+        if (isBlocked()) {
+            return deny(action, name, BLOCKED, Map.of("blocked", true));
+        }
+        if (rule.isPresent()) {
             return deny(
                     action,
                     name,

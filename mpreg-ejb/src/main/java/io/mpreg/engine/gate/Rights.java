@@ -20,7 +20,8 @@ final class Rights {
      * @param total whether every action is allowed on every name
      * @param rate the rate of a limited user on this node
      */
-    record Compiled(List<Grant> grants, boolean total, boolean blocked, @Nullable TokenBucket rate) {}
+    record Compiled(
+            List<Grant> grants, boolean total, boolean blocked, @Nullable TokenBucket rate) {}
 
     private final Supplier<Compiled> compiler;
     private volatile boolean unrestricted;

@@ -45,11 +45,13 @@ public record Subject(Kind kind, String name) {
     }
 
     /** Returns the subject as a rule has it. */
-String written() {
-return name.matches("[^\\s,]*") ? toString() : new Subject(kind, '"' + name + '"').toString();
-}
+    String written() {
+        return name.matches("[^\\s,]*")
+                ? toString()
+                : new Subject(kind, '"' + name + '"').toString();
+    }
 
-@Override
+    @Override
     public String toString() {
         return kind.name().toLowerCase(Locale.ROOT) + (name.isEmpty() ? "" : ":" + name);
     }

@@ -1,11 +1,11 @@
 package io.mpreg.engine.gate;
 
-import io.mpreg.engine.time.TokenBucket;
-import java.util.concurrent.atomic.AtomicIntegerArray;
 import io.mpreg.api.MpregLimitException;
+import io.mpreg.engine.time.TokenBucket;
 import java.util.Collection;
 import java.util.Locale;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicIntegerArray;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -30,28 +30,30 @@ public final class UserLimits {
     }
 
     /** The usage of one user, over all of the user's clients. */
-static final class Account {
-private final TokenBucket rate;
-private final AtomicIntegerArray held = new AtomicIntegerArray(Resource.values().length);
+    static final class Account {
+        private final TokenBucket rate;
+        private final AtomicIntegerArray held = new AtomicIntegerArray(Resource.values().length);
 
-Account(TokenBucket rate) {
-this.rate = rate;
-}
-}
+        Account(TokenBucket rate) {
+            this.rate = rate;
+        }
+    }
 
-private final AccessPolicy policy;
+    private final AccessPolicy policy;
     private final Caller caller;
-private final Rights rights;
+    private final Rights rights;
     private final @Nullable Account account;
     private final @Nullable TokenBucket rate;
 
     UserLimits(
             AccessPolicy policy,
-            Caller caller, Rights rights, @Nullable Account account,
+            Caller caller,
+            Rights rights,
+            @Nullable Account account,
             @Nullable TokenBucket rate) {
         this.policy = policy;
         this.caller = caller;
-this.rights = rights;
+        this.rights = rights;
         this.account = account;
         this.rate = rate;
     }
@@ -130,21 +132,30 @@ this.rights = rights;
     }
 
     /** Returns whether an administrator has limited the user's rate. */
-public boolean isLimited() {
-return rights.present().rate() != null;
-}
+    public boolean isLimited() {
+        return rights.present().rate() != null;
+    }
 
-/** Counts a request against the rate of a limited user, or throws {@link MpregLimitException}. */
-public void chargeUser() {
-TokenBucket bucket = rights.present().rate();
-long wait = bucket == null ? 0 : bucket.take(1);
-if (bucket != null && wait > 0) {
-policy.denials().countLimited();
-throw MpregLimitException.refusal("an administrator has limited " + caller.label() + " to " + bucket.rate() + " requests a second on each node; send fewer", bucket.rate(), wait);
-}
-}
+    /**
+     * Counts a request against the rate of a limited user, or throws {@link MpregLimitException}.
+     */
+    public void chargeUser() {
+        TokenBucket bucket = rights.present().rate();
+        long wait = bucket == null ? 0 : bucket.take(1);
+        if (bucket != null && wait > 0) {
+            policy.denials().countLimited();
+            throw MpregLimitException.refusal(
+                    "an administrator has limited "
+                            + caller.label()
+                            + " to "
+                            + bucket.rate()
+                            + " requests a second on each node; send fewer",
+                    bucket.rate(),
+                    wait);
+        }
+    }
 
-private int share(int nodeLimit) {
+    private int share(int nodeLimit) {
         return (int) Math.ceil(nodeLimit * policy.settings().userShare());
     }
 

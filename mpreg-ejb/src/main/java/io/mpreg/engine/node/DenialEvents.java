@@ -32,7 +32,7 @@ final class DenialEvents {
         monitor.gauge("security.denied", denials::count);
         monitor.gauge("security.unreported", denials::unreported);
         monitor.gauge("security.limited", denials::limited);
-monitor.gauge("security.revoked", systems.gate().openRights()::revoked);
+        monitor.gauge("security.revoked", systems.gate().openRights()::revoked);
         Stream.concat(Stream.of(Denials.CONNECT), Arrays.stream(Action.values()).map(Action::word))
                 .forEach(
                         action ->

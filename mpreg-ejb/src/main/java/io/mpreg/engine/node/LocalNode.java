@@ -1,6 +1,5 @@
 package io.mpreg.engine.node;
 
-import io.mpreg.engine.access.AccessRules;
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregClient;
 import io.mpreg.api.MpregException;
@@ -9,6 +8,7 @@ import io.mpreg.api.Ulid;
 import io.mpreg.api.codec.ValueCodec;
 import io.mpreg.api.spi.Identity;
 import io.mpreg.api.spi.MpregNode;
+import io.mpreg.engine.access.AccessRules;
 import io.mpreg.engine.cache.CacheEngine;
 import io.mpreg.engine.cluster.Cluster;
 import io.mpreg.engine.cluster.spi.Group;
@@ -243,11 +243,11 @@ public final class LocalNode implements MpregNode, AutoCloseable {
     }
 
     /** Returns the rules, limits and blocks that change while the node runs. */
-public AccessRules access() {
-return systems.access();
-}
+    public AccessRules access() {
+        return systems.access();
+    }
 
-public Router router() {
+    public Router router() {
         return systems.router();
     }
 

@@ -1,8 +1,8 @@
 package io.mpreg.engine.node;
 
-import io.mpreg.engine.access.AccessRules;
 import io.mpreg.api.MpregSystem;
 import io.mpreg.api.NodeInfo;
+import io.mpreg.engine.access.AccessRules;
 import io.mpreg.engine.cache.CacheEngine;
 import io.mpreg.engine.cluster.Cluster;
 import io.mpreg.engine.cluster.spi.Group;
@@ -206,10 +206,10 @@ final class Systems implements AutoCloseable {
     }
 
     AccessRules access() {
-return node.access();
-}
+        return node.access();
+    }
 
-MemoryBudget memory() {
+    MemoryBudget memory() {
         return node.memory();
     }
 

@@ -97,7 +97,7 @@ final class Subscribing {
         }
         if (context.caller().origin() != Caller.Origin.NODE) {
             request.listener().endWithRight(terms, handle::unsubscribe);
-shared.router.otherClusters().ifPresent(clusters -> announce(clusters, terms, handle));
+            shared.router.otherClusters().ifPresent(clusters -> announce(clusters, terms, handle));
         }
         return handle;
     }

@@ -231,8 +231,8 @@ final class LocalQueues implements NodeQueueClient {
                         .orElseGet(() -> edit(binding.queue()))
                         .bind(binding);
         if (TemporaryQueue.isTemporary(binding.queue())) {
-temporaries.confirm(binding.queue());
-placement.announceTemporaries();
+            temporaries.confirm(binding.queue());
+            placement.announceTemporaries();
         } else if (!placement.isShared(binding.queue())) {
             shared.router.awaitAnnounced();
         }

@@ -1,9 +1,5 @@
 package io.mpreg.engine.rpc;
 
-import io.mpreg.engine.gate.OpenRights;
-import java.util.function.Consumer;
-import java.util.Optional;
-import java.util.HashMap;
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.Registration;
@@ -12,6 +8,7 @@ import io.mpreg.api.rpc.FunctionSpec;
 import io.mpreg.engine.gate.Action;
 import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.gate.ClientContext;
+import io.mpreg.engine.gate.OpenRights;
 import io.mpreg.engine.gate.Permissions;
 import io.mpreg.engine.rpc.cluster.FunctionCatalog;
 import io.mpreg.engine.rpc.provider.FunctionDescriptor;
@@ -23,10 +20,14 @@ import io.mpreg.engine.rpc.trigger.TopicTriggers;
 import io.mpreg.engine.topic.TopicName;
 import io.mpreg.engine.topic.TopicPattern;
 import io.mpreg.wire.name.Version;
+import io.mpreg.wire.text.LogText;
+import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,6 +36,7 @@ import org.jspecify.annotations.Nullable;
  * <p><b>Threads.</b> Thread-safe.
  */
 final class ClientFunctions {
+    private static final System.Logger LOG = System.getLogger(ClientFunctions.class.getName());
 
     private final RpcHost host;
     private final OpenRequests requests;
@@ -62,19 +64,31 @@ final class ClientFunctions {
     private record Provided(String function, Version version) {}
 
     private void authorize(FunctionSpec spec) {
-Permissions permissions = owner.permissions();
-permissions.authorize(Action.REGISTER, spec.name());
-spec.topics().stream().map(TopicPattern::of).forEach(permissions::authorizeSubscription);
-spec.publishTo().ifPresent(topic -> permissions.authorize(Action.PUBLISH, topic));
-}
+        Permissions permissions = owner.permissions();
+        permissions.authorize(Action.REGISTER, spec.name());
+        spec.topics().stream().map(TopicPattern::of).forEach(permissions::authorizeSubscription);
+        spec.publishTo().ifPresent(topic -> permissions.authorize(Action.PUBLISH, topic));
+    }
 
-private static MpregException withdrawn(FunctionSpec spec, MpregException denial) {
-Map<String, Object> details = new HashMap<>(denial.details());
-details.putAll(Map.of("function", spec.name(), "version", spec.version()));
-return MpregException.of(denial.code(), "function '" + spec.name() + "' is withdrawn: " + denial.getMessage(), details);
-}
+    private static MpregException withdrawn(FunctionSpec spec, MpregException denial) {
+        Map<String, Object> details = new HashMap<>(denial.details());
+        details.putAll(Map.of("function", spec.name(), "version", spec.version()));
+        return MpregException.of(
+                denial.code(),
+                "function '" + spec.name() + "' is withdrawn: " + denial.getMessage(),
+                details);
+    }
 
-Registration register(FunctionSpec spec, FunctionHandler handler, Consumer<MpregException> revoked) {
+    /** Registers a function of this process, whose owner learns of a withdrawal from the log. */
+    Registration register(FunctionSpec spec, FunctionHandler handler) {
+        return register(
+                spec,
+                handler,
+                why -> LOG.log(System.Logger.Level.WARNING, "{0}", LogText.of(why.toString())));
+    }
+
+    Registration register(
+            FunctionSpec spec, FunctionHandler handler, Consumer<MpregException> revoked) {
         if (requests.isClosed()) {
             throw OpenRequests.stopping();
         }
@@ -92,7 +106,7 @@ Registration register(FunctionSpec spec, FunctionHandler handler, Consumer<Mpreg
                             "function");
         }
         Permissions permissions = owner.permissions();
-authorize(spec);
+        authorize(spec);
         spec.publishTo()
                 .ifPresent(topic -> owner.gate().admitPublish(owner.caller(), TopicName.of(topic)));
         Provided entry = new Provided(descriptor.name(), descriptor.version());
@@ -122,12 +136,15 @@ authorize(spec);
         if (requests.isClosed()) {
             registered.close();
             throw OpenRequests.stopping();
-}
-registered.watch = permissions.watch(() -> authorize(spec), why -> {
-registered.close();
-revoked.accept(withdrawn(spec, why));
-});
-return registered;
+        }
+        registered.watch =
+                permissions.watch(
+                        () -> authorize(spec),
+                        why -> {
+                            registered.close();
+                            revoked.accept(withdrawn(spec, why));
+                        });
+        return registered;
     }
 
     private final class Registered implements Registration {
@@ -135,7 +152,7 @@ return registered;
         private final Provider provider;
         private final Provided entry;
         private @Nullable Runnable closeTrigger;
-private volatile OpenRights.@Nullable Watch watch;
+        private volatile OpenRights.@Nullable Watch watch;
         private final AtomicBoolean closed = new AtomicBoolean();
 
         Registered(Provider provider, Provided entry) {
@@ -162,7 +179,7 @@ private volatile OpenRights.@Nullable Watch watch;
         @Override
         public void close() {
             if (closed.compareAndSet(false, true)) {
-Optional.ofNullable(watch).ifPresent(OpenRights.Watch::close);
+                Optional.ofNullable(watch).ifPresent(OpenRights.Watch::close);
                 updateTrigger();
                 if (catalog == null) {
                     providers.remove(provider);

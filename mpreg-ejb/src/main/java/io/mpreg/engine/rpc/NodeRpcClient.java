@@ -1,7 +1,5 @@
 package io.mpreg.engine.rpc;
 
-import io.mpreg.wire.text.LogText;
-import java.util.function.Consumer;
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.Guarantee;
 import io.mpreg.api.MpregException;
@@ -41,6 +39,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -48,8 +47,6 @@ import org.jspecify.annotations.Nullable;
 
 /** The RPC operations of one client of the node. */
 final class NodeRpcClient implements SessionRpc {
-private static final System.Logger LOG = System.getLogger(NodeRpcClient.class.getName());
-
 
     private static final String SINGLE = "call";
 
@@ -228,7 +225,7 @@ private static final System.Logger LOG = System.getLogger(NodeRpcClient.class.ge
 
     @Override
     public Registration register(FunctionSpec spec, FunctionHandler handler) {
-        Registration registration = registerHere(spec, handler, why -> LOG.log(System.Logger.Level.WARNING, "{0}", LogText.of(why.toString())));
+        Registration registration = registry.register(spec, handler);
         if (cluster != null) {
             cluster.requests().await(cluster.announced());
         }
@@ -237,8 +234,9 @@ private static final System.Logger LOG = System.getLogger(NodeRpcClient.class.ge
     }
 
     @Override
-    public Registration registerHere(FunctionSpec spec, FunctionHandler handler, Consumer<MpregException> revoked) {
-return registry.register(spec, handler, revoked);
+    public Registration registerHere(
+            FunctionSpec spec, FunctionHandler handler, Consumer<MpregException> revoked) {
+        return registry.register(spec, handler, revoked);
     }
 
     @Override

@@ -140,7 +140,7 @@ public final class Sessions implements AutoCloseable {
         }
         SessionClient client = clients.client(caller);
         client.permissions().admit();
-client.permissions().limits().acquireSession();
+        client.permissions().limits().acquireSession();
         Session session = new Session(host, caller, client, channel, dialect);
         open.add(session.core());
         if (closed) {

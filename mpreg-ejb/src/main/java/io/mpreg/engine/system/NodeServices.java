@@ -1,10 +1,10 @@
 package io.mpreg.engine.system;
 
-import io.mpreg.engine.cluster.Questions;
-import io.mpreg.engine.access.AccessRules;
 import io.mpreg.api.NodeInfo;
 import io.mpreg.api.codec.ValueCodec;
+import io.mpreg.engine.access.AccessRules;
 import io.mpreg.engine.cluster.Cluster;
+import io.mpreg.engine.cluster.Questions;
 import io.mpreg.engine.cluster.spi.Group;
 import io.mpreg.engine.consensus.JournalDisk;
 import io.mpreg.engine.consensus.spi.ReplicaDisk;
@@ -46,7 +46,9 @@ public record NodeServices(
         Metrics metrics,
         Optional<NodeStores> stores,
         Optional<Cluster> cluster,
-        Registry registry, AccessRules access, OpenParts parts)
+        Registry registry,
+        AccessRules access,
+        OpenParts parts)
         implements AutoCloseable {
 
     /**
@@ -126,19 +128,22 @@ public record NodeServices(
             registry = parts.add(new LoneRegistry(info, own, ulids, memory));
         }
         Gate gate = new Gate(settings.gate(), platform.clock());
-Questions questions = Questions.of(Optional.ofNullable(cluster), info.node());
-AccessRules access = parts.add(new AccessRules(gate, registry, questions, platform));
-return new NodeServices(
+        Questions questions = Questions.of(Optional.ofNullable(cluster), info.node());
+        AccessRules access = parts.add(new AccessRules(gate, registry, questions, platform));
+        return new NodeServices(
                 settings,
                 info,
                 platform,
-                ulids, gate,
+                ulids,
+                gate,
                 memory,
                 monitor,
                 new Metrics(platform.clock()),
                 stores,
                 Optional.ofNullable(cluster),
-                registry, access, parts);
+                registry,
+                access,
+                parts);
     }
 
     /** Returns the registry of the cluster; empty for a node that is alone. */

@@ -1,6 +1,5 @@
 package io.mpreg.network.tcp;
 
-import io.mpreg.engine.gate.Permissions;
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.network.Peer;
@@ -130,11 +129,12 @@ final class NodeAdmission implements TcpAdmission {
             throw refusal(
                     socket, user, "the role " + User.FEDERATION_ROLE + " is valid only for links");
         }
-        if (ports.sessions().isBlocked(user)) {
-ports.sessions().refused(socket.address(), user, Permissions.BLOCKED);
-throw MpregException.of(ErrorCode.FORBIDDEN, Permissions.BLOCKED);
-}
-Peer peer = new Peer(scheme, socket.address(), "mpreg.v1.bin", user);
+        MpregException block = ports.sessions().block(user).orElse(null);
+        if (block != null) {
+            ports.sessions().refused(socket.address(), user, String.valueOf(block.getMessage()));
+            throw block;
+        }
+        Peer peer = new Peer(scheme, socket.address(), "mpreg.v1.bin", user);
         return new Service(settings.maxFrame(), channel -> ports.sessions().open(peer, channel));
     }
 

@@ -115,7 +115,9 @@ class FederationTermsTest extends FederationFixture {
                                                                 RoleNames.ALL,
                                                                 List.of(denial),
                                                                 PublicPage.defaults(),
-                                                                10, 1, false))
+                                                                10,
+                                                                1,
+                                                                false))
                                                 .build())
                                 .build());
         start("b", "a");

@@ -1,7 +1,9 @@
 package io.mpreg.web.security;
 
+import io.mpreg.api.MpregException;
 import io.mpreg.api.MpregUnavailableException;
 import io.mpreg.api.cdi.security.ServerSecurity;
+import io.mpreg.engine.admin.spi.RestResponse;
 import io.mpreg.network.SessionPort;
 import io.mpreg.network.TicketPort;
 import io.mpreg.network.User;
@@ -26,6 +28,7 @@ import org.jspecify.annotations.Nullable;
  * secured. The configuration decides, so one build serves both cases.
  *
  * <p>A refused request gets HTTP 401 before the upgrade, with the cause in a header and in the log.
+ * A blocked user gets 403.
  */
 public class AuthenticationFilter extends HttpFilter {
 
@@ -104,13 +107,22 @@ public class AuthenticationFilter extends HttpFilter {
                                     + User.FEDERATION_ROLE
                                     + " is valid only for /mpreg/federation");
         }
+        String address = request.getRemoteAddr() + ":" + request.getRemotePort();
+        // A link is no client: its breaker cuts it, and its arrivals have a user of their own.
+        Optional<MpregException> block =
+                path(request).equals("/federation") ? Optional.empty() : node.block(user);
+        if (refusal.isEmpty() && block.isPresent()) {
+            node.refused(address, user, String.valueOf(block.get().getMessage()));
+            forbid(response, block.get());
+            return;
+        }
         if (refusal.isEmpty()) {
             // Credentials that an open node does not need may have failed.
             response.setStatus(HttpServletResponse.SC_OK);
             chain.doFilter(new UserRequest(request, user), response);
             return;
         }
-        node.refused(request.getRemoteAddr() + ":" + request.getRemotePort(), user, refusal.get());
+        node.refused(address, user, refusal.get());
         challenge(response, refusal.get());
     }
 
@@ -161,6 +173,15 @@ public class AuthenticationFilter extends HttpFilter {
     private static String scheme(HttpServletRequest request) {
         String authorization = request.getHeader(AUTHORIZATION);
         return authorization == null ? "" : authorization.split(" ", 2)[0].toLowerCase(Locale.ROOT);
+    }
+
+    private static void forbid(HttpServletResponse response, MpregException block)
+            throws IOException {
+        RestResponse problem = RestResponse.problem(block);
+        response.setStatus(problem.status());
+        response.setHeader(RefusalHeader.NAME, block.getMessage());
+        response.setContentType(problem.body().contentType());
+        response.getOutputStream().write(problem.body().bytes());
     }
 
     private static void challenge(HttpServletResponse response, String cause) {

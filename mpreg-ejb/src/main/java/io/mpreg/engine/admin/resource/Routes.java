@@ -1,5 +1,6 @@
 package io.mpreg.engine.admin.resource;
 
+import io.mpreg.engine.admin.access.AccessResource;
 import io.mpreg.engine.admin.inquiry.Inquiry;
 import io.mpreg.engine.admin.inquiry.MemberSteps;
 import io.mpreg.engine.admin.inquiry.MetricHistory;
@@ -170,6 +171,8 @@ public final class Routes {
         table.add("POST /schedules/{schedule}/pause", ScheduleResource::pause);
         table.add("POST /schedules/{schedule}/resume", ScheduleResource::resume);
         table.add("POST /schedules/{schedule}/run", ScheduleResource::run);
+
+        AccessResource.addTo(table);
 
         ConnectionResource connections = new ConnectionResource(steps);
         table.addList("GET /sessions", ConnectionResource.SESSIONS, ConnectionResource::sessions);

@@ -64,8 +64,6 @@ public final class RegionClient implements CacheClient, RegionDifferences, Clust
 
     private final RegionRights rights;
 
-    
-
     private final AtomicUpdates updates;
     private final DecodedValues decoded;
     private volatile @Nullable Region known;
@@ -77,17 +75,17 @@ public final class RegionClient implements CacheClient, RegionDifferences, Clust
         this.cause = cause;
         this.correlated = cause.correlation().isPresent();
         this.rights = new RegionRights(context.permissions(), name);
-        
+
         this.decoded = new DecodedValues(context.codec());
         this.updates = new AtomicUpdates(core, context, cause);
     }
 
     /** Returns whether a read may use the hot slots, which record and check nothing. */
-private boolean readsHot() {
-return !correlated && rights.reads();
-}
+    private boolean readsHot() {
+        return !correlated && rights.reads();
+    }
 
-@Override
+    @Override
     public String region() {
         return name;
     }

@@ -1,11 +1,11 @@
 package io.mpreg.engine.cache.operation;
 
-import org.jspecify.annotations.Nullable;
 import io.mpreg.api.rpc.Cacheability;
 import io.mpreg.engine.gate.Action;
 import io.mpreg.engine.gate.Permissions;
 import java.util.Locale;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** The rights of one caller on one region, decided once for each edition of the rules. */
 final class RegionRights {
@@ -24,44 +24,52 @@ final class RegionRights {
                     "slice",
                     "peek");
 
-private record Decided(Object edition, boolean reads, boolean invalidates, boolean writes) {}
+    private record Decided(Object edition, boolean reads, boolean invalidates, boolean writes) {}
 
-private final Permissions permissions;
-private final String region;
-private final boolean passesGuard;
-private volatile @Nullable Decided decided;
+    private final Permissions permissions;
+    private final String region;
+    private final boolean passesGuard;
+    private volatile @Nullable Decided decided;
 
-RegionRights(Permissions permissions, String region) {
-this.permissions = permissions;
-this.region = region;
-this.passesGuard = permissions.passesGuard(region);
-}
+    RegionRights(Permissions permissions, String region) {
+        this.permissions = permissions;
+        this.region = region;
+        this.passesGuard = permissions.passesGuard(region);
+    }
 
-@SuppressWarnings("ReferenceEquality") // An edition is known by its instance.
-private Decided decided() {
-Object edition = permissions.edition();
-Decided known = decided;
-if (known == null || known.edition != edition) {
-boolean invalidates = permissions.allows(Action.CACHE_WRITE, region);
-// An entry among the cached results would be served as a function's own answer.
-boolean writes = invalidates && (!region.equals(Cacheability.REGION) || permissions.allows(Action.ADMINISTER, region));
-known = new Decided(edition, permissions.reads(Action.CACHE_READ, region), invalidates, writes);
-decided = known;
-}
-return known;
-}
+    @SuppressWarnings("ReferenceEquality") // An edition is known by its instance.
+    private Decided decided() {
+        Object edition = permissions.edition();
+        Decided known = decided;
+        if (known == null || known.edition != edition) {
+            boolean invalidates = permissions.allows(Action.CACHE_WRITE, region);
+            // An entry among the cached results would be served as a function's own answer.
+            boolean writes =
+                    invalidates
+                            && (!region.equals(Cacheability.REGION)
+                                    || permissions.allows(Action.ADMINISTER, region));
+            known =
+                    new Decided(
+                            edition,
+                            permissions.reads(Action.CACHE_READ, region),
+                            invalidates,
+                            writes);
+            decided = known;
+        }
+        return known;
+    }
 
-boolean reads() {
-return permissions.isUnrestricted() ? passesGuard : decided().reads;
-}
+    boolean reads() {
+        return permissions.isUnrestricted() ? passesGuard : decided().reads;
+    }
 
-boolean writes() {
-return permissions.isUnrestricted() ? passesGuard : decided().writes;
-}
+    boolean writes() {
+        return permissions.isUnrestricted() ? passesGuard : decided().writes;
+    }
 
-private boolean invalidates() {
-return permissions.isUnrestricted() ? passesGuard : decided().invalidates;
-}
+    private boolean invalidates() {
+        return permissions.isUnrestricted() ? passesGuard : decided().invalidates;
+    }
 
     void read() {
         if (!reads()) {

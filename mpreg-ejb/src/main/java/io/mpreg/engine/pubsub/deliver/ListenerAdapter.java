@@ -1,8 +1,5 @@
 package io.mpreg.engine.pubsub.deliver;
 
-import io.mpreg.engine.pubsub.spi.SubscriptionTerms;
-import io.mpreg.engine.gate.Permissions;
-import io.mpreg.engine.gate.OpenRights;
 import io.mpreg.api.Correlation;
 import io.mpreg.api.Headers;
 import io.mpreg.api.Message;
@@ -14,6 +11,8 @@ import io.mpreg.concurrent.Futures;
 import io.mpreg.engine.gate.Action;
 import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.gate.ClientContext;
+import io.mpreg.engine.gate.OpenRights;
+import io.mpreg.engine.gate.Permissions;
 import io.mpreg.engine.monitor.Spans;
 import io.mpreg.engine.pubsub.buffer.DeliveryBatch;
 import io.mpreg.engine.pubsub.event.DeliveryRecorder;
@@ -21,6 +20,7 @@ import io.mpreg.engine.pubsub.event.ExchangeEvents;
 import io.mpreg.engine.pubsub.event.SubscriptionOwner;
 import io.mpreg.engine.pubsub.spi.BatchedListener;
 import io.mpreg.engine.pubsub.spi.StoringListener;
+import io.mpreg.engine.pubsub.spi.SubscriptionTerms;
 import io.mpreg.engine.route.ControlView;
 import io.mpreg.engine.route.UnifiedMessage;
 import io.mpreg.wire.rpc.CallDenial;
@@ -67,8 +67,8 @@ public final class ListenerAdapter {
     private boolean ended;
     private @Nullable MpregException failure;
     private @Nullable CompletableFuture<Void> endStage;
-private OpenRights.@Nullable Watch watch;
-private @Nullable MpregException revocation;
+    private OpenRights.@Nullable Watch watch;
+    private @Nullable MpregException revocation;
 
     public ListenerAdapter(
             ExchangeContext shared,
@@ -167,46 +167,49 @@ private @Nullable MpregException revocation;
     }
 
     /**
- * Ends the subscription with a denial as soon as its subscriber has lost the right to it.
- *
- * @param unsubscribe ends the subscription as its subscriber would
- */
-public void endWithRight(SubscriptionTerms terms, Runnable unsubscribe) {
-Permissions permissions = context.permissions();
-OpenRights.Watch made = permissions.watch(terms.recheck(permissions), why -> {
-synchronized (this) {
-revocation = why;
-}
-unsubscribe.run();
-});
-synchronized (this) {
-if (ended) {
-made.close();
-} else {
-watch = made;
-}
-}
-}
+     * Ends the subscription with a denial as soon as its subscriber has lost the right to it.
+     *
+     * @param unsubscribe ends the subscription as its subscriber would
+     */
+    public void endWithRight(SubscriptionTerms terms, Runnable unsubscribe) {
+        Permissions permissions = context.permissions();
+        OpenRights.Watch made =
+                permissions.watch(
+                        terms.recheck(permissions),
+                        why -> {
+                            synchronized (this) {
+                                revocation = why;
+                            }
+                            unsubscribe.run();
+                        });
+        synchronized (this) {
+            if (ended) {
+                made.close();
+            } else {
+                watch = made;
+            }
+        }
+    }
 
-/**
+    /**
      * Signals the end; later calls do nothing.
      *
      * @param reason the node's reason; null if the subscriber left or the node stops
- */
-public void end(@Nullable MpregException reason) {
-CompletableFuture<Void> stage;
-MpregException why;
+     */
+    public void end(@Nullable MpregException reason) {
+        CompletableFuture<Void> stage;
+        MpregException why;
         synchronized (this) {
             if (ended) {
                 return;
             }
             ended = true;
             why = reason == null ? revocation : reason;
-failure = why;
+            failure = why;
             stage = endStage;
-if (watch != null) {
-watch.close();
-}
+            if (watch != null) {
+                watch.close();
+            }
         }
         if (batched != null && why != null) {
             batched.ended(why);

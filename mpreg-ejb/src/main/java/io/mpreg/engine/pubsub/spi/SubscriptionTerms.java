@@ -1,7 +1,5 @@
 package io.mpreg.engine.pubsub.spi;
 
-import io.mpreg.engine.gate.Action;
-import io.mpreg.engine.gate.DataSources;
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.Headers;
 import io.mpreg.api.MpregException;
@@ -9,7 +7,9 @@ import io.mpreg.api.MpregRequestException;
 import io.mpreg.api.topic.GroupChoice;
 import io.mpreg.api.topic.SlowConsumerPolicy;
 import io.mpreg.api.topic.SubscriptionSpec;
+import io.mpreg.engine.gate.Action;
 import io.mpreg.engine.gate.Caller;
+import io.mpreg.engine.gate.DataSources;
 import io.mpreg.engine.gate.Permissions;
 import io.mpreg.engine.route.UnifiedMessage;
 import io.mpreg.engine.topic.TopicPattern;
@@ -113,18 +113,24 @@ public record SubscriptionTerms(
     }
 
     /**
- * Returns the check of an open subscription. One that follows a readable region fails with the right to read
- * it, because it would otherwise only fall silent.
- */
-public Runnable recheck(Permissions permissions) {
-List<String> regions = !patterns.seesControl() ? List.of() : patterns.patterns().stream().flatMap(pattern -> DataSources.followedRegion(pattern).stream()).filter(region -> permissions.allows(Action.CACHE_READ, region)).toList();
-return () -> {
-authorize(permissions);
-regions.forEach(region -> permissions.authorize(Action.CACHE_READ, region));
-};
-}
+     * Returns the check of an open subscription. One that follows a readable region fails with the
+     * right to read it, because it would otherwise only fall silent.
+     */
+    public Runnable recheck(Permissions permissions) {
+        List<String> regions =
+                !patterns.seesControl()
+                        ? List.of()
+                        : patterns.patterns().stream()
+                                .flatMap(pattern -> DataSources.followedRegion(pattern).stream())
+                                .filter(region -> permissions.allows(Action.CACHE_READ, region))
+                                .toList();
+        return () -> {
+            authorize(permissions);
+            regions.forEach(region -> permissions.authorize(Action.CACHE_READ, region));
+        };
+    }
 
-/* The sender of an event may be hidden from the subscriber, and LIKE could spell it out. */
+    /* The sender of an event may be hidden from the subscriber, and LIKE could spell it out. */
     private void checkHiddenSenders() {
         if (patterns.seesControl() && filter.selector().names(Headers.PRINCIPAL)) {
             throw MpregException.of(

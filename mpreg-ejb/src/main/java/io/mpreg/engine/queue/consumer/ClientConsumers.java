@@ -1,16 +1,16 @@
 package io.mpreg.engine.queue.consumer;
 
-import io.mpreg.api.queue.temporary.TemporaryQueue;
-import io.mpreg.engine.gate.Permissions;
-import io.mpreg.engine.gate.OpenRights;
 import io.mpreg.api.MpregRequestException;
 import io.mpreg.api.Payload;
 import io.mpreg.api.queue.ConsumerSpec;
 import io.mpreg.api.queue.DeliveryListener;
 import io.mpreg.api.queue.pull.PullConsumer;
+import io.mpreg.api.queue.temporary.TemporaryQueue;
 import io.mpreg.api.spi.Taker;
 import io.mpreg.engine.gate.Action;
 import io.mpreg.engine.gate.ClientContext;
+import io.mpreg.engine.gate.OpenRights;
+import io.mpreg.engine.gate.Permissions;
 import io.mpreg.engine.queue.cluster.consume.ConsumerRequest;
 import io.mpreg.engine.queue.live.Completions;
 import io.mpreg.engine.queue.live.LocalConsumer;
@@ -85,21 +85,26 @@ public record ClientConsumers(
         // A consumer may start while its queue has no owner that could refuse the selector.
         MessageSelector.parse("selector", spec.selector());
         LocalConsumer.Client client = new LocalConsumer.Client(context, completions);
-        NodeConsumer consumer = scope.apply(
-                new ConsumerRequest(
-                        spec,
-                        spec.id().orElseGet(() -> shared.ulids.next().toString()),
-                        pulls ? client.pulling() : client,
-                        type, listener));
-Permissions permissions = context.permissions();
-String queue = spec.queue();
-// A temporary queue ends with its client's right, and its consumers with it.
-if (!TemporaryQueue.isTemporary(queue)) {
-OpenRights.Watch watch = permissions.watch(() -> permissions.authorizeRead(Action.CONSUME, queue), consumer::disconnect);
-consumer.ended().whenComplete((none, failure) -> watch.close());
-}
-return consumer;
-}
+        NodeConsumer consumer =
+                scope.apply(
+                        new ConsumerRequest(
+                                spec,
+                                spec.id().orElseGet(() -> shared.ulids.next().toString()),
+                                pulls ? client.pulling() : client,
+                                type,
+                                listener));
+        Permissions permissions = context.permissions();
+        String queue = spec.queue();
+        // A temporary queue ends with its client's right, and its consumers with it.
+        if (!TemporaryQueue.isTemporary(queue)) {
+            OpenRights.Watch watch =
+                    permissions.watch(
+                            () -> permissions.authorizeRead(Action.CONSUME, queue),
+                            consumer::disconnect);
+            consumer.ended().whenComplete((none, failure) -> watch.close());
+        }
+        return consumer;
+    }
 
     /** Refuses the name of a group that no queue can have. */
     public static void checkGroup(String name) {

@@ -1,8 +1,5 @@
 package io.mpreg.engine.queue.host;
 
-import io.mpreg.engine.topic.TopicPattern;
-import io.mpreg.engine.gate.Permissions;
-import io.mpreg.engine.gate.OpenRights;
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.MpregLimitException;
@@ -13,12 +10,15 @@ import io.mpreg.api.queue.QueueType;
 import io.mpreg.api.queue.temporary.TemporaryQueue;
 import io.mpreg.engine.gate.Action;
 import io.mpreg.engine.gate.ClientContext;
+import io.mpreg.engine.gate.OpenRights;
+import io.mpreg.engine.gate.Permissions;
 import io.mpreg.engine.queue.live.Completions;
 import io.mpreg.engine.queue.live.LiveQueue;
 import io.mpreg.engine.queue.live.QueueArguments;
 import io.mpreg.engine.queue.live.QueueContext;
 import io.mpreg.engine.queue.spi.StoredQueue;
 import io.mpreg.engine.queue.spi.client.SessionQueue;
+import io.mpreg.engine.topic.TopicPattern;
 import io.mpreg.wire.text.LogText;
 import java.lang.System.Logger;
 import java.nio.charset.StandardCharsets;
@@ -169,7 +169,7 @@ public final class TemporaryQueues {
                 throw e;
             }
             handles.put(name, handle);
-handle.watch();
+            handle.watch();
             LiveQueue queue = handle.queue;
             // The sender's thread must not wait for the deletion.
             var unused =
@@ -194,21 +194,24 @@ handle.watch();
                 throw ended(name);
             }
             before.end(ended(name));
-handle.watch();
+            handle.watch();
             changed(name);
             return handle;
         }
 
-        /** Checks the client's right to a queue again, after a binding that the rules may have overtaken. */
-public void confirm(String queue) {
-Handle handle = handles.get(queue);
-OpenRights.Watch watch = handle == null ? null : handle.watch;
-if (watch != null) {
-watch.confirm();
-}
-}
+        /**
+         * Checks the client's right to a queue again, after a binding that the rules may have
+         * overtaken.
+         */
+        public void confirm(String queue) {
+            Handle handle = handles.get(queue);
+            OpenRights.Watch watch = handle == null ? null : handle.watch;
+            if (watch != null) {
+                watch.confirm();
+            }
+        }
 
-/** Deletes a queue; returns false if this client does not have it. */
+        /** Deletes a queue; returns false if this client does not have it. */
         public boolean delete(String queue) {
             Handle handle = handles.get(queue);
             return handle != null && handle.scope == this && handle.delete();
@@ -235,7 +238,7 @@ watch.confirm();
         private final String key;
 
         private final CompletableFuture<Void> ended = new CompletableFuture<>();
-private volatile OpenRights.@Nullable Watch watch;
+        private volatile OpenRights.@Nullable Watch watch;
 
         Handle(Scope scope, LiveQueue queue, String key) {
             this.scope = scope;
@@ -244,17 +247,23 @@ private volatile OpenRights.@Nullable Watch watch;
         }
 
         /** Ends the queue when its client may no longer have one, or subscribe to its bindings. */
-void watch() {
-Permissions permissions = scope.client.permissions();
-OpenRights.Watch made = permissions.watch(() -> {
-permissions.authorizeTemporary(Action.CONSUME, name());
-queue.bindings().all().stream().flatMap(binding -> binding.patterns().stream()).map(TopicPattern::of).forEach(permissions::authorizeSubscription);
-}, this::delete);
-watch = made;
-ended.whenComplete((none, failure) -> made.close());
-}
+        void watch() {
+            Permissions permissions = scope.client.permissions();
+            OpenRights.Watch made =
+                    permissions.watch(
+                            () -> {
+                                permissions.authorizeTemporary(Action.CONSUME, name());
+                                queue.bindings().all().stream()
+                                        .flatMap(binding -> binding.patterns().stream())
+                                        .map(TopicPattern::of)
+                                        .forEach(permissions::authorizeSubscription);
+                            },
+                            this::delete);
+            watch = made;
+            ended.whenComplete((none, failure) -> made.close());
+        }
 
-boolean isOfSession() {
+        boolean isOfSession() {
             return !key.isEmpty();
         }
 
@@ -299,17 +308,17 @@ boolean isOfSession() {
         }
 
         boolean delete() {
-return delete(null);
-}
+            return delete(null);
+        }
 
-private boolean delete(@Nullable MpregException why) {
-if (!handles.remove(name(), this)) {
+        private boolean delete(@Nullable MpregException why) {
+            if (!handles.remove(name(), this)) {
                 return false;
             }
             try {
                 return own.delete(queue);
             } finally {
-end(why);
+                end(why);
             }
         }
 

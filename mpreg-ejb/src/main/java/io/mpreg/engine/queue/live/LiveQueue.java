@@ -539,7 +539,7 @@ public final class LiveQueue implements StreamHost, RecordHost {
     public void depose(MpregException reason) {
         deposed = reason;
         close();
-        consumers().forEach(consumer -> consumer.deposed(reason));
+        consumers().forEach(consumer -> consumer.disconnect(reason));
         run(s -> capacity.close());
     }
 

@@ -195,7 +195,7 @@ public final class LocalConsumer extends ConsumerState implements NodeConsumer {
     }
 
     @Override
-public void disconnect(MpregException why) {
+    public void disconnect(MpregException why) {
         live.run(s -> s.detach(this, ConsumerEnd.LOST));
         reportEnd(why);
     }
@@ -211,7 +211,7 @@ public void disconnect(MpregException why) {
      * Ends the consumer for an operator. Its listener may be stuck, so this does not wait for it.
      */
     public void disconnect() {
-disconnect(
+        disconnect(
                 MpregException.of(
                         ErrorCode.CONFLICT,
                         "an operator has disconnected consumer '"

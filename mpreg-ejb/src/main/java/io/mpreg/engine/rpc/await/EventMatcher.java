@@ -1,9 +1,9 @@
 package io.mpreg.engine.rpc.await;
 
-import io.mpreg.engine.gate.Action;
 import io.mpreg.api.MpregRequestException;
 import io.mpreg.api.Payload;
 import io.mpreg.api.rpc.EventDependency;
+import io.mpreg.engine.gate.Action;
 import io.mpreg.engine.route.ControlView;
 import io.mpreg.engine.route.UnifiedMessage;
 import io.mpreg.engine.rpc.graph.EventPlan;
@@ -33,7 +33,7 @@ public final class EventMatcher {
     public boolean matches(UnifiedMessage message) {
         if (!message.headers().contains(plan.spec().filter())
                 || !plan.viewer().allows(Action.SUBSCRIBE, message.topic().value())
-|| ControlView.hides(message, plan.viewer())) {
+                || ControlView.hides(message, plan.viewer())) {
             return false;
         }
         if (plan.entries().isPresent() && !isEntry(plan.entries().get(), message)) {

@@ -1,7 +1,6 @@
 package io.mpreg.engine.rpc.spi;
 
 import io.mpreg.api.MpregException;
-import java.util.function.Consumer;
 import io.mpreg.api.Registration;
 import io.mpreg.api.rpc.FunctionHandler;
 import io.mpreg.api.rpc.FunctionSpec;
@@ -9,16 +8,18 @@ import io.mpreg.api.rpc.RpcClient;
 import io.mpreg.api.workflow.WorkflowStatus;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 
 /** The forms of RPC operations that sessions need. Most do not wait for other nodes. */
 public interface SessionRpc extends RpcClient {
 
     /**
- * Registers a function; other nodes can call it once {@link #announced} completes.
- *
- * @param revoked gets the denial if a change of the rules withdraws the function
- */
-Registration registerHere(FunctionSpec spec, FunctionHandler handler, Consumer<MpregException> revoked);
+     * Registers a function; other nodes can call it once {@link #announced} completes.
+     *
+     * @param revoked gets the denial if a change of the rules withdraws the function
+     */
+    Registration registerHere(
+            FunctionSpec spec, FunctionHandler handler, Consumer<MpregException> revoked);
 
     /**
      * Returns a future that completes when all nodes know the registrations so far. It never fails.

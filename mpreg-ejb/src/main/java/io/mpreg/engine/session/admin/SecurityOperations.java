@@ -1,8 +1,5 @@
 package io.mpreg.engine.session.admin;
 
-import io.mpreg.engine.gate.Permissions;
-import java.util.stream.Stream;
-import java.util.Optional;
 import static io.mpreg.engine.gate.Action.MONITOR;
 import static io.mpreg.engine.gate.Action.TRANSPORT;
 import static io.mpreg.engine.session.core.BreakerRule.UNLESS_FORCED;
@@ -11,6 +8,7 @@ import static io.mpreg.engine.session.core.Threading.WORKER;
 import io.mpreg.engine.gate.AccessSettings;
 import io.mpreg.engine.gate.Action;
 import io.mpreg.engine.gate.PermissionRule;
+import io.mpreg.engine.gate.Permissions;
 import io.mpreg.engine.gate.PublicPage;
 import io.mpreg.engine.session.core.OperationContext;
 import io.mpreg.engine.session.core.OperationRows;
@@ -22,6 +20,8 @@ import io.mpreg.wire.form.Nothing;
 import io.mpreg.wire.form.Operation;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Operations that list and end sessions, and show the rules. */
 public final class SecurityOperations {
@@ -43,7 +43,7 @@ public final class SecurityOperations {
             List<String> subjects,
             List<String> except,
             List<String> warnings,
-Optional<String> source) {}
+            Optional<String> source) {}
 
     private record Page(
             List<String> members,
@@ -69,18 +69,36 @@ Optional<String> source) {}
         rows.breaker(UNLESS_FORCED).add(SessionForms.LIST, MONITOR, WORKER, SessionDirectory::list);
         rows.breaker(UNLESS_FORCED)
                 .addByHand(SessionForms.END, TRANSPORT, WORKER, SessionDirectory::endAndReply);
-        rows.on(context -> context.client().permissions()).add(RULES, MONITOR, WORKER, (caller, none) -> rules(caller, rows.actions()));
+        rows.on(context -> context.client().permissions())
+                .add(RULES, MONITOR, WORKER, (caller, none) -> rules(caller, rows.actions()));
     }
 
     private static Rules rules(Permissions caller, Map<String, Action> actions) {
-AccessSettings settings = caller.settings();
-List<PermissionRule> stored = caller.storedRules();
+        AccessSettings settings = caller.settings();
+        List<PermissionRule> stored = caller.storedRules();
         PublicPage page = settings.page();
         return new Rules(
                 settings.secured(),
                 settings.denyByDefault() ? "deny" : "roles",
                 List.copyOf(settings.roles()),
-                Stream.concat(settings.rules().stream().map(rule -> rule(settings, rule, actions, Optional.empty())), stored.stream().map(rule -> rule(settings, rule, actions, Optional.of("registry")))).toList(),
+                Stream.concat(
+                                settings.rules().stream()
+                                        .map(
+                                                rule ->
+                                                        rule(
+                                                                settings,
+                                                                rule,
+                                                                actions,
+                                                                Optional.empty())),
+                                stored.stream()
+                                        .map(
+                                                rule ->
+                                                        rule(
+                                                                settings,
+                                                                rule,
+                                                                actions,
+                                                                Optional.of("registry"))))
+                        .toList(),
                 new Page(
                         texts(page.members()),
                         texts(page.subscribe()),
@@ -91,7 +109,10 @@ List<PermissionRule> stored = caller.storedRules();
     }
 
     private static Rule rule(
-            AccessSettings settings, PermissionRule rule, Map<String, Action> actions, Optional<String> source) {
+            AccessSettings settings,
+            PermissionRule rule,
+            Map<String, Action> actions,
+            Optional<String> source) {
         return new Rule(
                 rule.name(),
                 rule.allows() ? "allow" : "deny",
@@ -99,7 +120,8 @@ List<PermissionRule> stored = caller.storedRules();
                 texts(rule.patterns()),
                 texts(rule.subjects()),
                 texts(rule.exceptions()),
-                RuleReview.warnings(settings, rule, actions), source);
+                RuleReview.warnings(settings, rule, actions),
+                source);
     }
 
     private static List<String> texts(List<?> values) {

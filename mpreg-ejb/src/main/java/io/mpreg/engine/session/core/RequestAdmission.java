@@ -1,13 +1,13 @@
 package io.mpreg.engine.session.core;
 
-import io.mpreg.engine.gate.UserLimits;
-import java.util.Set;
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.MpregLimitException;
+import io.mpreg.engine.gate.UserLimits;
 import io.mpreg.engine.transport.CircuitBreaker;
 import io.mpreg.wire.ws.CloseCode;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
@@ -23,10 +23,14 @@ public final class RequestAdmission {
     /** Retry delay for a client with too many open requests. */
     private static final long RETRY_AFTER_MS = 50;
 
-    /** The requests that a client repeats all at once on a new connection. It would give up those that a rate refuses. */
-private static final Set<String> RESTORED = Set.of("subscribe", "queue.consume", "queue.pull", "temporary.resume", "rpc.register");
+    /**
+     * The requests that a client repeats all at once on a new connection. It would give up those
+     * that a rate refuses.
+     */
+    private static final Set<String> RESTORED =
+            Set.of("subscribe", "queue.consume", "queue.pull", "temporary.resume", "rpc.register");
 
-private final SessionCore session;
+    private final SessionCore session;
     private final Map<String, PendingReply> open = new ConcurrentHashMap<>();
     private final AtomicInteger refused = new AtomicInteger();
 
@@ -58,7 +62,7 @@ private final SessionCore session;
             answer.excludeFromBreaker();
         }
         MpregException refusal = rule == BreakerRule.IF_ALLOWED ? overRate(answer.op()) : null;
-refusal = refusal == null ? refusal(rule) : refusal;
+        refusal = refusal == null ? refusal(rule) : refusal;
         if (refusal != null) {
             answer.refuse(refusal);
         }
@@ -66,12 +70,12 @@ refusal = refusal == null ? refusal(rule) : refusal;
     }
 
     private @Nullable MpregException overRate(String op) {
-try {
-UserLimits limits = session.permissions().limits();
-limits.charge(1);
-if (limits.isLimited() && !RESTORED.contains(op)) {
-limits.chargeUser();
-}
+        try {
+            UserLimits limits = session.permissions().limits();
+            limits.charge(1);
+            if (limits.isLimited() && !RESTORED.contains(op)) {
+                limits.chargeUser();
+            }
             return null;
         } catch (MpregLimitException e) {
             return e;
@@ -79,13 +83,17 @@ limits.chargeUser();
     }
 
     /**
-     * Refuses a request in compact form beyond the rate of a limited user, or while the breaker is open.
+     * Refuses a request in compact form beyond the rate of a limited user, or while the breaker is
+     * open.
      *
      * @return whether it was refused
      */
     public boolean refuseCompact(long number, String op, BreakerRule rule) {
-MpregException refusal = rule == BreakerRule.IF_ALLOWED && session.permissions().limits().isLimited() ? overRate(op) : null;
-refusal = refusal == null ? refusal(rule) : refusal;
+        MpregException refusal =
+                rule == BreakerRule.IF_ALLOWED && session.permissions().limits().isLimited()
+                        ? overRate(op)
+                        : null;
+        refusal = refusal == null ? refusal(rule) : refusal;
         if (refusal == null) {
             return false;
         }

@@ -1,12 +1,11 @@
 package io.mpreg.engine.session.core;
 
-import io.mpreg.engine.gate.OpenRights;
-import java.util.Optional;
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.MpregSystem;
 import io.mpreg.concurrent.SerialExecutor;
 import io.mpreg.engine.gate.Caller;
+import io.mpreg.engine.gate.OpenRights;
 import io.mpreg.engine.gate.Permissions;
 import io.mpreg.engine.gate.PrincipalHeader;
 import io.mpreg.engine.gate.UserLimits;
@@ -29,6 +28,7 @@ import java.lang.System.Logger.Level;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.RejectedExecutionException;
@@ -74,7 +74,7 @@ public final class SessionCore {
     private volatile boolean endExpected;
     private volatile boolean broken;
     private volatile boolean closedByClient;
-private volatile OpenRights.@Nullable Watch block;
+    private volatile OpenRights.@Nullable Watch block;
     private final AtomicInteger malformed = new AtomicInteger();
 
     /**
@@ -118,13 +118,19 @@ private volatile OpenRights.@Nullable Watch block;
     }
 
     /** Starts the heartbeat, and has the session ended if its user is blocked. */
-public void start() {
-heartbeat.start();
-OpenRights.Watch watch = permissions().watchConnection(why -> close(CloseCode.POLICY, why.code().id() + ": " + why.getMessage()));
-block = watch;
-if (closed.get()) {
-watch.close();
-}
+    public void start() {
+        heartbeat.start();
+        OpenRights.Watch watch =
+                permissions()
+                        .watchConnection(
+                                why ->
+                                        close(
+                                                CloseCode.POLICY,
+                                                why.code().id() + ": " + why.getMessage()));
+        block = watch;
+        if (closed.get()) {
+            watch.close();
+        }
     }
 
     public String id() {
@@ -496,7 +502,7 @@ watch.close();
         outbox.close();
         releaseMemory.run();
         heartbeat.stop();
-Optional.ofNullable(block).ifPresent(OpenRights.Watch::close);
+        Optional.ofNullable(block).ifPresent(OpenRights.Watch::close);
         recordEvent("transport.closed", Map.of("reason", Fields.shortened(reason)));
         host.sessions().remove(this);
         permissions().limits().release(UserLimits.Resource.SESSIONS);

@@ -7,8 +7,8 @@ import io.mpreg.engine.transport.SizeEstimate;
 import io.mpreg.wire.json.JsonWriter;
 
 /**
- * The notice that a consumer's queue was deleted, or that an operator or a rule has disconnected it. It
- * follows the last delivery.
+ * The notice that a consumer's queue was deleted, or that an operator or a rule has disconnected
+ * it. It follows the last delivery.
  */
 record ConsumerEnded(ConsumerFeed feed, MpregException why) implements Outgoing {
 
@@ -44,7 +44,7 @@ record ConsumerEnded(ConsumerFeed feed, MpregException why) implements Outgoing 
     private boolean isDisconnected() {
         return why.code() == ErrorCode.CONFLICT
                 || why.code() == ErrorCode.FORBIDDEN
-|| why.code() == ErrorCode.BAD_REQUEST
+                || why.code() == ErrorCode.BAD_REQUEST
                 || why.code() == ErrorCode.BAD_SELECTOR;
     }
 }

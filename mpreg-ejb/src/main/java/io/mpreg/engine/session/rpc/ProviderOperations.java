@@ -63,7 +63,11 @@ public final class ProviderOperations {
         session.admission().checkRegistrationLimit("functions", providers.size(), false);
         RemoteFunction function = new RemoteFunction(this);
         SessionRpc rpc = session.client().rpc();
-        Registration registration = rpc.registerHere(spec, function::invoke, why -> session.sendError(why, RpcForms.REGISTER.name()));
+        Registration registration =
+                rpc.registerHere(
+                        spec,
+                        function::invoke,
+                        why -> session.sendError(why, RpcForms.REGISTER.name()));
         function.registered(registration);
         providers.put(registration.id(), function);
         rpc.announced()

@@ -106,7 +106,10 @@ public final class RuleReview {
         Stream<String> further =
                 action == Action.MONITOR
                         ? Stream.of(Permissions.OTHERS)
-                        : Stream.concat(Stream.of(Permissions.CHANGE), Stream.of("list", "get", "commit", "rollback").map("transaction."::concat));
+                        : Stream.concat(
+                                Stream.of(Permissions.CHANGE),
+                                Stream.of("list", "get", "commit", "rollback")
+                                        .map("transaction."::concat));
         return Stream.concat(
                 further,
                 actions.entrySet().stream()

@@ -178,14 +178,14 @@ public final class RoamingConsumer implements NodeConsumer {
     }
 
     @Override
-public void disconnect(MpregException why) {
-OwnerAttachment at = leave();
-CompletableFuture<?> known = at == null ? started : at.end(ConsumerEnd.LOST);
-fail(why);
-context.awaitDone(known, GOODBYE);
-}
+    public void disconnect(MpregException why) {
+        OwnerAttachment at = leave();
+        CompletableFuture<?> known = at == null ? started : at.end(ConsumerEnd.LOST);
+        fail(why);
+        context.awaitDone(known, GOODBYE);
+    }
 
-/** Detaches for a replacement, or attaches again because that was refused. */
+    /** Detaches for a replacement, or attaches again because that was refused. */
     void suspend(boolean value) {
         life.fire(value ? Event.SUSPEND : Event.RESUME);
         wake();

@@ -16,8 +16,11 @@ public interface NodeConsumer extends Consumer {
     /** Ends the consumer and waits a bounded time for its listener. */
     void end(ConsumerEnd how);
 
-/** Ends the consumer with a failure, and returns its deliveries. Its listener may be stuck, so this does not wait for it. */
-void disconnect(MpregException why);
+    /**
+     * Ends the consumer with a failure, and returns its deliveries. Its listener may be stuck, so
+     * this does not wait for it.
+     */
+    void disconnect(MpregException why);
 
     @Override
     default void close() {
