@@ -1,24 +1,16 @@
-// Curves, cards and graphs.
-import { number, shortened } from "../format.js";
+// Cards and graphs.
+import { shortened } from "../format.js";
 import { html, useEffect, useRef } from "../preact.js";
+import { Curve } from "./curve.js";
 import { tone } from "./parts.js";
 
 export const BOX = { width: 180, height: (lines) => 34 + 16 * lines.length };
 
-export function curve(samples = []) {
-  const values = samples.length > 1 ? samples : [0, 0];
-  const peak = Math.max(...values);
-  const points = values.map((value, index) => [index / (values.length - 1), 1 - value / (peak || 1)]).join(" ");
-  return html`<svg class="curve" viewBox="0 0 1 1" preserveAspectRatio="none" role="img">
-    <title>Last 15 minutes, at most ${number(peak)}</title>
-    <polygon points="0,1 ${points} 1,1" /><polyline points=${points} />
-  </svg>`;
-}
-
-export const Card = ({ title, value, unit, level, series, children }) => html`<article class="panel padded">
+/** A figure; `curve` has the properties of its `Curve`. */
+export const Card = ({ title, value, unit, level, curve, children }) => html`<article class="panel padded">
   ${title && html`<h2>${title}</h2>`}
   <p><b class=${level}>${value}</b> ${unit}</p>
-  ${series && curve(series)}
+  ${curve && html`<${Curve} ...${curve} />`}
   <p class="note">${children}</p>
 </article>`;
 

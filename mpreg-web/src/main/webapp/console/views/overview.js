@@ -41,17 +41,17 @@ function Problems() {
 
 const title = (name) => html`<a href=${href(name.toLowerCase())}>${name}</a>`;
 
-const systems = ({ totals, rates, curves: { series } }) => html`<div class="cards">
-  <${Card} title=${title("Topics")} value=${number(rates.published)} unit="/s published" series=${series.published ?? []}>
+const systems = ({ totals, rates, curves }) => html`<div class="cards">
+  <${Card} title=${title("Topics")} value=${number(rates.published)} unit="/s published" curve=${{ curves, figure: "published", unit: "/s" }}>
     ${number(rates.delivered)}/s delivered · ${count(totals.subscriptions, "subscription")}
   <//>
-  <${Card} title=${title("Queues")} value=${number(rates.acknowledged)} unit="/s acknowledged" series=${series.acknowledged ?? []}>
+  <${Card} title=${title("Queues")} value=${number(rates.acknowledged)} unit="/s acknowledged" curve=${{ curves, figure: "acknowledged", unit: "/s" }}>
     ${number(totals.ready)} ready · ${number(totals.dead)} dead · oldest ${duration(totals.oldestMs)}
   <//>
-  <${Card} title=${title("Calls")} value=${number(rates.calls)} unit="/s" series=${series.calls ?? []}>
+  <${Card} title=${title("Calls")} value=${number(rates.calls)} unit="/s" curve=${{ curves, figure: "calls", unit: "/s" }}>
     p99 ${duration(totals.callP99Ms)} · ${number(rates.failedCalls)}/s failed
   <//>
-  <${Card} title=${title("Cache")} value=${percent(rates.hits / (rates.hits + rates.misses))} unit="hits" series=${series.hits ?? []}>
+  <${Card} title=${title("Cache")} value=${percent(rates.hits / (rates.hits + rates.misses))} unit="hits" curve=${{ curves, figure: "hits", unit: "/s" }}>
     ${bytes(totals.cacheBytes)} in ${count(totals.regions, "region")}
   <//>
 </div>`;

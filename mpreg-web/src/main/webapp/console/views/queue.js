@@ -116,8 +116,8 @@ export function Queue({ name, query }) {
   const view = (data) => html`${toolbar(data, address)}
     <${isStream(data) ? StreamCards : QueueCards} ...${data} />
     <div class="cards">
-      <${Card} value=${number(data.sentPerSecond)} unit="/s sent" series=${data.curves.series.sent ?? []} />
-      <${Card} value=${number(data.acknowledgedPerSecond)} unit="/s acknowledged" series=${data.curves.series.acknowledged ?? []} />
+      <${Card} value=${number(data.sentPerSecond)} unit="/s sent" curve=${{ curves: data.curves, figure: "sent", unit: "/s" }} />
+      <${Card} value=${number(data.acknowledgedPerSecond)} unit="/s acknowledged" curve=${{ curves: data.curves, figure: "acknowledged", unit: "/s" }} />
     </div>
     <div>${data.dead > 0 && data.may.includes("browse") && html`<${DeadLetters} ...${data} cause=${query.cause} causeId=${query.causeId} />`}</div>
     ${isStream(data) && html`<${Groups} ...${data} address=${address} />`}

@@ -2,7 +2,7 @@
 import { bytes, duration, list, number } from "../format.js";
 import { html } from "../preact.js";
 import { setQuery } from "../route.js";
-import { curve } from "../ui/figures.js";
+import { sparkline } from "../ui/curve.js";
 import { link } from "../ui/parts.js";
 import { derived, List, numeric, text } from "../ui/table.js";
 import { isStream } from "./stream.js";
@@ -28,6 +28,6 @@ export const QUEUE_COLUMNS = [
 
 export const Queues = ({ query }) => html`<h1>Queues</h1>
   <${List} from="queues" limit=${50} query=${{ dead: query.dead, curves: true }} filter="Part of a name, or a pattern: orders.*"
-    columns=${[...QUEUE_COLUMNS, derived("Ready, 15 min", (row) => curve(row.curve))]} empty="No queues">
+    columns=${[...QUEUE_COLUMNS, derived("Ready, 15 min", (row) => sparkline(row.curve))]} empty="No queues">
     <label><input type="checkbox" checked=${!!query.dead} onChange=${({ target }) => setQuery({ dead: target.checked })} /> only with dead letters</label>
   <//>`;
