@@ -39,7 +39,7 @@ export function Curve({ curves: { stepMs, endsAt, series }, figure, label = figu
   const within = (back) => Math.max(0, Math.min(oldest, back));
   const x = (back) => 1 - (back * stepMs) / spanMs;
   const y = (back) => 1 - values[oldest - back] / top;
-  const before = (ms) => time(new Date(endsAt) - ms);
+  const before = (ms) => time(new Date(endsAt) - ms).slice(-8);
   const amount = (value) => `${format(value)}${unit}`;
   const back = within(chosen ?? 0);
   const reading = values.length > 0 ? `${amount(values[oldest - back])} at ${before(back * stepMs)}` : "no values yet";
@@ -66,6 +66,6 @@ export function Curve({ curves: { stepMs, endsAt, series }, figure, label = figu
       </svg>
       ${chosen !== undefined && html`<span class="reading" style=${{ left: `${100 * x(back)}%`, translate: `${-100 * x(back)}%` }}>${reading}</span>`}
     </div>
-    <ol class="times" aria-hidden="true">${[3, 2, 1, 0].map((thirds) => html`<li>${before((spanMs * thirds) / 3).slice(-8, -3)}</li>`)}</ol>
+    <ol class="times" aria-hidden="true">${[3, 2, 1, 0].map((thirds) => html`<li>${before((spanMs * thirds) / 3).slice(0, 5)}</li>`)}</ol>
   </div>`;
 }
