@@ -59,7 +59,7 @@ public final class LocalNode implements MpregNode, AutoCloseable {
 
     private final NodeInfo info;
     private final Systems systems;
-    private final Sessions sessions;
+    private final Sessions sessions; private final NodeDeparture departure;
     private final ApplicationCleanup cleanup;
     private volatile boolean stopping;
 
@@ -86,7 +86,8 @@ public final class LocalNode implements MpregNode, AutoCloseable {
                         systems.monitor(),
                         systems.memory(),
                         this::sessionClient);
-        SystemMetrics.register(systems, sessions);
+        this.departure = new NodeDeparture(systems, sessions);
+SystemMetrics.register(systems, sessions);
         ClusterWatch.register(systems, settings.monitor().alerts().forgetMembers());
         systems.cluster().ifPresent(sessions::join);
 
@@ -225,11 +226,11 @@ public final class LocalNode implements MpregNode, AutoCloseable {
 
     /**
      * Returns whether the node has been current since its start, or serves without that by its
-     * policy. A node whose id is taken, or that lacks a configured binding, is not ready.
+     * policy. A node whose id is taken, that lacks a configured binding, or that drains, is not ready.
      */
     public boolean isReady() {
         return registry().map(ClusterRegistry::isReady).orElse(true)
-                && !ClusterWatch.isIdTaken(systems)
+                && !ClusterWatch.isIdTaken(systems) && !departure.isDraining()
                 && systems.queues().hasDeclaredBindings();
     }
 
@@ -298,7 +299,7 @@ public final class LocalNode implements MpregNode, AutoCloseable {
         stopping = true;
         // Other clusters keep their messages, instead of sending them to departing subscribers.
         systems.federation().ifPresent(FederationPort::close);
-        OpenParts.closeAll(systems.locks()::beginStop, this::handOver, sessions, systems);
+        OpenParts.closeAll(systems.locks()::beginStop, departure::close, sessions, systems);
     }
 
     /**
@@ -306,39 +307,16 @@ public final class LocalNode implements MpregNode, AutoCloseable {
      * for a bounded time.
      */
     public void prepareToLeave() {
-        systems.federation().ifPresent(links -> links.leaving(true));
-        systems.cluster()
-                .filter(cluster -> cluster.members().size() > 1)
-                .ifPresent(
-                        cluster -> {
-                            systems.queues().ownership().announceLeaving();
-                            systems.locks().leave();
-                            cluster.await(sessions.drain());
-                            handOver();
-                        });
-    }
+        departure.leave(); }
 
-    /** Takes clients and queues again after {@link #prepareToLeave}. */
+/** Takes clients and queues again after {@link #prepareToLeave}. */
     public void stay() {
-        systems.federation().ifPresent(links -> links.leaving(false));
-        systems.sharedRegistry().ifPresent(ClusterRegistry::stay);
-        systems.replicas().stay();
-        systems.queues().ownership().stay();
-        systems.exchange().stay();
-        systems.locks().stay();
-        sessions.resume();
-    }
+        departure.stay(); }
 
-    private void handOver() {
-        systems.queues().ownership().announceLeaving();
-        systems.cache().leave();
-        systems.replicas().leave();
-        systems.queues().ownership().handOver();
-        systems.exchange().leave();
-        systems.sharedRegistry().ifPresent(ClusterRegistry::leave);
-    }
+/** Returns the means to drain the node. */
+public NodeDeparture departure() { return departure; }
 
-    private SessionClient sessionClient(Caller caller) {
+private SessionClient sessionClient(Caller caller) {
         Executor workers = systems.platform().workers();
         ClientContext context =
                 new ClientContext(caller, new PayloadCodec(), systems.gate(), workers);

@@ -1,5 +1,7 @@
 package io.mpreg.engine.queue;
 
+import io.mpreg.engine.queue.definition.ReplicaChange;
+import java.util.TreeMap;
 import io.mpreg.api.queue.QueueSettings;
 import io.mpreg.api.queue.QueueSpec;
 import io.mpreg.api.queue.SendReceipt;
@@ -216,7 +218,7 @@ final class ClusterPlacement implements QueuePlacement {
         return isShared(name)
                 ? cluster.creation
                         .awaitPresent(name)
-                        .map(queue -> new SharedQueueEditor(cluster.context, queue))
+                        .map(queue -> new SharedQueueEditor(cluster.context, cluster.creation, queue))
                 : lone.editor(name);
     }
 
@@ -360,6 +362,21 @@ final class ClusterPlacement implements QueuePlacement {
     }
 
     @Override
+public void drain(boolean now) { cluster.moves.drain(now); }
+
+@Override
+public Map<String, String> unmoved() {
+Map<String, String> all = new TreeMap<>();
+cluster.moves.movable().forEach(name -> all.put(name, cluster.moves.obstacle(name).orElse("")));
+return all;
+}
+
+@Override
+public Optional<ReplicaChange> replicaChange(String name) {
+return known(name).map(queue -> queue.definition().change()).filter(change -> change.wanted() != 0);
+}
+
+@Override
     public void stay() {
         cluster.stay();
     }

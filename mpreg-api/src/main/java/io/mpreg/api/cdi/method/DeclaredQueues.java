@@ -207,7 +207,7 @@ final class DeclaredQueues {
         if (spec.replicas().orElse(has.replicas()) != has.replicas()) {
             LOG.log(
                     System.Logger.Level.WARNING,
-                    "@MpregReplicas asks for {0} replicas, but queue ''{1}'' exists with {2}; empty and delete it to have it created anew",
+                    "@MpregReplicas asks for {0} replicas, but queue ''{1}'' exists with {2}; it keeps them until ''mpreg queue configure {1} replicas={0}''",
                     spec.replicas().getAsInt(),
                     spec.name(),
                     has.replicas());

@@ -43,7 +43,7 @@ public final class ClusterQueues implements AutoCloseable {
     public final AbsentOwners absentOwners;
     public final ConfiguredBindings bindings;
     private final QueueKeeper keeper;
-    private final QueueMoves moves;
+    public final QueueMoves moves;
     private volatile boolean handedOver;
     private volatile boolean closed;
 

@@ -1,5 +1,7 @@
 package io.mpreg.engine.queue.cluster;
 
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.Set;
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.engine.cluster.spi.BodyCodec;
@@ -31,6 +33,9 @@ public final class OwnerRequests {
 
     private final OwnerContext context;
     private final QueueDirectory directory;
+
+/** The questions whose work a leaving queue waits for. */
+private final Set<FrameType> unpinned = ConcurrentHashMap.newKeySet();
 
     /** A caller's request about a queue. */
     public record Request<A>(Caller caller, String queue, A argument) {}
@@ -78,14 +83,16 @@ public final class OwnerRequests {
                         question,
                         context.workers(),
                         (from, request) ->
-                                pinned(
-                                        request.queue,
+                                pinned(question.type(), request.queue,
                                         () ->
                                                 operation.apply(
                                                         context.client(request.caller), request)));
     }
 
-    /** Runs a request; on the calling thread if this node has the queue, or no node has. */
+    /** Lets the requests of a question reach a queue that has begun to leave. */
+void allowWhileLeaving(MemberQuestion<?, ?> question) { unpinned.add(question.type()); }
+
+/** Runs a request; on the calling thread if this node has the queue, or no node has. */
     public <A, R> CompletableFuture<R> run(Call<A, R> call) {
         return attempt(call, context.now(), false);
     }
@@ -101,7 +108,7 @@ public final class OwnerRequests {
         }
         CompletableFuture<Optional<R>> answer =
                 context.isSelf(owner)
-                        ? pinned(call.queue(), call.here)
+                        ? pinned(call.question.type(), call.queue(), call.here)
                         : context.cluster().questions().ask(owner, call.question, call.request);
         return answer.handle(
                         (result, failure) -> {
@@ -140,9 +147,8 @@ public final class OwnerRequests {
 
     /* The result is empty if this node does not serve the queue. Work that goes on after the call pins the queue itself. */
     private <R> CompletableFuture<Optional<R>> pinned(
-            String name, Supplier<CompletableFuture<R>> operation) {
-        LiveQueue queue = directory.pin(name);
-        if (queue == null) {
+            FrameType type, String name, Supplier<CompletableFuture<R>> operation) { LiveQueue queue = directory.pin(name);
+if (queue == null && !(unpinned.contains(type) && isLeaving(name))) {
             return CompletableFuture.completedFuture(Optional.empty());
         }
         try {
@@ -150,7 +156,10 @@ public final class OwnerRequests {
         } catch (MpregException e) {
             return CompletableFuture.failedFuture(e);
         } finally {
-            queue.unpin();
-        }
-    }
+            if (queue != null) { queue.unpin(); } } }
+
+private boolean isLeaving(String name) {
+LiveQueue queue = directory.served(name);
+return queue != null && queue.isLeaving();
+}
 }

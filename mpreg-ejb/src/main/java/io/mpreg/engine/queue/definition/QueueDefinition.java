@@ -26,6 +26,7 @@ import java.util.stream.Stream;
  * @param subscription the durable name that it collects for, if any
  * @param tentative true if only the log of a replica tells of the queue, which may have missed its
  *     deletion. The group's leader decides, and any change confirms it.
+ * @param change the change of its number of replicas
  */
 public record QueueDefinition(
         String name,
@@ -36,7 +37,7 @@ public record QueueDefinition(
         List<QueueBinding> bindings,
         String maker,
         Optional<QueueSubscription> subscription,
-        boolean tentative) {
+        boolean tentative, ReplicaChange change) {
     // The kinds of home, as stored.
     private static final int AT_NODE = 0;
     private static final int AT_GROUP = 1;
@@ -50,8 +51,7 @@ public record QueueDefinition(
             List<String> inheriting,
             List<QueueBinding> bindings,
             String maker,
-            Optional<QueueSubscription> subscription) {
-        this(name, home, settings, groups, inheriting, bindings, maker, subscription, false);
+            Optional<QueueSubscription> subscription, ReplicaChange change) { this(name, home, settings, groups, inheriting, bindings, maker, subscription, false, change);
     }
 
     /** Returns the definition of a stored queue. */
@@ -63,8 +63,7 @@ public record QueueDefinition(
                 queue.groupNames(),
                 List.of(),
                 queue.bindings(),
-                queue.owner(),
-                queue.subscription());
+                queue.owner(), queue.subscription(), ReplicaChange.NONE);
     }
 
     /** Returns the queue as an empty store gets it. */
@@ -91,24 +90,23 @@ public record QueueDefinition(
 
     QueueDefinition asTentative(boolean value) {
         return new QueueDefinition(
-                name, home, settings, groups, inheriting, bindings, maker, subscription, value);
+                name, home, settings, groups, inheriting, bindings, maker, subscription, value, change);
     }
 
     public QueueDefinition at(QueueHome next) {
         return new QueueDefinition(
-                name, next, settings, groups, inheriting, bindings, maker, subscription);
+                name, next, settings, groups, inheriting, bindings, maker, subscription, change);
     }
 
     public QueueDefinition with(QueueSettings next) {
         return new QueueDefinition(
-                name, home, next, groups, inheriting, bindings, maker, subscription);
+                name, home, next, groups, inheriting, bindings, maker, subscription, change);
     }
 
     /**
      * Returns the definition of a subscription queue, with the settings that follow from a change.
      */
-    public QueueDefinition withSubscription(UnaryOperator<QueueSubscription> change) {
-        QueueSubscription next = change.apply(subscription.orElseThrow());
+    public QueueDefinition withSubscription(UnaryOperator<QueueSubscription> edit) { QueueSubscription next = edit.apply(subscription.orElseThrow());
         return new QueueDefinition(
                 name,
                 home,
@@ -117,12 +115,21 @@ public record QueueDefinition(
                 inheriting,
                 bindings,
                 maker,
-                Optional.of(next));
+                Optional.of(next), change);
     }
 
-    public QueueDefinition withBindings(List<QueueBinding> next) {
+    public QueueDefinition withChange(UnaryOperator<ReplicaChange> edit) {
+return new QueueDefinition(name, home, settings, groups, inheriting, bindings, maker, subscription, edit.apply(change));
+}
+
+/** Makes the copy of an attempt the queue, unless that attempt has ended or the queue has left its home. */
+public QueueDefinition switched(long attempt, QueueHome from, QueueHome to) {
+return change.open() == attempt && home.equals(from) ? at(to).with(settings.withReplicas(change.wanted())).withChange(ReplicaChange::switching) : this;
+}
+
+public QueueDefinition withBindings(List<QueueBinding> next) {
         return new QueueDefinition(
-                name, home, settings, groups, inheriting, next, maker, subscription);
+                name, home, settings, groups, inheriting, next, maker, subscription, change);
     }
 
     /** Returns the definition with further groups, as far as a queue can have them. */
@@ -139,8 +146,7 @@ public record QueueDefinition(
                                 .toList()
                         : inheriting,
                 bindings,
-                maker,
-                subscription);
+                maker, subscription, change);
     }
 
     /** Returns the definition without some groups, and with others that have inherited. */
@@ -154,8 +160,7 @@ public record QueueDefinition(
                         .filter(group -> !abandoned.contains(group) && !inherited.contains(group))
                         .toList(),
                 bindings,
-                maker,
-                subscription);
+                maker, subscription, change);
     }
 
     public byte[] toBytes() {
@@ -166,6 +171,7 @@ public record QueueDefinition(
                             .octet(homeKind())
                             .text(home.id());
                     out.texts(inheriting);
+if (!change.equals(ReplicaChange.NONE)) { change.write(out); }
                 });
     }
 
@@ -189,6 +195,6 @@ public record QueueDefinition(
                 queue.bindings(),
                 queue.owner(),
                 queue.subscription(),
-                homeKind == TENTATIVELY_AT_GROUP);
+                homeKind == TENTATIVELY_AT_GROUP, in.hasMoreFields() ? ReplicaChange.read(in) : ReplicaChange.NONE);
     }
 }

@@ -58,15 +58,7 @@ public final class QueueDefinitions {
     }
 
     private void changed(String name) {
-        KnownQueue next =
-                registry.find(kind, name)
-                        .map(
-                                one ->
-                                        new KnownQueue(
-                                                one.ids(),
-                                                QueueDefinition.of(one.value()),
-                                                one.isProvisional()))
-                        .orElse(null);
+        KnownQueue next = inRegistry(name).orElse(null);
         KnownQueue before = next == null ? byName.remove(name) : byName.put(name, next);
         if (next != null) {
             byHome.computeIfAbsent(next.home(), home -> new ConcurrentSkipListSet<>()).add(name);
@@ -96,10 +88,15 @@ public final class QueueDefinitions {
 
     /** Returns a queue's home as the registry has it, even before the listeners know. */
     public Optional<QueueHome> homeInRegistry(String name) {
-        return registry.find(kind, name).map(one -> QueueDefinition.of(one.value()).home());
+        return inRegistry(name).map(KnownQueue::home);
     }
 
-    public Set<String> names() {
+    /** Returns a queue as the registry has it, even before the listeners know. */
+public Optional<KnownQueue> inRegistry(String name) {
+return registry.find(kind, name).map(one -> new KnownQueue(one.ids(), QueueDefinition.of(one.value()), one.isProvisional()));
+}
+
+public Set<String> names() {
         return Collections.unmodifiableSet(byName.keySet());
     }
 

@@ -28,7 +28,8 @@ public record ServedQueues(QueueContext shared, OwnQueues own, QueueReplication 
     public @Nullable LiveQueue find(String name) {
         own.checkOpen();
         LiveQueue led = replication.find(name);
-        return led != null ? led : own.find(name);
+        LiveQueue found = led != null ? led : own.find(name);
+return found == null || found.definition().isInTransit() ? null : found;
     }
 
     /** Returns a queue, or throws if it does not run here. */
@@ -46,7 +47,7 @@ public record ServedQueues(QueueContext shared, OwnQueues own, QueueReplication 
     }
 
     public Stream<LiveQueue> all() {
-        return Stream.concat(own.all().stream(), replication.all().stream());
+        return Stream.concat(own.all().stream(), replication.all().stream()).filter(queue -> !queue.definition().isInTransit());
     }
 
     /** Returns the specification of a queue that a send creates. */
@@ -79,12 +80,15 @@ public record ServedQueues(QueueContext shared, OwnQueues own, QueueReplication 
                         ? shared.settings.replication().replicas(spec.name(), replication.nodes())
                         : 1;
         int replicas = ReplicaSettings.check(spec.replicas().orElse(preset));
-        if (replicas > 1 && durability != Durability.DISK) {
+        checkDurability(replicas, durability);
+return replicas;
+}
+
+/** Throws if a number of replicas needs another durability. */
+public static void checkDurability(int replicas, Durability durability) {
+if (replicas > 1 && durability != Durability.DISK) {
             throw MpregRequestException.field(
-                    "replicas", "a replicated queue needs the durability DISK, not " + durability);
-        }
-        return replicas;
-    }
+                    "replicas", "a replicated queue needs the durability DISK, not " + durability); } }
 
     /** Returns the settings of a queue that a sender creates, which is null if it is the node. */
     public QueueSettings implicitSettings(String name, @Nullable Permissions sender) {

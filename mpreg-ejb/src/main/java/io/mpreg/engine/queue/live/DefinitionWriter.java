@@ -33,6 +33,7 @@ final class DefinitionWriter {
         this.queue = queue;
         this.shared = queue.shared();
         this.definition = stored;
+if (stored.isInTransit()) { queue.pins().beginLeaving(); }
     }
 
     /** Returns the definition as it was last saved. */
@@ -55,7 +56,18 @@ final class DefinitionWriter {
                 });
     }
 
-    /** Makes a change while no other thread saves the definition. */
+    /** Stores another transit, or throws. It takes effect only once it is stored. */
+void mark(StoredQueue.Transit transit) {
+inTurn(() -> {
+if (frozen || queue.isClosed()) { throw queue.moving(); }
+StoredQueue marked = queue.call(this::describe).withTransit(transit);
+shared.store.save(marked);
+definition = marked;
+return true;
+});
+}
+
+/** Makes a change while no other thread saves the definition. */
     <T> T inTurn(Supplier<T> change) {
         saving.lock();
         try {
@@ -134,6 +146,6 @@ final class DefinitionWriter {
                 definition.created(),
                 "",
                 definition.id(),
-                queue.subscription().map(LiveSubscription::terms));
+                queue.subscription().map(LiveSubscription::terms), definition.transit());
     }
 }

@@ -1,5 +1,6 @@
 package io.mpreg.engine.queue.live;
 
+import io.mpreg.engine.queue.spi.StoredQueue;
 import io.mpreg.api.queue.QueueBinding;
 import io.mpreg.api.queue.QueueSettings;
 import io.mpreg.api.queue.QueueSpec;
@@ -69,7 +70,10 @@ public final class SettingsChanges {
                 });
     }
 
-    /* A stream takes no write before its definition is saved. Sends until then are ordinary ones. */
+    /** Stores the queue's part in a change of its replicas. */
+public void mark(StoredQueue.Transit transit) { definition.mark(transit); }
+
+/* A stream takes no write before its definition is saved. Sends until then are ordinary ones. */
     private void change(QueueSettings changed, Runnable beforeSave) {
         StreamStore log =
                 changed.isStream() && queue.stream().isEmpty()

@@ -59,6 +59,9 @@ final class CommandBatch {
     /** Removes the messages of a stream below an offset. */
     static final int TRIM = 12;
 
+/** Empties a stream, and raises its next offset. */
+static final int RESTART = 13;
+
     private static final int FULL_BYTES = 512 << 10;
     private static final int FULL_COMMAND_BYTES = 64 << 10;
 
@@ -153,7 +156,9 @@ final class CommandBatch {
         out.octet(TRIM).number(queue).number(first);
     }
 
-    void finish(long ref, int group) {
+    void restart(int queue, long next) { out.octet(RESTART).number(queue).number(next); }
+
+void finish(long ref, int group) {
         if (group == QueueStore.ALL) {
             out.octet(FINISH).number(ref);
         } else {

@@ -207,6 +207,9 @@ public final class ReplicatedQueues implements QueueReplication {
     }
 
     @Override
+public Optional<Member> leaderOf(String group) { return groups.directory().leader(group); }
+
+@Override
     public void watch(Consumer<String> listener) {
         listeners.add(listener);
     }

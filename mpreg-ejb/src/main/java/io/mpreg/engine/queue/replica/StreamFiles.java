@@ -147,6 +147,9 @@ final class StreamFiles implements MachineFiles, StreamStates.Changes {
     }
 
     @Override
+public void restarted(int queue, long next) { copier(queue).restartAt(next); trimmed(queue, next); }
+
+@Override
     public void dropped(int queue) {
         empty(queue);
         copiers.remove(queue);

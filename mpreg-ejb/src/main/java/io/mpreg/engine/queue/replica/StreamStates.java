@@ -34,7 +34,9 @@ final class StreamStates {
 
         default void trimmed(int queue, long first) {}
 
-        default void dropped(int queue) {}
+        default void restarted(int queue, long next) {}
+
+default void dropped(int queue) {}
     }
 
     /** The stored state of a consumer group. */
@@ -81,7 +83,16 @@ final class StreamStates {
         }
     }
 
-    void cursor(int queue, int bit, byte @Nullable [] state) {
+    void restart(int queue, long next, Changes changes) {
+OneStream stream = byQueue.get(queue);
+if (stream != null && next >= stream.next) {
+stream.first = next;
+stream.next = next;
+changes.restarted(queue, next);
+}
+}
+
+void cursor(int queue, int bit, byte @Nullable [] state) {
         OneStream stream = byQueue.get(queue);
         if (stream != null) {
             stream.cursors.compute(bit, (same, before) -> state);

@@ -18,6 +18,7 @@ import java.util.Optional;
  * @param movedTo in such data, the node that has the queue; empty if it is here
  * @param id its id in the registry, which a name that is made again does not share; 0 in such data
  * @param subscription the durable name that it collects for, if any
+ * @param transit its part in a change of the number of replicas
  */
 public record StoredQueue(
         int number,
@@ -29,8 +30,7 @@ public record StoredQueue(
         String owner,
         long created,
         String movedTo,
-        long id,
-        Optional<QueueSubscription> subscription) {
+        long id, Optional<QueueSubscription> subscription, Transit transit) {
 
     /**
      * The least number of a temporary queue. No stored definition has such a number, so a start
@@ -38,7 +38,12 @@ public record StoredQueue(
      */
     public static final int TEMPORARY = 1 << 30;
 
-    /** Creates a queue that collects for no durable name. */
+    /** Creates a queue whose replicas do not change. */
+public StoredQueue(int number, String name, QueueSettings settings, boolean paused, List<StoredGroup> groups, List<QueueBinding> bindings, String owner, long created, String movedTo, long id, Optional<QueueSubscription> subscription) {
+this(number, name, settings, paused, groups, bindings, owner, created, movedTo, id, subscription, Transit.NONE);
+}
+
+/** Creates a queue that collects for no durable name. */
     public StoredQueue(
             int number,
             String name,
@@ -119,9 +124,7 @@ public record StoredQueue(
                 bindings,
                 owner,
                 created,
-                "",
-                id,
-                subscription);
+                "", id, subscription, transit);
     }
 
     /** Returns this definition with an id. */
@@ -136,8 +139,7 @@ public record StoredQueue(
                 owner,
                 created,
                 movedTo,
-                newId,
-                subscription);
+                newId, subscription, transit);
     }
 
     public StoredQueue withReplicas(int replicas) {
@@ -156,16 +158,24 @@ public record StoredQueue(
                 created,
                 movedTo,
                 id,
-                subscription);
+                subscription, transit);
     }
 
     public StoredQueue withSubscription(Optional<QueueSubscription> changed) {
         return new StoredQueue(
-                number, name, settings, paused, groups, bindings, owner, created, movedTo, id,
-                changed);
+                number, name, settings, paused, groups, bindings, owner, created, movedTo, id, changed, transit);
     }
 
-    /** Returns whether the definition must not be stored. */
+    public StoredQueue withTransit(Transit changed) {
+return new StoredQueue(number, name, settings, paused, groups, bindings, owner, created, movedTo, id, subscription, changed);
+}
+
+/** Returns whether this is one of two copies, between which the registry has to decide. */
+public boolean isInTransit() {
+return transit.stage == Transit.Stage.SEALED || transit.stage == Transit.Stage.STAGED;
+}
+
+/** Returns whether the definition must not be stored. */
     public boolean isTemporary() {
         return number >= TEMPORARY;
     }
@@ -182,4 +192,23 @@ public record StoredQueue(
      * @param name empty until the first consumer attaches
      */
     public record StoredGroup(int bit, Optional<String> name) {}
+
+/** The part of a stored queue in one attempt to change the number of its replicas.
+ *
+ * @param attempt the random number of that attempt
+ */
+public record Transit(Stage stage, long attempt) {
+public static final Transit NONE = new Transit(Stage.NONE, 0);
+
+/** The stages, which are stored by name. */
+public enum Stage {
+NONE,
+/** The original, which serves no more unless the attempt fails. */
+SEALED,
+/** The copy, which serves only if the attempt succeeds. */
+STAGED,
+/** The copy after the success. */
+ARRIVED
+}
+}
 }

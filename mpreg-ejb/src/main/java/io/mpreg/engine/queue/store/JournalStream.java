@@ -64,6 +64,13 @@ final class JournalStream extends RetainedMessages {
         files.trim(first, progress);
     }
 
+@Override
+public void restartAt(long next, Progress progress) {
+tail.restartAt(next);
+log.trim(next);
+files.trim(next, progress);
+}
+
     @Override
     public void putCursor(int bit, byte @Nullable [] state, Durability level, Progress progress) {
         if (bit < 0 || bit > OWN_CURSOR || (state != null && state.length > MAX_CURSOR_BYTES)) {

@@ -105,7 +105,8 @@ final class QueueRecord {
             }
         }
         // Earlier versions ignore the fields from here on.
-        boolean extended =
+        boolean marked = !queue.transit().equals(StoredQueue.Transit.NONE);
+boolean extended = marked ||
                 queue.id() != 0
                         || queue.created() != 0
                         || !queue.movedTo().isEmpty()
@@ -120,9 +121,8 @@ final class QueueRecord {
             queue.bindings().forEach(binding -> out.text(binding.guarantee().map(Guarantee::name)));
             out.number(queue.created()).text(queue.movedTo()).number(queue.id());
         }
-        if (queue.bindings().stream().anyMatch(QueueBinding::all)) {
-            queue.bindings().forEach(binding -> out.bits8(binding.all() ? 1 : 0));
-        }
+        if (marked || queue.bindings().stream().anyMatch(QueueBinding::all)) { queue.bindings().forEach(binding -> out.bits8(binding.all() ? 1 : 0)); }
+if (marked) { out.text(queue.transit().stage().name()).bits64(queue.transit().attempt()); }
         return out.toBytes();
     }
 
@@ -216,9 +216,7 @@ final class QueueRecord {
                 bindings,
                 owner,
                 created,
-                movedTo,
-                id,
-                subscription);
+                movedTo, id, subscription, in.hasMore() ? new StoredQueue.Transit(StoredQueue.Transit.Stage.valueOf(in.text()), in.bits64()) : StoredQueue.Transit.NONE);
     }
 
     private static boolean selects(int version) {

@@ -183,6 +183,12 @@ public final class HeapStreams {
             progress.reached(first, reached);
         }
 
+@Override
+public void restartAt(long next, Progress progress) {
+synchronized (HeapStreams.this) { if (equals(open.get(queue))) { log.trim(next); } }
+trim(next, progress);
+}
+
         @Override
         public void putCursor(
                 int bit, byte @Nullable [] state, Durability level, Progress progress) {

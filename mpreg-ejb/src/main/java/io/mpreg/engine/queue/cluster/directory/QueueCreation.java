@@ -1,5 +1,8 @@
 package io.mpreg.engine.queue.cluster.directory;
 
+import io.mpreg.api.MpregRequestException;
+import io.mpreg.engine.queue.host.ServedQueues;
+import io.mpreg.engine.topic.TopicName;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.MpregLimitException;
 import io.mpreg.api.queue.QueueSettings;
@@ -182,7 +185,22 @@ public final class QueueCreation {
         return QueueDefinition.of(home, fresh);
     }
 
-    private void admitReplicated(String name, @Nullable Permissions by) {
+    /** Throws unless an existing queue can get another number of replicas. It may found their group. */
+void admitReplicas(KnownQueue queue, int replicas) {
+String name = queue.name();
+if (name.startsWith(TopicName.CONTROL_PREFIX)) {
+throw MpregRequestException.field("replicas", "the node decides on those of queue '" + name + "'; see mpreg.queue.replicas");
+}
+ServedQueues.checkDurability(replicas, queue.definition().settings().durability());
+if (!context.registry().isWritable()) { throw notCurrent(name); }
+directory.hosts().checkAllCopy();
+if (replicas > 1) {
+if (!queue.home().replicated()) { admitReplicated(name, null); }
+context.host().replication().chooseGroup(name, replicas);
+}
+}
+
+private void admitReplicated(String name, @Nullable Permissions by) {
         int limit = context.shared().settings.maxQueues();
         List<KnownQueue> replicated =
                 definitions.all().stream()

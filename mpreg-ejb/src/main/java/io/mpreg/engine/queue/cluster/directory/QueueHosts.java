@@ -1,5 +1,7 @@
 package io.mpreg.engine.queue.cluster.directory;
 
+import io.mpreg.api.ErrorCode;
+import io.mpreg.api.MpregException;
 import io.mpreg.engine.cluster.Cluster;
 import io.mpreg.engine.cluster.spi.Member;
 import java.util.List;
@@ -16,6 +18,9 @@ import java.util.function.Consumer;
 public final class QueueHosts {
     private static final String KIND = "queue-host";
 
+/** The entry of a member whose release can change the replicas of a queue. */
+private static final String COPIES = "copies";
+
     private final Cluster cluster;
 
     /** The other members, each with whether it is leaving. */
@@ -25,7 +30,8 @@ public final class QueueHosts {
 
     QueueHosts(Cluster cluster) {
         this.cluster = cluster;
-        leaving(false);
+        cluster.catalog().names(COPIES).accept("", true);
+leaving(false);
     }
 
     /** Follows the catalog, and reports each member that arrives or leaves. */
@@ -82,7 +88,16 @@ public final class QueueHosts {
         return all.isEmpty() ? cluster.self() : all.get(Math.floorMod(name.hashCode(), all.size()));
     }
 
-    public boolean isLeaving() {
+    /** Throws if a member would serve a queue that is in transit, or has not told yet. */
+public void checkAllCopy() {
+for (Member member : cluster.members()) {
+if (cluster.catalog().entries(member, COPIES).isEmpty()) {
+throw MpregException.of(ErrorCode.UNAVAILABLE, "no queue changes its replicas while node '" + member.node() + "' is joining or runs an earlier release; wait, or upgrade it", Map.of("node", member.node(), "field", "replicas"));
+}
+}
+}
+
+public boolean isLeaving() {
         return leaving;
     }
 

@@ -104,7 +104,7 @@ public final class QueueKeeper {
                 context.host().own().all().stream()
                         .filter(queue -> !QueueSubscription.isNodeLocal(queue.name()))
                         .filter(queue -> fresh || !isKnown(new HeldQueue(context.here(), queue)))
-                        .map(LiveQueue::definition)
+                        .map(LiveQueue::definition).filter(queue -> !queue.isInTransit())
                         .toList());
         context.host().replication().restored().forEach(definitions::introduceTentatively);
         directory.watch(this::check);

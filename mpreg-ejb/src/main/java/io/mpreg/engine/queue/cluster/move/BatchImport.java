@@ -103,7 +103,7 @@ final class BatchImport {
                         parts,
                         part ->
                                 part.ref.thenComposeAsync(
-                                        ref -> putProgress(ref, part.copies),
+                                        ref -> putProgress(store, level, ref, part.copies),
                                         part.copies.equals(StoredCopies.FRESH)
                                                 ? Runnable::run
                                                 : workers))
@@ -232,7 +232,8 @@ final class BatchImport {
         parts.add(new Part(message, copies, write(result -> store.put(message, level, result))));
     }
 
-    private CompletableFuture<Void> putProgress(long ref, StoredCopies copies) {
+    /** Stores the failures, dead letters and acknowledgements of a message. */
+static CompletableFuture<Void> putProgress(QueueStore store, Durability level, long ref, StoredCopies copies) {
         List<UnaryOperator<StoredCopies>> changes = new ArrayList<>();
         copies.failed().forEach((group, failed) -> changes.add(to -> to.failed(group, failed)));
         copies.failedAt().forEach((name, failed) -> changes.add(to -> to.failed(name, failed)));
@@ -242,7 +243,7 @@ final class BatchImport {
                 changes, one -> write(result -> store.change(ref, one, level, result)));
     }
 
-    private static WriteResult write(Consumer<WriteResult> write) {
+    static WriteResult write(Consumer<WriteResult> write) {
         WriteResult result = new WriteResult();
         try {
             write.accept(result);

@@ -41,9 +41,7 @@ import org.jspecify.annotations.Nullable;
  * <p><b>Threads.</b> Used by one worker at a time.
  */
 final class QueueDeparture {
-    private static final Duration SETTLING = Duration.ofSeconds(2);
-    private static final int BATCH_ITEMS = 2_048;
-    private static final int BATCH_BYTES = 1 << 20;
+    static final int BATCH_ITEMS = 2_048; static final int BATCH_BYTES = 1 << 20;
     private final OwnerContext context;
     private final LiveQueue queue;
     private final HeldQueue source;
@@ -54,7 +52,7 @@ final class QueueDeparture {
     private final long since;
 
     private final MoveCarrier carrier;
-    private final LogCopy copy;
+    private final LogCopy copy; private final QueueClosing closing;
     private final CompletableFuture<Integer> outcome = new CompletableFuture<>();
     private QueueContents contents = new QueueContents(List.of(), List.of());
     private int messagesMoved;
@@ -85,7 +83,7 @@ final class QueueDeparture {
         this.id = merge.map(QueueKeeper.Merge::id).orElse(source.id());
         this.handOver = merge.isEmpty();
         this.since = merge.map(QueueKeeper.Merge::since).orElse(Long.MIN_VALUE);
-        this.carrier = carrier;
+        this.carrier = carrier; this.closing = new QueueClosing(context, source);
         this.copy = new LogCopy(context, source, carrier);
     }
 
@@ -101,27 +99,7 @@ final class QueueDeparture {
     }
 
     private CompletableFuture<Integer> leave() {
-        queue.pins().beginLeaving();
-        context.shared().definitionChanged(queue.name());
-        CompletableFuture.completedFuture(true)
-                .thenComposeAsync(
-                        begun ->
-                                context.workers()
-                                        .until(
-                                                () -> !queue.pins().isPinned(),
-                                                ChronoUnit.FOREVER.getDuration()),
-                        context.workers())
-                .thenCompose(
-                        unused -> {
-                            queue.freeze();
-                            return context.workers().until(() -> !queue.isAtWork(), SETTLING);
-                        })
-                .thenCompose(
-                        settled -> {
-                            queue.run(state -> state.holds().refuseNew(true));
-                            return context.workers().until(() -> !isTied(source), SETTLING);
-                        })
-                .thenRun(this::close)
+        closing.quieten(ChronoUnit.FOREVER.getDuration(), () -> isTied(source)).thenRun(this::close)
                 .exceptionally(
                         failure -> {
                             outcome.completeExceptionally(failure);
@@ -144,20 +122,8 @@ final class QueueDeparture {
     }
 
     private void close() {
-        if (queue.isClosed()) {
-            throw MpregException.of(ErrorCode.UNAVAILABLE, "it was deleted or closed meanwhile");
-        }
-        if (isTied(source) && !abandonsHeld()) {
-            queue.run(state -> state.holds().refuseNew(false));
-            queue.stay();
-            throw MpregException.of(
-                    ErrorCode.UNAVAILABLE, "transactions hold some of its messages");
-        }
-        queue.depose(
-                MpregException.of(
-                        ErrorCode.UNAVAILABLE,
-                        "queue '" + queue.name() + "' moves to another node; try again"));
-        QueueContents all = queue.call(this::takeContents);
+        closing.close(isTied(source) && !abandonsHeld());
+QueueContents all = queue.call(this::takeContents);
         Map<Boolean, List<QueueContents.Held>> moves =
                 Stream.concat(
                                 all.messages().stream(),
@@ -316,18 +282,6 @@ final class QueueDeparture {
     }
 
     private void reopen() {
-        QueueRecovery recovery = new QueueRecovery(queue.shared());
-        recovery.queue(queue.definition());
-        if (isStream()) {
-            recovery.queues().values().forEach(rebuilt -> StreamCursors.adopt(rebuilt, cursors));
-        }
-        contents.marks().forEach(recovery::mark);
-        rest().forEach(
-                        held ->
-                                recovery.message(
-                                        held.ref(), held.head(), held.size(), held.copies()));
-        recovery.queues()
-                .values()
-                .forEach(rebuilt -> context.host().reopen(new HeldQueue(source.home(), rebuilt)));
-    }
+        var unused = closing.reopen(queue.definition(), new QueueContents(rest(), contents.marks()), cursors);
+}
 }

@@ -1,5 +1,7 @@
 package io.mpreg.engine.queue.cluster.move;
 
+import java.util.Map;
+import io.mpreg.engine.time.Scheduler;
 import io.mpreg.engine.cluster.spi.ErrorCodec;
 import io.mpreg.engine.cluster.spi.Member;
 import io.mpreg.engine.queue.cluster.directory.OwnerContext;
@@ -45,7 +47,7 @@ public final class QueueMoves {
     private final OwnerContext context;
     private final QueueDirectory directory;
     private final QueueArrivals arrivals;
-    private final QueueKeeper keeper;
+    private final QueueKeeper keeper; private final ReplicaChanges replicas;
     private final SerialLoop.Step loop;
 
     /** The names to look at. */
@@ -60,18 +62,23 @@ public final class QueueMoves {
     /** The queues of which the log says that their merge waits for transactions. */
     private final Set<LiveQueue> tied = ConcurrentHashMap.newKeySet();
 
-    private final AtomicInteger moving = new AtomicInteger();
+    private final Map<String, String> obstacles = new ConcurrentHashMap<>();
+private final AtomicInteger moving = new AtomicInteger();
     private final LongAdder merged = new LongAdder();
     private final LongAdder handedOver = new LongAdder();
     private volatile CompletableFuture<Boolean> handOver = CompletableFuture.completedFuture(true);
-    private int turn;
+    /** Whether the queues leave without a limit of time. */
+private volatile boolean draining;
+
+private int turn;
 
     public QueueMoves(OwnerContext context, QueueDirectory directory, QueueKeeper keeper) {
         this.keeper = keeper;
         this.context = context;
         this.directory = directory;
         this.arrivals = new QueueArrivals(context, directory, keeper);
-        this.loop = context.workers().loop().step(this::step);
+        this.replicas = new ReplicaChanges(context, directory);
+this.loop = context.workers().loop().step(this::step);
         keeper.onMerge(this::check);
     }
 
@@ -82,11 +89,7 @@ public final class QueueMoves {
     public void handOver() {
         directory.hosts().leaving(true);
         Duration limit = context.settings().handOverTime();
-        List<String> names =
-                context.host().own().all().stream()
-                        .map(LiveQueue::name)
-                        .filter(name -> !QueueSubscription.isNodeLocal(name))
-                        .toList();
+        List<String> names = movable();
         if (limit.isZero() || names.isEmpty() || directory.hosts().successors().isEmpty()) {
             return;
         }
@@ -119,7 +122,20 @@ public final class QueueMoves {
         }
     }
 
-    private static void warnOfStay(String stream) {
+    /** Returns the shared queues in this node's own store, sorted. */
+public List<String> movable() {
+return context.host().own().all().stream().map(LiveQueue::name).filter(name -> !QueueSubscription.isNodeLocal(name)).sorted().toList();
+}
+
+/** Sets whether this node's queues go to the other members, however long that takes. */
+public void drain(boolean now) { draining = now; }
+
+/** Returns why the last move of a queue has failed, if it has. */
+public Optional<String> obstacle(String name) { return Optional.ofNullable(obstacles.get(name)); }
+
+private boolean isHandingOver() { return !handOver.isDone() || (draining && directory.hosts().isLeaving()); }
+
+private static void warnOfStay(String stream) {
         LOG.log(
                 Logger.Level.WARNING,
                 "stream ''{0}'' was not copied in time, and waits whole for this node''s return; a stream with replicas needs no copy",
@@ -128,7 +144,9 @@ public final class QueueMoves {
 
     /** Ends the hand-overs of other nodes that have broken off. */
     public void tidy() {
-        arrivals.tidy();
+        arrivals.tidy(); replicas.retry();
+obstacles.keySet().removeIf(name -> context.host().own().find(name) == null);
+if (draining && context.registry().isWritable()) { movable().forEach(this::check); }
         tied.removeIf(LiveQueue::isClosed);
     }
 
@@ -151,7 +169,12 @@ public final class QueueMoves {
             if (copying.size() >= PARALLEL_COPIES && isStream(name)) {
                 continue;
             }
-            names.remove();
+            if (isHandingOver() && replicas.isRunning(name)) {
+// That attempt ends at its next step.
+loop.wakeAfter(Scheduler.POLL);
+continue;
+}
+names.remove();
             if (!resting.contains(name)) {
                 consider(name);
             }
@@ -175,8 +198,7 @@ public final class QueueMoves {
             warnOfHolds(merge.get().source().queue());
         } else if (merge.isPresent()) {
             move(merge.get().source(), merge.get().target(), merge);
-        } else if (!handOver.isDone()
-                && !successors.isEmpty()
+        } else if (isHandingOver() && !successors.isEmpty()
                 && own != null
                 && !own.isLeaving()
                 && directory.served(name) == own) {
@@ -207,7 +229,7 @@ public final class QueueMoves {
         moving.incrementAndGet();
         resting.add(name);
         new QueueDeparture(context, source, into, new MoveCarrier(context, to))
-                .run(() -> !handOver.isDone())
+                .run(this::isHandingOver)
                 .whenComplete(
                         (messages, failure) -> {
                             copying.remove(name);
@@ -228,9 +250,9 @@ public final class QueueMoves {
                                         name,
                                         messages,
                                         LogText.of(to.node()));
-                                again.run();
-                            } else {
-                                LOG.log(
+                                again.run(); } else {
+obstacles.put(name, String.valueOf(ErrorCodec.typed(failure).getMessage()));
+LOG.log(
                                         Logger.Level.WARNING,
                                         "queue ''{0}'' has not moved to node ''{1}'', and its remaining messages stay here: {2}",
                                         name,

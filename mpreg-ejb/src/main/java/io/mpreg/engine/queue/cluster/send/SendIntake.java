@@ -1,5 +1,6 @@
 package io.mpreg.engine.queue.cluster.send;
 
+import io.mpreg.engine.queue.spi.StoredQueue;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.Ulid;
 import io.mpreg.api.queue.SendReceipt;
@@ -60,7 +61,8 @@ final class SendIntake {
         Arrays.fill(outcomes, SendOutcome.NOT_TAKEN);
         Map<Ulid, OptionalLong> known;
         try {
-            known = replicated ? Map.of() : storedBefore(batch);
+            // The replicas know nothing of the sends that the former home has stored.
+known = replicated && queue.definition().transit().equals(StoredQueue.Transit.NONE) ? Map.of() : storedBefore(batch);
         } catch (MpregException unreadable) {
             // The sender repeats the batch, and reports the sends as uncertain if that lasts.
             endEpoch(batch);
