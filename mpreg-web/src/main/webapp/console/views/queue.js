@@ -3,40 +3,18 @@ import { path, request } from "../api.js";
 import { count, duration, list, number, time } from "../format.js";
 import { html } from "../preact.js";
 import { go } from "../route.js";
-import { changedSettings } from "../settings.js";
-import { action, choice, confirmed, field } from "../ui/dialog.js";
+import { action, confirmed } from "../ui/dialog.js";
 import { Card } from "../ui/figures.js";
 import { facts, idLink, Resource } from "../ui/parts.js";
 import { messageBody, payloadFields } from "../ui/payload.js";
 import { actions, derived, List, numeric, text } from "../ui/table.js";
 import { DeadLetters } from "./dead-letters.js";
 import { Messages } from "./messages.js";
+import { definitionActions, pendingReplicas } from "./queue-settings.js";
 import { Groups, groupName, isStream, RetainedMessages, retained, StreamCards } from "./stream.js";
 
 /* A stream can get the kind of retention that it lacks. */
 const settingsOf = (data) => ({ ...(isStream(data) && { retainMs: undefined, retainBytes: undefined }), ...data.settings });
-
-function configure(data, address) {
-  const { queue, etag } = data;
-  const { ratePerSecond, maxInFlight } = data.settings;
-  const settings = { ...settingsOf(data), ratePerSecond, maxInFlight };
-  const input = ([name, value]) =>
-    typeof value === "boolean"
-      ? choice(name, name, [`${value}`, `${!value}`])
-      : field(name, name, {
-          defaultValue: value,
-          required: value !== undefined,
-          type: typeof value === "string" ? "text" : "number",
-          ...(name === "ratePerSecond" && { step: "any" }),
-        });
-  return action("Configure", {
-    question: `Changes the settings of ${queue}. A ratePerSecond or maxInFlight of 0 removes that limit.`,
-    fields: Object.entries(settings).map(input),
-    run: async (values) => {
-      await request("PATCH", address, changedSettings(settings, values), { "If-Match": etag });
-    },
-  });
-}
 
 function toolbar(data, address) {
   const { queue, paused, may, ready, delayed, unacknowledged, dead, consumers } = data;
@@ -54,7 +32,7 @@ function toolbar(data, address) {
       request("POST", `${address}/${verb.toLowerCase()}`),
     ),
     // The node sets the settings of its own queues.
-    !queue.startsWith("mpreg.") && configure(data, address),
+    !queue.startsWith("mpreg.") && definitionActions(data, address),
     confirmed(
       "Purge",
       isStream(data)
@@ -123,6 +101,6 @@ export function Queue({ name, query }) {
     ${isStream(data) && html`<${Groups} ...${data} address=${address} />`}
     <${List} title="Consumers" from="${address}/consumers" columns=${consumerColumns(data, address)} />
     ${data.may.includes("browse") && html`<${isStream(data) ? RetainedMessages : WaitingMessages} address=${address} nextOffset=${data.nextOffset} query=${query} />`}
-    <h2>Settings</h2>${facts(settingsOf(data))}`;
+    <h2>Settings</h2>${pendingReplicas(data)}${facts(settingsOf(data))}`;
   return html`<h1>${name}</h1><${Resource} from=${address}>${view}<//>`;
 }

@@ -5,6 +5,7 @@ import { setQuery } from "../route.js";
 import { sparkline } from "../ui/curve.js";
 import { link } from "../ui/parts.js";
 import { derived, List, numeric, text } from "../ui/table.js";
+import { createQueue } from "./queue-settings.js";
 import { isStream } from "./stream.js";
 
 export const QUEUE_COLUMNS = [
@@ -26,8 +27,9 @@ export const QUEUE_COLUMNS = [
   ),
 ];
 
-export const Queues = ({ query }) => html`<h1>Queues</h1>
+export const Queues = ({ query, me }) => html`<h1>Queues</h1>
   <${List} from="queues" limit=${50} query=${{ dead: query.dead, curves: true }} filter="Part of a name, or a pattern: orders.*"
     columns=${[...QUEUE_COLUMNS, derived("Ready, 15 min", (row) => sparkline(row.curve))]} empty="No queues">
     <label><input type="checkbox" checked=${!!query.dead} onChange=${({ target }) => setQuery({ dead: target.checked })} /> only with dead letters</label>
+    ${me.may.includes("queue.create") && createQueue()}
   <//>`;

@@ -79,6 +79,9 @@ public interface QueueClient {
      * sends until it has drained. A retention makes a stream of a FIFO queue, for good; a shorter
      * retention removes the messages beyond it.
      *
+     * <p>For another number of replicas the queue is copied while it serves. The call waits 5 s for
+     * that; if its result still has the former number, the change goes on.
+     *
      * @return the new settings
      * @throws io.mpreg.api.MpregRequestException {@link ErrorCode#CONFLICT} for another {@code
      *     type}, {@code durability} or {@code singleActive}, which cannot change

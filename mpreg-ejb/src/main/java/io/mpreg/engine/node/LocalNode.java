@@ -59,7 +59,8 @@ public final class LocalNode implements MpregNode, AutoCloseable {
 
     private final NodeInfo info;
     private final Systems systems;
-    private final Sessions sessions; private final NodeDeparture departure;
+    private final Sessions sessions;
+    private final NodeDeparture departure;
     private final ApplicationCleanup cleanup;
     private volatile boolean stopping;
 
@@ -87,7 +88,7 @@ public final class LocalNode implements MpregNode, AutoCloseable {
                         systems.memory(),
                         this::sessionClient);
         this.departure = new NodeDeparture(systems, sessions);
-SystemMetrics.register(systems, sessions);
+        SystemMetrics.register(systems, sessions);
         ClusterWatch.register(systems, settings.monitor().alerts().forgetMembers());
         systems.cluster().ifPresent(sessions::join);
 
@@ -226,11 +227,13 @@ SystemMetrics.register(systems, sessions);
 
     /**
      * Returns whether the node has been current since its start, or serves without that by its
-     * policy. A node whose id is taken, that lacks a configured binding, or that drains, is not ready.
+     * policy. A node whose id is taken, that lacks a configured binding, or that drains, is not
+     * ready.
      */
     public boolean isReady() {
         return registry().map(ClusterRegistry::isReady).orElse(true)
-                && !ClusterWatch.isIdTaken(systems) && !departure.isDraining()
+                && !ClusterWatch.isIdTaken(systems)
+                && !departure.isDraining()
                 && systems.queues().hasDeclaredBindings();
     }
 
@@ -307,16 +310,20 @@ SystemMetrics.register(systems, sessions);
      * for a bounded time.
      */
     public void prepareToLeave() {
-        departure.leave(); }
+        departure.leave();
+    }
 
-/** Takes clients and queues again after {@link #prepareToLeave}. */
+    /** Takes clients and queues again after {@link #prepareToLeave}. */
     public void stay() {
-        departure.stay(); }
+        departure.stay();
+    }
 
-/** Returns the means to drain the node. */
-public NodeDeparture departure() { return departure; }
+    /** Returns the means to drain the node. */
+    public NodeDeparture departure() {
+        return departure;
+    }
 
-private SessionClient sessionClient(Caller caller) {
+    private SessionClient sessionClient(Caller caller) {
         Executor workers = systems.platform().workers();
         ClientContext context =
                 new ClientContext(caller, new PayloadCodec(), systems.gate(), workers);

@@ -1,155 +1,239 @@
 package io.mpreg.engine.node;
 
-import io.mpreg.engine.cluster.Cluster;
-import io.mpreg.engine.registry.ClusterRegistry;
-import java.time.Duration;
 import io.mpreg.api.ErrorCode;
-import java.util.List;
-import java.util.Map;
-import io.mpreg.engine.cluster.spi.Member;
 import io.mpreg.api.MpregException;
-import org.jspecify.annotations.Nullable;
-import java.util.Optional;
+import io.mpreg.api.replica.ReplicaGroup;
+import io.mpreg.engine.cluster.Cluster;
+import io.mpreg.engine.cluster.spi.Member;
 import io.mpreg.engine.queue.spi.QueueGauges;
 import io.mpreg.engine.queue.spi.subscription.QueueSubscription;
-import io.mpreg.api.replica.ReplicaGroup;
+import io.mpreg.engine.registry.ClusterRegistry;
 import io.mpreg.engine.session.Sessions;
-/** The way of a node's clients, queues and leaderships to the other members: before its server stops, and in an operator's drain. The node takes part again when neither wants it away.
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The way of a node's clients, queues and leaderships to the other members: before its server
+ * stops, and in an operator's drain. The node takes part again when neither wants it away.
  *
  * <p><b>Threads.</b> Thread-safe.
  */
 public final class NodeDeparture {
 
-private static final String DRAINING = "draining";
+    private static final String DRAINING = "draining";
 
-/** The time that clients get to move by themselves in a drain. */
-private static final Duration GRACE = Duration.ofSeconds(10);
+    /** The time that clients get to move by themselves in a drain. */
+    private static final Duration GRACE = Duration.ofSeconds(10);
 
-private final Systems systems;
-private final Sessions sessions;
+    private final Systems systems;
+    private final Sessions sessions;
 
-// Guarded by this.
-private boolean serverLeaves;
-private int handOvers;
+    // Guarded by this.
+    private boolean serverLeaves;
+    private int handOvers;
 
-/** An object that stands for the present drain; null while there is none. */
-private volatile @Nullable Object drain;
+    /** An object that stands for the present drain; null while there is none. */
+    private volatile @Nullable Object drain;
 
-/** The work that a node still has.
- *
- * @param handingOver true while the first round of the hand-over runs
- * @param clients the number of its remote clients
- * @param queues its shared queues, each with the reason why its move has failed or an empty text
- * @param groups the replica groups that it leads
- * @param ownQueues the queues with messages that belong to this node, and never move
- */
-public record Remains(boolean handingOver, int clients, Map<String, String> queues, List<String> groups, boolean leadsRegistry, List<String> ownQueues) {}
+    /**
+     * The work that a node still has.
+     *
+     * @param handingOver true while the first round of the hand-over runs
+     * @param clients the number of its remote clients
+     * @param queues its shared queues, each with the reason why its move has failed or an empty
+     *     text
+     * @param groups the replica groups that it leads
+     * @param ownQueues the queues with messages that belong to this node, and never move
+     */
+    public record Remains(
+            boolean handingOver,
+            int clients,
+            Map<String, String> queues,
+            List<String> groups,
+            boolean leadsRegistry,
+            List<String> ownQueues) {}
 
-NodeDeparture(Systems systems, Sessions sessions) { this.systems = systems; this.sessions = sessions; }
+    NodeDeparture(Systems systems, Sessions sessions) {
+        this.systems = systems;
+        this.sessions = sessions;
+    }
 
-/** Moves all away because the server stops or pauses. It blocks for a bounded time. */
-void leave() {
-synchronized (this) { serverLeaves = true; handOvers++; }
-moveAway();
-}
+    /** Moves all away because the server stops or pauses. It blocks for a bounded time. */
+    void leave() {
+        synchronized (this) {
+            serverLeaves = true;
+            handOvers++;
+        }
+        moveAway();
+    }
 
-/** Undoes {@link #leave}. */
-synchronized void stay() { serverLeaves = false; returnIfWanted(); }
+    /** Undoes {@link #leave}. */
+    synchronized void stay() {
+        serverLeaves = false;
+        returnIfWanted();
+    }
 
-public boolean isDraining() { return drain != null; }
+    public boolean isDraining() {
+        return drain != null;
+    }
 
-/** Begins a drain, unless one is under way. It lasts until {@link #resume} or the node's stop.
- *
- * @throws MpregException {@link ErrorCode#CONFLICT} if this is the only member, or another one drains
- */
-public void drain() {
-Cluster cluster = systems.cluster().filter(one -> one.members().size() > 1).orElseThrow(() -> conflict("no other node could take its work"));
-if (isDraining()) { return; }
-// Of two nodes that begin together, at least one sees the other.
-cluster.catalog().names(DRAINING).accept("", true);
-cluster.await(cluster.catalog().propagated());
-Object begun = new Object();
-synchronized (this) {
-if (isDraining()) { return; }
-Optional<Member> other = cluster.members().stream().filter(member -> !member.equals(cluster.self()) && !cluster.catalog().entries(member, DRAINING).isEmpty()).findFirst();
-cluster.catalog().names(DRAINING).accept("", other.isEmpty());
-if (other.isPresent()) { throw conflict("node '" + other.get().node() + "' is draining; stop or resume that one first"); }
-drain = begun;
-handOvers++;
-systems.queues().ownership().drain(true);
-}
-cluster.workers().execute(this::moveAway);
-cluster.workers().after(GRACE, () -> { if (begun.equals(drain)) { sessions.closeRemote("the node is draining"); } });
-}
+    /**
+     * Begins a drain, unless one is under way. It lasts until {@link #resume} or the node's stop.
+     *
+     * @throws MpregException {@link ErrorCode#CONFLICT} if this is the only member, or another one
+     *     drains
+     */
+    public void drain() {
+        Cluster cluster =
+                systems.cluster()
+                        .filter(one -> one.members().size() > 1)
+                        .orElseThrow(() -> conflict("no other node could take its work"));
+        if (isDraining()) {
+            return;
+        }
+        // Of two nodes that begin together, at least one sees the other.
+        cluster.catalog().names(DRAINING).accept("", true);
+        cluster.await(cluster.catalog().propagated());
+        Object begun = new Object();
+        synchronized (this) {
+            if (isDraining()) {
+                return;
+            }
+            Optional<Member> other =
+                    cluster.members().stream()
+                            .filter(
+                                    member ->
+                                            !member.equals(cluster.self())
+                                                    && !cluster.catalog()
+                                                            .entries(member, DRAINING)
+                                                            .isEmpty())
+                            .findFirst();
+            cluster.catalog().names(DRAINING).accept("", other.isEmpty());
+            if (other.isPresent()) {
+                throw conflict(
+                        "node '"
+                                + other.get().node()
+                                + "' is draining; stop or resume that one first");
+            }
+            drain = begun;
+            handOvers++;
+            systems.queues().ownership().drain(true);
+        }
+        cluster.workers().execute(this::moveAway);
+        cluster.workers()
+                .after(
+                        GRACE,
+                        () -> {
+                            if (begun.equals(drain)) {
+                                sessions.closeRemote("the node is draining");
+                            }
+                        });
+    }
 
-private MpregException conflict(String reason) {
-String node = systems.info().node();
-return MpregException.of(ErrorCode.CONFLICT, "node '" + node + "' cannot drain: " + reason, Map.of("node", node));
-}
+    private MpregException conflict(String reason) {
+        String node = systems.info().node();
+        return MpregException.of(
+                ErrorCode.CONFLICT,
+                "node '" + node + "' cannot drain: " + reason,
+                Map.of("node", node));
+    }
 
-/** Ends a drain. Whatever has moved stays where it is. */
-public synchronized void resume() {
-if (isDraining()) {
-drain = null;
-systems.cluster().orElseThrow().catalog().names(DRAINING).accept("", false);
-systems.queues().ownership().drain(false);
-returnIfWanted();
-}
-}
+    /** Ends a drain. Whatever has moved stays where it is. */
+    public synchronized void resume() {
+        if (isDraining()) {
+            drain = null;
+            systems.cluster().orElseThrow().catalog().names(DRAINING).accept("", false);
+            systems.queues().ownership().drain(false);
+            returnIfWanted();
+        }
+    }
 
-public Remains remains() {
-boolean handingOver;
-synchronized (this) { handingOver = handOvers > 0; }
-Optional<String> self = Optional.of(systems.info().node());
-return new Remains(handingOver, sessions.clientNames().size(), systems.queues().ownership().unmoved(),
-systems.replicas().inUse().stream().filter(group -> group.leader().equals(self)).map(ReplicaGroup::id).toList(),
-ClusterWatch.status(systems).leader().equals(self),
-systems.queues().gauges().entrySet().stream()
-.filter(queue -> QueueSubscription.isNodeLocal(queue.getKey()) && !systems.queues().leaders().isReplicated(queue.getKey()) && hasMessages(queue.getValue()))
-.map(Map.Entry::getKey).toList());
-}
+    public Remains remains() {
+        boolean handingOver;
+        synchronized (this) {
+            handingOver = handOvers > 0;
+        }
+        Optional<String> self = Optional.of(systems.info().node());
+        return new Remains(
+                handingOver,
+                sessions.clientNames().size(),
+                systems.queues().ownership().unmoved(),
+                systems.replicas().inUse().stream()
+                        .filter(group -> group.leader().equals(self))
+                        .map(ReplicaGroup::id)
+                        .toList(),
+                ClusterWatch.status(systems).leader().equals(self),
+                systems.queues().gauges().entrySet().stream()
+                        .filter(
+                                queue ->
+                                        QueueSubscription.isNodeLocal(queue.getKey())
+                                                && !systems.queues()
+                                                        .leaders()
+                                                        .isReplicated(queue.getKey())
+                                                && hasMessages(queue.getValue()))
+                        .map(Map.Entry::getKey)
+                        .toList());
+    }
 
-private static boolean hasMessages(QueueGauges queue) { return queue.ready() + queue.unacknowledged() + queue.delayed() + queue.dead() > 0; }
+    private static boolean hasMessages(QueueGauges queue) {
+        return queue.ready() + queue.unacknowledged() + queue.delayed() + queue.dead() > 0;
+    }
 
-private void moveAway() {
-try {
-systems.federation().ifPresent(links -> links.leaving(true));
-systems.cluster().filter(cluster -> cluster.members().size() > 1).ifPresent(cluster -> {
-systems.queues().ownership().announceLeaving();
-systems.locks().leave();
-cluster.await(sessions.drain());
-handOver();
-});
-} finally {
-synchronized (this) { handOvers--; returnIfWanted(); }
-}
-}
+    private void moveAway() {
+        try {
+            systems.federation().ifPresent(links -> links.leaving(true));
+            systems.cluster()
+                    .filter(cluster -> cluster.members().size() > 1)
+                    .ifPresent(
+                            cluster -> {
+                                systems.queues().ownership().announceLeaving();
+                                systems.locks().leave();
+                                cluster.await(sessions.drain());
+                                handOver();
+                            });
+        } finally {
+            synchronized (this) {
+                handOvers--;
+                returnIfWanted();
+            }
+        }
+    }
 
-/** Gives leaderships, queues and durable names to the other members. It blocks for a bounded time. */
-void handOver() {
-systems.queues().ownership().announceLeaving();
-systems.cache().leave();
-systems.replicas().leave();
-systems.queues().ownership().handOver();
-systems.exchange().leave();
-systems.sharedRegistry().ifPresent(ClusterRegistry::leave);
-}
+    /**
+     * Gives leaderships, queues and durable names to the other members. It blocks for a bounded
+     * time.
+     */
+    void handOver() {
+        systems.queues().ownership().announceLeaving();
+        systems.cache().leave();
+        systems.replicas().leave();
+        systems.queues().ownership().handOver();
+        systems.exchange().leave();
+        systems.sharedRegistry().ifPresent(ClusterRegistry::leave);
+    }
 
-/** Hands over for good, because the node stops. */
-void close() {
-synchronized (this) { handOvers++; }
-handOver();
-}
+    /** Hands over for good, because the node stops. */
+    void close() {
+        synchronized (this) {
+            handOvers++;
+        }
+        handOver();
+    }
 
-/* A hand-over that is still running would undo it. */
-private void returnIfWanted() {
-if (serverLeaves || isDraining() || handOvers > 0) { return; }
-systems.federation().ifPresent(links -> links.leaving(false));
-systems.sharedRegistry().ifPresent(ClusterRegistry::stay);
-systems.replicas().stay();
-systems.queues().ownership().stay();
-systems.exchange().stay();
-systems.locks().stay();
-sessions.resume();
-}
+    /* A hand-over that is still running would undo it. */
+    private void returnIfWanted() {
+        if (serverLeaves || isDraining() || handOvers > 0) {
+            return;
+        }
+        systems.federation().ifPresent(links -> links.leaving(false));
+        systems.sharedRegistry().ifPresent(ClusterRegistry::stay);
+        systems.replicas().stay();
+        systems.queues().ownership().stay();
+        systems.exchange().stay();
+        systems.locks().stay();
+        sessions.resume();
+    }
 }

@@ -1,7 +1,5 @@
 package io.mpreg.engine.queue;
 
-import io.mpreg.engine.queue.definition.ReplicaChange;
-import java.util.TreeMap;
 import io.mpreg.api.queue.QueueSettings;
 import io.mpreg.api.queue.QueueSpec;
 import io.mpreg.api.queue.SendReceipt;
@@ -40,6 +38,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
@@ -218,7 +217,10 @@ final class ClusterPlacement implements QueuePlacement {
         return isShared(name)
                 ? cluster.creation
                         .awaitPresent(name)
-                        .map(queue -> new SharedQueueEditor(cluster.context, cluster.creation, queue))
+                        .map(
+                                queue ->
+                                        new SharedQueueEditor(
+                                                cluster.context, cluster.creation, queue))
                 : lone.editor(name);
     }
 
@@ -362,21 +364,28 @@ final class ClusterPlacement implements QueuePlacement {
     }
 
     @Override
-public void drain(boolean now) { cluster.moves.drain(now); }
+    public void drain(boolean now) {
+        cluster.moves.drain(now);
+    }
 
-@Override
-public Map<String, String> unmoved() {
-Map<String, String> all = new TreeMap<>();
-cluster.moves.movable().forEach(name -> all.put(name, cluster.moves.obstacle(name).orElse("")));
-return all;
-}
+    @Override
+    public Map<String, String> unmoved() {
+        Map<String, String> all = new TreeMap<>();
+        cluster.moves
+                .movable()
+                .forEach(name -> all.put(name, cluster.moves.obstacle(name).orElse("")));
+        return all;
+    }
 
-@Override
-public Optional<ReplicaChange> replicaChange(String name) {
-return known(name).map(queue -> queue.definition().change()).filter(change -> change.wanted() != 0);
-}
+    @Override
+    public Optional<PendingReplicas> replicaChange(String name) {
+        return known(name)
+                .map(queue -> queue.definition().change())
+                .filter(change -> change.wanted() != 0)
+                .map(change -> new PendingReplicas(change.wanted(), change.obstacle()));
+    }
 
-@Override
+    @Override
     public void stay() {
         cluster.stay();
     }

@@ -1,9 +1,8 @@
 package io.mpreg.engine.queue;
 
-import java.util.Map;
-import io.mpreg.engine.queue.definition.ReplicaChange;
 import io.mpreg.engine.cluster.spi.DefinitionGate;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -13,6 +12,13 @@ import java.util.Optional;
  * <p><b>Threads.</b> Thread-safe.
  */
 public interface QueueOwnership {
+
+    /**
+     * A change of a queue's number of replicas that has not ended.
+     *
+     * @param obstacle the reason for which its last attempt has failed; empty for none
+     */
+    record PendingReplicas(int wanted, String obstacle) {}
 
     /** Returns the queues that no member owns or leads, sorted. */
     default List<String> ownerless() {
@@ -46,16 +52,25 @@ public interface QueueOwnership {
      */
     default void handOver() {}
 
-    /** Sets whether the hand-over goes on, without a limit of time, until this node has no queue. */
-default void drain(boolean now) {}
+    /**
+     * Sets whether the hand-over goes on, without a limit of time, until this node has no queue.
+     */
+    default void drain(boolean now) {}
 
-/** Returns the queues that this node has not handed over, each with the reason for its last failure or an empty text. */
-default Map<String, String> unmoved() { return Map.of(); }
+    /**
+     * Returns the queues that this node has not handed over, each with the reason for its last
+     * failure or an empty text.
+     */
+    default Map<String, String> unmoved() {
+        return Map.of();
+    }
 
-/** Returns the change of a queue's number of replicas, if one is pending. */
-default Optional<ReplicaChange> replicaChange(String name) { return Optional.empty(); }
+    /** Returns the change of a queue's number of replicas, if one is pending. */
+    default Optional<PendingReplicas> replicaChange(String name) {
+        return Optional.empty();
+    }
 
-/** Takes the queues of other members again after {@link #handOver}. */
+    /** Takes the queues of other members again after {@link #handOver}. */
     default void stay() {}
 
     /** Returns the gate of the messages that need all bindings of the cluster. */

@@ -1,5 +1,6 @@
 package io.mpreg.cli.command;
 
+import io.mpreg.cli.cluster.DrainCommand;
 import io.mpreg.cli.connection.Connector;
 import io.mpreg.cli.terminal.Formats;
 import io.mpreg.cli.terminal.Table;
@@ -37,7 +38,9 @@ public final class ListCommand extends BaseCommand implements Runnable {
     public static List<CommandLine> nouns(Connector connector) {
         return List.of(
                 noun(connector, "node", "Members of the cluster.", NODES)
-                        .addSubcommand(new ClusterCommands.Forget(connector)),
+                        .addSubcommand(new ClusterCommands.Forget(connector))
+                        .addSubcommand(new DrainCommand(connector))
+                        .addSubcommand(new DrainCommand.Resume(connector)),
                 noun(
                         connector,
                         "alert",

@@ -2,6 +2,8 @@ package io.mpreg.cli.command;
 
 import static io.mpreg.cli.connection.RestClient.path;
 
+import io.mpreg.api.ErrorCode;
+import io.mpreg.cli.cluster.Patience;
 import io.mpreg.cli.connection.Connector;
 import io.mpreg.cli.terminal.CommandFailure;
 import io.mpreg.cli.terminal.Formats;
@@ -167,10 +169,42 @@ public final class QueueCommands extends BaseCommand {
                             arity = "1..*",
                             paramLabel = "SETTING=VALUE",
                             description = SETTINGS)
-                    Map<String, String> settings) {
-        terminal.result(
-                rest().send("PATCH", path("queues", queue), body(settings)),
-                "Configured " + queue + ".");
+                    Map<String, String> settings,
+            @Mixin Confirmation confirmation,
+            @Mixin Patience patience)
+            throws InterruptedException {
+        String path = path("queues", queue);
+        Row change = body(settings);
+        double replicas = change.number("replicas");
+        if (replicas > 0 && replicas < rest().get(path).row("settings").number("replicas")) {
+            confirmation.require(terminal, queue + " will survive the loss of fewer nodes.");
+        }
+        Row details = rest().send("PATCH", path, change);
+        if (replicas > 0) {
+            details =
+                    patience.await(
+                            terminal,
+                            details,
+                            () -> rest().get(path),
+                            QueueCommands::pendingReplicas,
+                            "The change goes on; asking for the present number calls it off");
+            if (details.row("settings").number("replicas") != replicas) {
+                throw CommandFailure.of(
+                        ErrorCode.CANCELLED.id(),
+                        "another number of replicas was asked for meanwhile");
+            }
+        }
+        terminal.result(details, "Configured " + queue + ".");
+    }
+
+    private static String pendingReplicas(Row queue) {
+        Row change = queue.row("replicaChange");
+        if (change.fields().isEmpty()) {
+            return "";
+        }
+        return change.text("obstacle").isEmpty()
+                ? "the messages are being copied"
+                : change.text("obstacle");
     }
 
     @Command(description = "Binds a queue to topic patterns, or replaces their options.")

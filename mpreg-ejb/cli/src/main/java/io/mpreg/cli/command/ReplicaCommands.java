@@ -44,7 +44,12 @@ public final class ReplicaCommands extends BaseCommand {
     }
 
     @Command(description = "Moves all replicas away from a node.")
-    void replace(@Parameters(paramLabel = "NODE") String node) {
+    void replace(@Parameters(paramLabel = "NODE") String node, @Mixin Confirmation confirmation) {
+        // Scripts run it without --yes.
+        if (terminal.isInteractive()) {
+            confirmation.require(
+                    terminal, "All replicas of " + node + " are copied to other nodes.");
+        }
         terminal.details(rest().send("POST", "replicas/replace", Row.of("node", node)));
     }
 

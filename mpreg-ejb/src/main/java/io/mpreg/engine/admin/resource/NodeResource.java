@@ -23,6 +23,7 @@ import io.mpreg.engine.time.Clock;
 import io.mpreg.wire.Fields;
 import io.mpreg.wire.form.Form;
 import io.mpreg.wire.monitor.MonitorForms;
+import io.mpreg.wire.queue.QueueForms;
 import io.mpreg.wire.schedule.ScheduleForms;
 import java.nio.file.Path;
 import java.util.Collection;
@@ -77,6 +78,8 @@ final class NodeResource {
                 Map.of(
                         Permissions.OTHERS,
                         Action.MONITOR,
+                        ClusterForms.DRAIN,
+                        Action.TRANSPORT,
                         "transaction.commit",
                         Action.TRANSPORT,
                         "transaction.rollback",
@@ -90,7 +93,10 @@ final class NodeResource {
                         may.addAll(in.may(in.text("name"), action));
                     }
                 });
-        // The name of a new schedule is not known in advance.
+        // The name of a new queue or schedule is not known in advance.
+        if (rights.allowsAny(Action.ADMINISTER)) {
+            may.add(QueueForms.CREATE.name());
+        }
         if (rights.allowsAny(Action.SCHEDULE)) {
             may.add(ScheduleForms.PUT.name());
         }
@@ -197,6 +203,9 @@ final class NodeResource {
 
     private Row ownFigures(Inquiry in) {
         Row row = new Row();
+        if (in.node().departure().isDraining()) {
+            row.with("draining", true);
+        }
         if (in.monitors(MonitorForms.HEALTH)) {
             HealthResource.NodeHealth health = HealthResource.ofNode(in);
             row.with("status", health.status()).with("reasons", health.reasons());

@@ -159,6 +159,17 @@ final class QueueResource {
         if (!selectors.isEmpty()) {
             row.with("selectors", selectors);
         }
+        in.node()
+                .queues()
+                .ownership()
+                .replicaChange(name)
+                .ifPresent(
+                        pending ->
+                                row.with(
+                                        "replicaChange",
+                                        new Row()
+                                                .with("to", pending.wanted())
+                                                .with("obstacle", pending.obstacle())));
         if (gauges.held() > 0) {
             row.with("held", gauges.held());
         }
@@ -214,8 +225,9 @@ final class QueueResource {
         synchronized (changing) {
             checkConditions(in);
             in.perform(QueueForms.CONFIGURE, in.client().queues()::configure);
-            return detail(in);
         }
+        // With other replicas, the queue may be on another node now.
+        return reading.at(holder(in), in);
     }
 
     Row delete(Inquiry in) {

@@ -6,6 +6,8 @@ import io.mpreg.engine.admin.inquiry.MemberSteps;
 import io.mpreg.engine.admin.inquiry.MetricHistory;
 import io.mpreg.engine.admin.inquiry.RouteTable;
 import io.mpreg.engine.admin.inquiry.Row;
+import io.mpreg.engine.admin.node.DrainResource;
+import io.mpreg.engine.admin.node.JvmResource;
 import io.mpreg.engine.admin.spi.EffectiveSetting;
 import io.mpreg.engine.node.LocalNode;
 import io.mpreg.engine.time.Platform;
@@ -46,6 +48,8 @@ public final class Routes {
         table.add("GET /nodes", nodes::list);
         table.addAt("GET /nodes/{node}/configuration", in -> in.text("node"), nodes::settings);
         table.add("DELETE /nodes/{node}", ClusterResource::forget);
+        DrainResource.addTo(table, platform);
+        JvmResource.addTo(table);
         table.add("GET /cluster/registry", ClusterResource::registry);
         table.add("POST /cluster/recover", ClusterResource::recover);
         table.add("GET /safe-to-stop", ClusterResource::safeToStop);

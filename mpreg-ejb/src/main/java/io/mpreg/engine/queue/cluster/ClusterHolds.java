@@ -81,7 +81,7 @@ public final class ClusterHolds implements QueueHolds {
                         context.workers(),
                         (from, request) -> own.run(request).thenApply(done -> Nothing.VALUE));
         requests.serve(IN_REPLICAS, (caller, request) -> asLeader(request.argument()));
-requests.allowWhileLeaving(IN_REPLICAS);
+        requests.allowWhileLeaving(IN_REPLICAS);
         context.cluster()
                 .questions()
                 .answer(

@@ -1,7 +1,5 @@
 package io.mpreg.engine.queue.cluster;
 
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.Set;
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.engine.cluster.spi.BodyCodec;
@@ -20,7 +18,9 @@ import io.mpreg.wire.form.FieldType;
 import io.mpreg.wire.form.Form;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiFunction;
 import java.util.function.Supplier;
 
@@ -34,8 +34,8 @@ public final class OwnerRequests {
     private final OwnerContext context;
     private final QueueDirectory directory;
 
-/** The questions whose work a leaving queue waits for. */
-private final Set<FrameType> unpinned = ConcurrentHashMap.newKeySet();
+    /** The questions whose work a leaving queue waits for. */
+    private final Set<FrameType> unpinned = ConcurrentHashMap.newKeySet();
 
     /** A caller's request about a queue. */
     public record Request<A>(Caller caller, String queue, A argument) {}
@@ -83,16 +83,20 @@ private final Set<FrameType> unpinned = ConcurrentHashMap.newKeySet();
                         question,
                         context.workers(),
                         (from, request) ->
-                                pinned(question.type(), request.queue,
+                                pinned(
+                                        question.type(),
+                                        request.queue,
                                         () ->
                                                 operation.apply(
                                                         context.client(request.caller), request)));
     }
 
     /** Lets the requests of a question reach a queue that has begun to leave. */
-void allowWhileLeaving(MemberQuestion<?, ?> question) { unpinned.add(question.type()); }
+    void allowWhileLeaving(MemberQuestion<?, ?> question) {
+        unpinned.add(question.type());
+    }
 
-/** Runs a request; on the calling thread if this node has the queue, or no node has. */
+    /** Runs a request; on the calling thread if this node has the queue, or no node has. */
     public <A, R> CompletableFuture<R> run(Call<A, R> call) {
         return attempt(call, context.now(), false);
     }
@@ -147,8 +151,9 @@ void allowWhileLeaving(MemberQuestion<?, ?> question) { unpinned.add(question.ty
 
     /* The result is empty if this node does not serve the queue. Work that goes on after the call pins the queue itself. */
     private <R> CompletableFuture<Optional<R>> pinned(
-            FrameType type, String name, Supplier<CompletableFuture<R>> operation) { LiveQueue queue = directory.pin(name);
-if (queue == null && !(unpinned.contains(type) && isLeaving(name))) {
+            FrameType type, String name, Supplier<CompletableFuture<R>> operation) {
+        LiveQueue queue = directory.pin(name);
+        if (queue == null && !(unpinned.contains(type) && isLeaving(name))) {
             return CompletableFuture.completedFuture(Optional.empty());
         }
         try {
@@ -156,10 +161,14 @@ if (queue == null && !(unpinned.contains(type) && isLeaving(name))) {
         } catch (MpregException e) {
             return CompletableFuture.failedFuture(e);
         } finally {
-            if (queue != null) { queue.unpin(); } } }
+            if (queue != null) {
+                queue.unpin();
+            }
+        }
+    }
 
-private boolean isLeaving(String name) {
-LiveQueue queue = directory.served(name);
-return queue != null && queue.isLeaving();
-}
+    private boolean isLeaving(String name) {
+        LiveQueue queue = directory.served(name);
+        return queue != null && queue.isLeaving();
+    }
 }

@@ -37,7 +37,8 @@ public record QueueDefinition(
         List<QueueBinding> bindings,
         String maker,
         Optional<QueueSubscription> subscription,
-        boolean tentative, ReplicaChange change) {
+        boolean tentative,
+        ReplicaChange change) {
     // The kinds of home, as stored.
     private static final int AT_NODE = 0;
     private static final int AT_GROUP = 1;
@@ -51,7 +52,19 @@ public record QueueDefinition(
             List<String> inheriting,
             List<QueueBinding> bindings,
             String maker,
-            Optional<QueueSubscription> subscription, ReplicaChange change) { this(name, home, settings, groups, inheriting, bindings, maker, subscription, false, change);
+            Optional<QueueSubscription> subscription,
+            ReplicaChange change) {
+        this(
+                name,
+                home,
+                settings,
+                groups,
+                inheriting,
+                bindings,
+                maker,
+                subscription,
+                false,
+                change);
     }
 
     /** Returns the definition of a stored queue. */
@@ -63,7 +76,9 @@ public record QueueDefinition(
                 queue.groupNames(),
                 List.of(),
                 queue.bindings(),
-                queue.owner(), queue.subscription(), ReplicaChange.NONE);
+                queue.owner(),
+                queue.subscription(),
+                ReplicaChange.NONE);
     }
 
     /** Returns the queue as an empty store gets it. */
@@ -90,7 +105,16 @@ public record QueueDefinition(
 
     QueueDefinition asTentative(boolean value) {
         return new QueueDefinition(
-                name, home, settings, groups, inheriting, bindings, maker, subscription, value, change);
+                name,
+                home,
+                settings,
+                groups,
+                inheriting,
+                bindings,
+                maker,
+                subscription,
+                value,
+                change);
     }
 
     public QueueDefinition at(QueueHome next) {
@@ -106,7 +130,8 @@ public record QueueDefinition(
     /**
      * Returns the definition of a subscription queue, with the settings that follow from a change.
      */
-    public QueueDefinition withSubscription(UnaryOperator<QueueSubscription> edit) { QueueSubscription next = edit.apply(subscription.orElseThrow());
+    public QueueDefinition withSubscription(UnaryOperator<QueueSubscription> edit) {
+        QueueSubscription next = edit.apply(subscription.orElseThrow());
         return new QueueDefinition(
                 name,
                 home,
@@ -115,19 +140,35 @@ public record QueueDefinition(
                 inheriting,
                 bindings,
                 maker,
-                Optional.of(next), change);
+                Optional.of(next),
+                change);
     }
 
     public QueueDefinition withChange(UnaryOperator<ReplicaChange> edit) {
-return new QueueDefinition(name, home, settings, groups, inheriting, bindings, maker, subscription, edit.apply(change));
-}
+        return new QueueDefinition(
+                name,
+                home,
+                settings,
+                groups,
+                inheriting,
+                bindings,
+                maker,
+                subscription,
+                edit.apply(change));
+    }
 
-/** Makes the copy of an attempt the queue, unless that attempt has ended or the queue has left its home. */
-public QueueDefinition switched(long attempt, QueueHome from, QueueHome to) {
-return change.open() == attempt && home.equals(from) ? at(to).with(settings.withReplicas(change.wanted())).withChange(ReplicaChange::switching) : this;
-}
+    /**
+     * Makes the copy of an attempt the queue, unless that attempt has ended or the queue has left
+     * its home.
+     */
+    public QueueDefinition switched(long attempt, QueueHome from, QueueHome to) {
+        return change.open() == attempt && home.equals(from)
+                ? at(to).with(settings.withReplicas(change.wanted()))
+                        .withChange(ReplicaChange::switching)
+                : this;
+    }
 
-public QueueDefinition withBindings(List<QueueBinding> next) {
+    public QueueDefinition withBindings(List<QueueBinding> next) {
         return new QueueDefinition(
                 name, home, settings, groups, inheriting, next, maker, subscription, change);
     }
@@ -146,7 +187,9 @@ public QueueDefinition withBindings(List<QueueBinding> next) {
                                 .toList()
                         : inheriting,
                 bindings,
-                maker, subscription, change);
+                maker,
+                subscription,
+                change);
     }
 
     /** Returns the definition without some groups, and with others that have inherited. */
@@ -160,7 +203,9 @@ public QueueDefinition withBindings(List<QueueBinding> next) {
                         .filter(group -> !abandoned.contains(group) && !inherited.contains(group))
                         .toList(),
                 bindings,
-                maker, subscription, change);
+                maker,
+                subscription,
+                change);
     }
 
     public byte[] toBytes() {
@@ -171,7 +216,9 @@ public QueueDefinition withBindings(List<QueueBinding> next) {
                             .octet(homeKind())
                             .text(home.id());
                     out.texts(inheriting);
-if (!change.equals(ReplicaChange.NONE)) { change.write(out); }
+                    if (!change.equals(ReplicaChange.NONE)) {
+                        change.write(out);
+                    }
                 });
     }
 
@@ -195,6 +242,7 @@ if (!change.equals(ReplicaChange.NONE)) { change.write(out); }
                 queue.bindings(),
                 queue.owner(),
                 queue.subscription(),
-                homeKind == TENTATIVELY_AT_GROUP, in.hasMoreFields() ? ReplicaChange.read(in) : ReplicaChange.NONE);
+                homeKind == TENTATIVELY_AT_GROUP,
+                in.hasMoreFields() ? ReplicaChange.read(in) : ReplicaChange.NONE);
     }
 }

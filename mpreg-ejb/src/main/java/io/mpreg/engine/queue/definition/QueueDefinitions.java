@@ -92,11 +92,17 @@ public final class QueueDefinitions {
     }
 
     /** Returns a queue as the registry has it, even before the listeners know. */
-public Optional<KnownQueue> inRegistry(String name) {
-return registry.find(kind, name).map(one -> new KnownQueue(one.ids(), QueueDefinition.of(one.value()), one.isProvisional()));
-}
+    public Optional<KnownQueue> inRegistry(String name) {
+        return registry.find(kind, name)
+                .map(
+                        one ->
+                                new KnownQueue(
+                                        one.ids(),
+                                        QueueDefinition.of(one.value()),
+                                        one.isProvisional()));
+    }
 
-public Set<String> names() {
+    public Set<String> names() {
         return Collections.unmodifiableSet(byName.keySet());
     }
 

@@ -29,7 +29,7 @@ public record ServedQueues(QueueContext shared, OwnQueues own, QueueReplication 
         own.checkOpen();
         LiveQueue led = replication.find(name);
         LiveQueue found = led != null ? led : own.find(name);
-return found == null || found.definition().isInTransit() ? null : found;
+        return found == null || found.definition().isInTransit() ? null : found;
     }
 
     /** Returns a queue, or throws if it does not run here. */
@@ -47,7 +47,8 @@ return found == null || found.definition().isInTransit() ? null : found;
     }
 
     public Stream<LiveQueue> all() {
-        return Stream.concat(own.all().stream(), replication.all().stream()).filter(queue -> !queue.definition().isInTransit());
+        return Stream.concat(own.all().stream(), replication.all().stream())
+                .filter(queue -> !queue.definition().isInTransit());
     }
 
     /** Returns the specification of a queue that a send creates. */
@@ -81,14 +82,16 @@ return found == null || found.definition().isInTransit() ? null : found;
                         : 1;
         int replicas = ReplicaSettings.check(spec.replicas().orElse(preset));
         checkDurability(replicas, durability);
-return replicas;
-}
+        return replicas;
+    }
 
-/** Throws if a number of replicas needs another durability. */
-public static void checkDurability(int replicas, Durability durability) {
-if (replicas > 1 && durability != Durability.DISK) {
+    /** Throws if a number of replicas needs another durability. */
+    public static void checkDurability(int replicas, Durability durability) {
+        if (replicas > 1 && durability != Durability.DISK) {
             throw MpregRequestException.field(
-                    "replicas", "a replicated queue needs the durability DISK, not " + durability); } }
+                    "replicas", "a replicated queue needs the durability DISK, not " + durability);
+        }
+    }
 
     /** Returns the settings of a queue that a sender creates, which is null if it is the node. */
     public QueueSettings implicitSettings(String name, @Nullable Permissions sender) {

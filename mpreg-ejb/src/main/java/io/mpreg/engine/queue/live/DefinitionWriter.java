@@ -33,7 +33,9 @@ final class DefinitionWriter {
         this.queue = queue;
         this.shared = queue.shared();
         this.definition = stored;
-if (stored.isInTransit()) { queue.pins().beginLeaving(); }
+        if (stored.isInTransit()) {
+            queue.pins().beginLeaving();
+        }
     }
 
     /** Returns the definition as it was last saved. */
@@ -57,17 +59,20 @@ if (stored.isInTransit()) { queue.pins().beginLeaving(); }
     }
 
     /** Stores another transit, or throws. It takes effect only once it is stored. */
-void mark(StoredQueue.Transit transit) {
-inTurn(() -> {
-if (frozen || queue.isClosed()) { throw queue.moving(); }
-StoredQueue marked = queue.call(this::describe).withTransit(transit);
-shared.store.save(marked);
-definition = marked;
-return true;
-});
-}
+    void mark(StoredQueue.Transit transit) {
+        inTurn(
+                () -> {
+                    if (frozen || queue.isClosed()) {
+                        throw queue.moving();
+                    }
+                    StoredQueue marked = queue.call(this::describe).withTransit(transit);
+                    shared.store.save(marked);
+                    definition = marked;
+                    return true;
+                });
+    }
 
-/** Makes a change while no other thread saves the definition. */
+    /** Makes a change while no other thread saves the definition. */
     <T> T inTurn(Supplier<T> change) {
         saving.lock();
         try {
@@ -146,6 +151,7 @@ return true;
                 definition.created(),
                 "",
                 definition.id(),
-                queue.subscription().map(LiveSubscription::terms), definition.transit());
+                queue.subscription().map(LiveSubscription::terms),
+                definition.transit());
     }
 }

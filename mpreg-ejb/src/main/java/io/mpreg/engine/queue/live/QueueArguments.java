@@ -50,8 +50,15 @@ public final class QueueArguments {
         requireUnchanged(spec, "durability", current.durability(), spec.durability());
         requireUnchanged(spec, "singleActive", current.singleActive(), spec.oneActive());
         if (spec.replicas().orElse(current.replicas()) != current.replicas()) {
-throw MpregException.of(ErrorCode.CONFLICT, "queue '" + spec.name() + "' has replicas " + current.replicas() + ", which cannot change, because only its node knows it; leave it out, or set mpreg.cluster.seeds if that node is in no cluster", Map.of("queue", spec.name(), "field", "replicas"));
-}
+            throw MpregException.of(
+                    ErrorCode.CONFLICT,
+                    "queue '"
+                            + spec.name()
+                            + "' has replicas "
+                            + current.replicas()
+                            + ", which cannot change, because only its node knows it; leave it out, or set mpreg.cluster.seeds if that node is in no cluster",
+                    Map.of("queue", spec.name(), "field", "replicas"));
+        }
         return settings(spec, current, current.type(), current.singleActive())
                 .withReplicas(current.replicas());
     }

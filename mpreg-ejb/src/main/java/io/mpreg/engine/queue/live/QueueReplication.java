@@ -31,8 +31,10 @@ public interface QueueReplication {
         return Optional.empty();
     }
 
-/** Returns the leader of a group, if it has one. */
-default Optional<Member> leaderOf(String group) { return Optional.empty(); }
+    /** Returns the leader of a group, if it has one. */
+    default Optional<Member> leaderOf(String group) {
+        return Optional.empty();
+    }
 
     /**
      * Adds a listener for the names of queues that appear, vanish or change their leader. It must

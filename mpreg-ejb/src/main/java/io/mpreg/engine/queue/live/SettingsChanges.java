@@ -1,9 +1,9 @@
 package io.mpreg.engine.queue.live;
 
-import io.mpreg.engine.queue.spi.StoredQueue;
 import io.mpreg.api.queue.QueueBinding;
 import io.mpreg.api.queue.QueueSettings;
 import io.mpreg.api.queue.QueueSpec;
+import io.mpreg.engine.queue.spi.StoredQueue;
 import io.mpreg.engine.queue.spi.StreamStore;
 import io.mpreg.engine.queue.spi.client.ConsumerEnd;
 import io.mpreg.engine.queue.spi.subscription.QueueSubscription;
@@ -71,9 +71,11 @@ public final class SettingsChanges {
     }
 
     /** Stores the queue's part in a change of its replicas. */
-public void mark(StoredQueue.Transit transit) { definition.mark(transit); }
+    public void mark(StoredQueue.Transit transit) {
+        definition.mark(transit);
+    }
 
-/* A stream takes no write before its definition is saved. Sends until then are ordinary ones. */
+    /* A stream takes no write before its definition is saved. Sends until then are ordinary ones. */
     private void change(QueueSettings changed, Runnable beforeSave) {
         StreamStore log =
                 changed.isStream() && queue.stream().isEmpty()

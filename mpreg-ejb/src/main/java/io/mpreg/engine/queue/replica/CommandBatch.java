@@ -59,8 +59,8 @@ final class CommandBatch {
     /** Removes the messages of a stream below an offset. */
     static final int TRIM = 12;
 
-/** Empties a stream, and raises its next offset. */
-static final int RESTART = 13;
+    /** Empties a stream, and raises its next offset. */
+    static final int RESTART = 13;
 
     private static final int FULL_BYTES = 512 << 10;
     private static final int FULL_COMMAND_BYTES = 64 << 10;
@@ -156,9 +156,11 @@ static final int RESTART = 13;
         out.octet(TRIM).number(queue).number(first);
     }
 
-    void restart(int queue, long next) { out.octet(RESTART).number(queue).number(next); }
+    void restart(int queue, long next) {
+        out.octet(RESTART).number(queue).number(next);
+    }
 
-void finish(long ref, int group) {
+    void finish(long ref, int group) {
         if (group == QueueStore.ALL) {
             out.octet(FINISH).number(ref);
         } else {

@@ -66,7 +66,10 @@ final class QueueMachine implements ReplicatedMachine {
         List<StoredQueue> queues = Objects.requireNonNullElse(preview, state).queues();
         previews = false;
         preview = null;
-        return queues.stream().filter(queue -> !queue.isInTransit()).map(queue -> queue.withReplicas(identity.size())).toList();
+        return queues.stream()
+                .filter(queue -> !queue.isInTransit())
+                .map(queue -> queue.withReplicas(identity.size()))
+                .toList();
     }
 
     @Override

@@ -207,9 +207,11 @@ public final class ReplicatedQueues implements QueueReplication {
     }
 
     @Override
-public Optional<Member> leaderOf(String group) { return groups.directory().leader(group); }
+    public Optional<Member> leaderOf(String group) {
+        return groups.directory().leader(group);
+    }
 
-@Override
+    @Override
     public void watch(Consumer<String> listener) {
         listeners.add(listener);
     }

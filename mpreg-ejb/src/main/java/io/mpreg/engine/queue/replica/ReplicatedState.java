@@ -145,8 +145,9 @@ final class ReplicatedState {
                                 (int) in.number(),
                                 in.flag() ? in.sized() : null);
                 case CommandBatch.TRIM -> streams.trim((int) in.number(), in.number(), changes);
-                case CommandBatch.RESTART -> streams.restart((int) in.number(), in.number(), changes);
-case CommandBatch.FINISH -> finish(in.number());
+                case CommandBatch.RESTART ->
+                        streams.restart((int) in.number(), in.number(), changes);
+                case CommandBatch.FINISH -> finish(in.number());
                 case CommandBatch.PROGRESS ->
                         progress(in.number(), RecordFormats.copies(in.sized()));
                 case CommandBatch.MARK -> mark(RecordFormats.mark(in.sized()));

@@ -74,8 +74,10 @@ final class ReplicatedStream extends RetainedMessages {
         entries.write(false, progress, batch -> batch.trim(queue, first));
     }
 
-@Override
-public void restartAt(long next, Progress progress) { entries.write(false, progress, batch -> batch.restart(queue, next)); }
+    @Override
+    public void restartAt(long next, Progress progress) {
+        entries.write(false, progress, batch -> batch.restart(queue, next));
+    }
 
     @Override
     public void putCursor(int bit, byte @Nullable [] state, Durability level, Progress progress) {

@@ -70,9 +70,11 @@ final class StreamCopier {
     }
 
     /** Follows a stream that goes on, empty, at a later offset. */
-void restartAt(long offset) { next = Math.max(next, offset); }
+    void restartAt(long offset) {
+        next = Math.max(next, offset);
+    }
 
-/** Adds the message that follows those added before. */
+    /** Adds the message that follows those added before. */
     void add(StreamAttachment message) {
         waiting.add(message);
         next = Math.max(next, message.offset() + 1);

@@ -147,9 +147,12 @@ final class StreamFiles implements MachineFiles, StreamStates.Changes {
     }
 
     @Override
-public void restarted(int queue, long next) { copier(queue).restartAt(next); trimmed(queue, next); }
+    public void restarted(int queue, long next) {
+        copier(queue).restartAt(next);
+        trimmed(queue, next);
+    }
 
-@Override
+    @Override
     public void dropped(int queue) {
         empty(queue);
         copiers.remove(queue);

@@ -36,7 +36,7 @@ final class StreamStates {
 
         default void restarted(int queue, long next) {}
 
-default void dropped(int queue) {}
+        default void dropped(int queue) {}
     }
 
     /** The stored state of a consumer group. */
@@ -84,15 +84,15 @@ default void dropped(int queue) {}
     }
 
     void restart(int queue, long next, Changes changes) {
-OneStream stream = byQueue.get(queue);
-if (stream != null && next >= stream.next) {
-stream.first = next;
-stream.next = next;
-changes.restarted(queue, next);
-}
-}
+        OneStream stream = byQueue.get(queue);
+        if (stream != null && next >= stream.next) {
+            stream.first = next;
+            stream.next = next;
+            changes.restarted(queue, next);
+        }
+    }
 
-void cursor(int queue, int bit, byte @Nullable [] state) {
+    void cursor(int queue, int bit, byte @Nullable [] state) {
         OneStream stream = byQueue.get(queue);
         if (stream != null) {
             stream.cursors.compute(bit, (same, before) -> state);

@@ -30,7 +30,9 @@ public record StoredQueue(
         String owner,
         long created,
         String movedTo,
-        long id, Optional<QueueSubscription> subscription, Transit transit) {
+        long id,
+        Optional<QueueSubscription> subscription,
+        Transit transit) {
 
     /**
      * The least number of a temporary queue. No stored definition has such a number, so a start
@@ -39,11 +41,34 @@ public record StoredQueue(
     public static final int TEMPORARY = 1 << 30;
 
     /** Creates a queue whose replicas do not change. */
-public StoredQueue(int number, String name, QueueSettings settings, boolean paused, List<StoredGroup> groups, List<QueueBinding> bindings, String owner, long created, String movedTo, long id, Optional<QueueSubscription> subscription) {
-this(number, name, settings, paused, groups, bindings, owner, created, movedTo, id, subscription, Transit.NONE);
-}
+    public StoredQueue(
+            int number,
+            String name,
+            QueueSettings settings,
+            boolean paused,
+            List<StoredGroup> groups,
+            List<QueueBinding> bindings,
+            String owner,
+            long created,
+            String movedTo,
+            long id,
+            Optional<QueueSubscription> subscription) {
+        this(
+                number,
+                name,
+                settings,
+                paused,
+                groups,
+                bindings,
+                owner,
+                created,
+                movedTo,
+                id,
+                subscription,
+                Transit.NONE);
+    }
 
-/** Creates a queue that collects for no durable name. */
+    /** Creates a queue that collects for no durable name. */
     public StoredQueue(
             int number,
             String name,
@@ -124,7 +149,10 @@ this(number, name, settings, paused, groups, bindings, owner, created, movedTo, 
                 bindings,
                 owner,
                 created,
-                "", id, subscription, transit);
+                "",
+                id,
+                subscription,
+                transit);
     }
 
     /** Returns this definition with an id. */
@@ -139,7 +167,9 @@ this(number, name, settings, paused, groups, bindings, owner, created, movedTo, 
                 owner,
                 created,
                 movedTo,
-                newId, subscription, transit);
+                newId,
+                subscription,
+                transit);
     }
 
     public StoredQueue withReplicas(int replicas) {
@@ -158,24 +188,38 @@ this(number, name, settings, paused, groups, bindings, owner, created, movedTo, 
                 created,
                 movedTo,
                 id,
-                subscription, transit);
+                subscription,
+                transit);
     }
 
     public StoredQueue withSubscription(Optional<QueueSubscription> changed) {
         return new StoredQueue(
-                number, name, settings, paused, groups, bindings, owner, created, movedTo, id, changed, transit);
+                number, name, settings, paused, groups, bindings, owner, created, movedTo, id,
+                changed, transit);
     }
 
     public StoredQueue withTransit(Transit changed) {
-return new StoredQueue(number, name, settings, paused, groups, bindings, owner, created, movedTo, id, subscription, changed);
-}
+        return new StoredQueue(
+                number,
+                name,
+                settings,
+                paused,
+                groups,
+                bindings,
+                owner,
+                created,
+                movedTo,
+                id,
+                subscription,
+                changed);
+    }
 
-/** Returns whether this is one of two copies, between which the registry has to decide. */
-public boolean isInTransit() {
-return transit.stage == Transit.Stage.SEALED || transit.stage == Transit.Stage.STAGED;
-}
+    /** Returns whether this is one of two copies, between which the registry has to decide. */
+    public boolean isInTransit() {
+        return transit.stage == Transit.Stage.SEALED || transit.stage == Transit.Stage.STAGED;
+    }
 
-/** Returns whether the definition must not be stored. */
+    /** Returns whether the definition must not be stored. */
     public boolean isTemporary() {
         return number >= TEMPORARY;
     }
@@ -193,22 +237,23 @@ return transit.stage == Transit.Stage.SEALED || transit.stage == Transit.Stage.S
      */
     public record StoredGroup(int bit, Optional<String> name) {}
 
-/** The part of a stored queue in one attempt to change the number of its replicas.
- *
- * @param attempt the random number of that attempt
- */
-public record Transit(Stage stage, long attempt) {
-public static final Transit NONE = new Transit(Stage.NONE, 0);
+    /**
+     * The part of a stored queue in one attempt to change the number of its replicas.
+     *
+     * @param attempt the random number of that attempt
+     */
+    public record Transit(Stage stage, long attempt) {
+        public static final Transit NONE = new Transit(Stage.NONE, 0);
 
-/** The stages, which are stored by name. */
-public enum Stage {
-NONE,
-/** The original, which serves no more unless the attempt fails. */
-SEALED,
-/** The copy, which serves only if the attempt succeeds. */
-STAGED,
-/** The copy after the success. */
-ARRIVED
-}
-}
+        /** The stages, which are stored by name. */
+        public enum Stage {
+            NONE,
+            /** The original, which serves no more unless the attempt fails. */
+            SEALED,
+            /** The copy, which serves only if the attempt succeeds. */
+            STAGED,
+            /** The copy after the success. */
+            ARRIVED
+        }
+    }
 }

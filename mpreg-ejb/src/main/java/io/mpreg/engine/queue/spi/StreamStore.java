@@ -109,11 +109,13 @@ public interface StreamStore {
      */
     void trim(long first, Progress progress);
 
-/** Removes all messages, and gives the next one a later offset, as the copy of another store's stream needs. No append may be under way.
- *
- * @param next at least {@link #next}
- */
-void restartAt(long next, Progress progress);
+    /**
+     * Removes all messages, and gives the next one a later offset, as the copy of another store's
+     * stream needs. No append may be under way.
+     *
+     * @param next at least {@link #next}
+     */
+    void restartAt(long next, Progress progress);
 
     /**
      * Replaces a cursor. A state that still waits for its write is replaced by a later one; each

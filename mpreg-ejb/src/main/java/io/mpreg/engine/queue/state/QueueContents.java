@@ -1,6 +1,5 @@
 package io.mpreg.engine.queue.state;
 
-import java.util.function.Predicate;
 import io.mpreg.api.Ulid;
 import io.mpreg.engine.queue.dedupe.Deduplication;
 import io.mpreg.engine.queue.spi.Addressee;
@@ -21,6 +20,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -42,11 +42,13 @@ public record QueueContents(List<Held> messages, List<StoredMark> marks) {
      */
     public static QueueContents of(QueueState state, int queue, long millis, boolean withHeld) {
         state.deliveries().inFlight.select(any -> true).forEach(state.deliveries()::giveBack);
-return new QueueContents(list(state, queue, copy -> withHeld || copy.state != Copy.State.HELD), marks(state, queue, millis));
-}
+        return new QueueContents(
+                list(state, queue, copy -> withHeld || copy.state != Copy.State.HELD),
+                marks(state, queue, millis));
+    }
 
-/** Returns the messages of some copies in the order of delivery, and changes nothing. */
-public static List<Held> list(QueueState state, int queue, Predicate<Copy> wanted) {
+    /** Returns the messages of some copies in the order of delivery, and changes nothing. */
+    public static List<Held> list(QueueState state, int queue, Predicate<Copy> wanted) {
         Map<Copy, DeadLetterCause> causes = new HashMap<>();
         state.deadLetters().all().forEach(dead -> causes.put(dead.copy(), dead.cause()));
         Map<Copy, Long> retryAges = retryAges(state);
@@ -57,7 +59,9 @@ public static List<Held> list(QueueState state, int queue, Predicate<Copy> wante
                         .collect(
                                 Collectors.groupingBy(
                                         Copy::ref, LinkedHashMap::new, Collectors.toList()));
-        return byMessage.values().stream().map(copies -> describe(state, queue, copies, causes, retryAges)).toList();
+        return byMessage.values().stream()
+                .map(copies -> describe(state, queue, copies, causes, retryAges))
+                .toList();
     }
 
     /* The next owner derives the keys of a message from it. A stored mark would outlast its purge. */

@@ -64,12 +64,12 @@ final class JournalStream extends RetainedMessages {
         files.trim(first, progress);
     }
 
-@Override
-public void restartAt(long next, Progress progress) {
-tail.restartAt(next);
-log.trim(next);
-files.trim(next, progress);
-}
+    @Override
+    public void restartAt(long next, Progress progress) {
+        tail.restartAt(next);
+        log.trim(next);
+        files.trim(next, progress);
+    }
 
     @Override
     public void putCursor(int bit, byte @Nullable [] state, Durability level, Progress progress) {

@@ -91,9 +91,16 @@ final class PendingAppends {
     }
 
     /** Sets the next offset, while no message waits. */
-void restartAt(long offset) { appending.lock(); try { next = offset; } finally { appending.unlock(); } }
+    void restartAt(long offset) {
+        appending.lock();
+        try {
+            next = offset;
+        } finally {
+            appending.unlock();
+        }
+    }
 
-/** Keeps other appenders out, from a batch's first append until its commit is appended. */
+    /** Keeps other appenders out, from a batch's first append until its commit is appended. */
     void lock() {
         appending.lock();
     }

@@ -106,8 +106,9 @@ final class QueueRecord {
         }
         // Earlier versions ignore the fields from here on.
         boolean marked = !queue.transit().equals(StoredQueue.Transit.NONE);
-boolean extended = marked ||
-                queue.id() != 0
+        boolean extended =
+                marked
+                        || queue.id() != 0
                         || queue.created() != 0
                         || !queue.movedTo().isEmpty()
                         || queue.bindings().stream()
@@ -121,8 +122,12 @@ boolean extended = marked ||
             queue.bindings().forEach(binding -> out.text(binding.guarantee().map(Guarantee::name)));
             out.number(queue.created()).text(queue.movedTo()).number(queue.id());
         }
-        if (marked || queue.bindings().stream().anyMatch(QueueBinding::all)) { queue.bindings().forEach(binding -> out.bits8(binding.all() ? 1 : 0)); }
-if (marked) { out.text(queue.transit().stage().name()).bits64(queue.transit().attempt()); }
+        if (marked || queue.bindings().stream().anyMatch(QueueBinding::all)) {
+            queue.bindings().forEach(binding -> out.bits8(binding.all() ? 1 : 0));
+        }
+        if (marked) {
+            out.text(queue.transit().stage().name()).bits64(queue.transit().attempt());
+        }
         return out.toBytes();
     }
 
@@ -216,7 +221,13 @@ if (marked) { out.text(queue.transit().stage().name()).bits64(queue.transit().at
                 bindings,
                 owner,
                 created,
-                movedTo, id, subscription, in.hasMore() ? new StoredQueue.Transit(StoredQueue.Transit.Stage.valueOf(in.text()), in.bits64()) : StoredQueue.Transit.NONE);
+                movedTo,
+                id,
+                subscription,
+                in.hasMore()
+                        ? new StoredQueue.Transit(
+                                StoredQueue.Transit.Stage.valueOf(in.text()), in.bits64())
+                        : StoredQueue.Transit.NONE);
     }
 
     private static boolean selects(int version) {

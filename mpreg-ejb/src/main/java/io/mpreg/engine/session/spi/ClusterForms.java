@@ -16,6 +16,11 @@ import java.util.OptionalLong;
 /** The operations that show and repair the cluster. The Java client has none of them. */
 public final class ClusterForms {
 
+    /**
+     * The name under which the action {@code transport} allows to drain a node. Only REST has it.
+     */
+    public static final String DRAIN = "cluster.drain";
+
     /** The members in this node's view. */
     public record Members(String cluster, List<ListedMember> members) {}
 

@@ -107,7 +107,7 @@ public final class RuleReview {
                 action == Action.MONITOR
                         ? Stream.of(Permissions.OTHERS)
                         : Stream.concat(
-                                Stream.of(Permissions.CHANGE),
+                                Stream.of(Permissions.CHANGE, ClusterForms.DRAIN),
                                 Stream.of("list", "get", "commit", "rollback")
                                         .map("transaction."::concat));
         return Stream.concat(

@@ -1,111 +1,139 @@
 package io.mpreg.engine.queue.cluster;
 
-import java.util.ArrayList;
-import io.mpreg.api.queue.ConsumerSpec;
-import io.mpreg.api.queue.Dedupe;
-import io.mpreg.api.queue.Durability;
-import java.time.Duration;
-import io.mpreg.api.ErrorCode;
-import java.util.List;
-import io.mpreg.api.queue.QueueMessage;
-import io.mpreg.api.queue.QueueSpec;
-import io.mpreg.api.stream.StreamPosition;
-import org.junit.jupiter.api.Test;
 import static io.mpreg.engine.queue.cluster.OwnerLab.fails;
 import static io.mpreg.engine.queue.cluster.OwnerLab.numbers;
 import static org.assertj.core.api.Assertions.assertThat;
 
-
+import io.mpreg.api.ErrorCode;
+import io.mpreg.api.queue.ConsumerSpec;
+import io.mpreg.api.queue.Dedupe;
+import io.mpreg.api.queue.Durability;
+import io.mpreg.api.queue.QueueMessage;
+import io.mpreg.api.queue.QueueSpec;
+import io.mpreg.api.stream.StreamPosition;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
 
 /** An existing queue gains and loses replicas. */
 class ReplicaChangeTest {
 
-@AutoClose private final OwnerLab lab = new OwnerLab(1);
+    @AutoClose private final OwnerLab lab = new OwnerLab(1);
 
-private int replicas(String id, int wanted) {
-return lab.at(id).configure(QueueSpec.builder("q").replicas(wanted).build()).replicas();
-}
+    private int replicas(String id, int wanted) {
+        return lab.at(id).configure(QueueSpec.builder("q").replicas(wanted).build()).replicas();
+    }
 
-@Test
-void messagesKeepTheirStatesAndKeys() {
-lab.at("b").create(QueueSpec.builder("q").maxRetries(0).dedupe(Dedupe.ID).build());
-lab.at("b").send("q", QueueMessage.of(-1).dedupeId("done"));
-lab.at("b").send("q", QueueMessage.of(-2));
-List<Integer> got = new ArrayList<>();
-lab.at("c").<Integer>consume(ConsumerSpec.of("q").autoAck(true), Integer.class, delivery -> {
-if (delivery.body() == -2) { throw new IllegalStateException("poison"); }
-got.add(delivery.body());
-});
-lab.pass(200);
-lab.at("a").pause("q");
-lab.at("a").send("q", QueueMessage.of(-3).delay(Duration.ofSeconds(20)));
-lab.send("a", "q", 0, 2_100);
+    @Test
+    void messagesKeepTheirStatesAndKeys() {
+        lab.at("b").create(QueueSpec.builder("q").maxRetries(0).dedupe(Dedupe.ID).build());
+        lab.at("b").send("q", QueueMessage.of(-1).dedupeId("done"));
+        lab.at("b").send("q", QueueMessage.of(-2));
+        List<Integer> got = new ArrayList<>();
+        lab.at("c")
+                .<Integer>consume(
+                        ConsumerSpec.of("q").autoAck(true),
+                        Integer.class,
+                        delivery -> {
+                            if (delivery.body() == -2) {
+                                throw new IllegalStateException("poison");
+                            }
+                            got.add(delivery.body());
+                        });
+        lab.pass(200);
+        lab.at("a").pause("q");
+        lab.at("a").send("q", QueueMessage.of(-3).delay(Duration.ofSeconds(20)));
+        lab.send("a", "q", 0, 2_100);
 
-for (int wanted : List.of(3, 1)) {
-assertThat(replicas("a", wanted)).isEqualTo(wanted);
-lab.pass(1_000);
-assertThat(lab.at("c").send("q", QueueMessage.of(-1).dedupeId("done")).duplicate()).isTrue();
-assertThat(lab.at("c").deadLetters("q", 10)).singleElement().matches(dead -> dead.lastError().contains("poison"));
-assertThat(got).containsExactly(-1);
-}
+        for (int wanted : List.of(3, 1)) {
+            assertThat(replicas("a", wanted)).isEqualTo(wanted);
+            lab.pass(1_000);
+            assertThat(lab.at("c").send("q", QueueMessage.of(-1).dedupeId("done")).duplicate())
+                    .isTrue();
+            assertThat(lab.at("c").deadLetters("q", 10))
+                    .singleElement()
+                    .matches(dead -> dead.lastError().contains("poison"));
+            assertThat(got).containsExactly(-1);
+        }
 
-lab.at("a").resume("q");
-lab.pass(5_000);
-assertThat(got.subList(1, got.size())).isEqualTo(numbers(0, 2_100));
-lab.pass(20_000);
-assertThat(got).endsWith(-3);
-}
+        lab.at("a").resume("q");
+        lab.pass(5_000);
+        assertThat(got.subList(1, got.size())).isEqualTo(numbers(0, 2_100));
+        lab.pass(20_000);
+        assertThat(got).endsWith(-3);
+    }
 
-@Test
-void aTrimmedStreamKeepsItsOffsetsAlsoAtAnotherLeader() {
-lab.at("a").create(QueueSpec.builder("q").retainTime(Duration.ofDays(1)).build());
-lab.send("a", "q", 0, 10);
-lab.at("a").purge("q");
-lab.send("a", "q", 10, 15);
+    @Test
+    void aTrimmedStreamKeepsItsOffsetsAlsoAtAnotherLeader() {
+        lab.at("a").create(QueueSpec.builder("q").retainTime(Duration.ofDays(1)).build());
+        lab.send("a", "q", 0, 10);
+        lab.at("a").purge("q");
+        lab.send("a", "q", 10, 15);
 
-assertThat(replicas("b", 3)).isEqualTo(3);
-lab.pass(500);
-String leader = lab.owner("a", "q");
-lab.kill(leader);
-lab.start(leader);
-lab.pass(3_000);
-assertThat(lab.send("c", "q", 15, 16).get(0).offset()).hasValue(15);
+        assertThat(replicas("b", 3)).isEqualTo(3);
+        lab.pass(500);
+        String leader = lab.owner("a", "q");
+        lab.kill(leader);
+        lab.start(leader);
+        lab.pass(3_000);
+        assertThat(lab.send("c", "q", 15, 16).get(0).offset()).hasValue(15);
 
-assertThat(replicas("c", 1)).isEqualTo(1);
-assertThat(lab.send("c", "q", 16, 17).get(0).offset()).hasValue(16);
-assertThat(lab.consume("b", ConsumerSpec.of("q").group("g").from(StreamPosition.FIRST))).isEqualTo(numbers(10, 17));
-}
+        assertThat(replicas("c", 1)).isEqualTo(1);
+        assertThat(lab.send("c", "q", 16, 17).get(0).offset()).hasValue(16);
+        assertThat(lab.consume("b", ConsumerSpec.of("q").group("g").from(StreamPosition.FIRST)))
+                .isEqualTo(numbers(10, 17));
+    }
 
-@Test
-void aChangeThatCannotBeMadeIsRefusedWithItsOtherSettings() {
-lab.create("a", "q");
-lab.at("a").create(QueueSpec.builder("light").durability(Durability.OS).build());
+    @Test
+    void aChangeThatCannotBeMadeIsRefusedWithItsOtherSettings() {
+        lab.create("a", "q");
+        lab.at("a").create(QueueSpec.builder("light").durability(Durability.OS).build());
 
-assertThat(fails(ErrorCode.UNAVAILABLE, () -> lab.at("b").configure(QueueSpec.builder("q").replicas(5).maxRetries(77).build()))).hasMessageContaining("only the nodes");
-fails(ErrorCode.BAD_REQUEST, () -> replicas("b", 2));
-assertThat(fails(ErrorCode.BAD_REQUEST, () -> lab.at("b").configure(QueueSpec.builder("light").replicas(3).build()))).hasMessageContaining("DISK");
+        assertThat(
+                        fails(
+                                ErrorCode.UNAVAILABLE,
+                                () ->
+                                        lab.at("b")
+                                                .configure(
+                                                        QueueSpec.builder("q")
+                                                                .replicas(5)
+                                                                .maxRetries(77)
+                                                                .build())))
+                .hasMessageContaining("only the nodes");
+        fails(ErrorCode.BAD_REQUEST, () -> replicas("b", 2));
+        assertThat(
+                        fails(
+                                ErrorCode.BAD_REQUEST,
+                                () ->
+                                        lab.at("b")
+                                                .configure(
+                                                        QueueSpec.builder("light")
+                                                                .replicas(3)
+                                                                .build())))
+                .hasMessageContaining("DISK");
 
-assertThat(lab.at("a").info("q").orElseThrow().settings().maxRetries()).isNotEqualTo(77);
-assertThat(lab.nodes.node("a").queues().ownership().replicaChange("q")).isEmpty();
-}
+        assertThat(lab.at("a").info("q").orElseThrow().settings().maxRetries()).isNotEqualTo(77);
+        assertThat(lab.nodes.node("a").queues().ownership().replicaChange("q")).isEmpty();
+    }
 
-@Test
-void aChangeWaitsForTheOwnerUntilItIsCalledOff() {
-lab.at("a").create(QueueSpec.builder("q").replicas(3).build());
-assertThat(replicas("a", 1)).isEqualTo(1);
-assertThat(lab.at("b").create(QueueSpec.builder("q").replicas(3).build())).isFalse();
-String owner = lab.owner("a", "q");
-String other = owner.equals("a") ? "b" : "a";
-lab.kill(owner);
-lab.pass(4_000);
+    @Test
+    void aChangeWaitsForTheOwnerUntilItIsCalledOff() {
+        lab.at("a").create(QueueSpec.builder("q").replicas(3).build());
+        assertThat(replicas("a", 1)).isEqualTo(1);
+        assertThat(lab.at("b").create(QueueSpec.builder("q").replicas(3).build())).isFalse();
+        String owner = lab.owner("a", "q");
+        String other = owner.equals("a") ? "b" : "a";
+        lab.kill(owner);
+        lab.pass(4_000);
 
-assertThat(replicas(other, 3)).isEqualTo(1);
-assertThat(lab.nodes.node(other).queues().ownership().replicaChange("q")).isPresent();
-assertThat(replicas(other, 1)).isEqualTo(1);
-lab.start(owner);
-lab.pass(4_000);
+        assertThat(replicas(other, 3)).isEqualTo(1);
+        assertThat(lab.nodes.node(other).queues().ownership().replicaChange("q")).isPresent();
+        assertThat(replicas(other, 1)).isEqualTo(1);
+        lab.start(owner);
+        lab.pass(4_000);
 
-assertThat(lab.at(other).info("q").orElseThrow().settings().replicas()).isEqualTo(1);
-}
+        assertThat(lab.at(other).info("q").orElseThrow().settings().replicas()).isEqualTo(1);
+    }
 }

@@ -128,9 +128,9 @@ class ReplicatedQueueTest {
                 "only the nodes [a, b, c]",
                 () -> leader().create(QueueSpec.builder("q").replicas(5).build()));
         assertRefused(
-                ErrorCode.CONFLICT,
-                "replicas 3",
-                () -> leader().configure(QueueSpec.builder(QUEUE).replicas(1).build()));
+                ErrorCode.UNAVAILABLE,
+                "only the nodes [a, b, c]",
+                () -> leader().configure(QueueSpec.builder(QUEUE).replicas(5).build()));
     }
 
     @Test

@@ -183,11 +183,15 @@ public final class HeapStreams {
             progress.reached(first, reached);
         }
 
-@Override
-public void restartAt(long next, Progress progress) {
-synchronized (HeapStreams.this) { if (equals(open.get(queue))) { log.trim(next); } }
-trim(next, progress);
-}
+        @Override
+        public void restartAt(long next, Progress progress) {
+            synchronized (HeapStreams.this) {
+                if (equals(open.get(queue))) {
+                    log.trim(next);
+                }
+            }
+            trim(next, progress);
+        }
 
         @Override
         public void putCursor(

@@ -1,10 +1,8 @@
 package io.mpreg.engine.queue.cluster.directory;
 
-import io.mpreg.api.MpregRequestException;
-import io.mpreg.engine.queue.host.ServedQueues;
-import io.mpreg.engine.topic.TopicName;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.MpregLimitException;
+import io.mpreg.api.MpregRequestException;
 import io.mpreg.api.queue.QueueSettings;
 import io.mpreg.engine.gate.Action;
 import io.mpreg.engine.gate.Permissions;
@@ -13,8 +11,10 @@ import io.mpreg.engine.queue.definition.KnownQueue;
 import io.mpreg.engine.queue.definition.QueueDefinition;
 import io.mpreg.engine.queue.definition.QueueDefinitions;
 import io.mpreg.engine.queue.definition.QueueHome;
+import io.mpreg.engine.queue.host.ServedQueues;
 import io.mpreg.engine.queue.spi.StoredQueue;
 import io.mpreg.engine.time.SerialLoop;
+import io.mpreg.engine.topic.TopicName;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -185,22 +185,30 @@ public final class QueueCreation {
         return QueueDefinition.of(home, fresh);
     }
 
-    /** Throws unless an existing queue can get another number of replicas. It may found their group. */
-void admitReplicas(KnownQueue queue, int replicas) {
-String name = queue.name();
-if (name.startsWith(TopicName.CONTROL_PREFIX)) {
-throw MpregRequestException.field("replicas", "the node decides on those of queue '" + name + "'; see mpreg.queue.replicas");
-}
-ServedQueues.checkDurability(replicas, queue.definition().settings().durability());
-if (!context.registry().isWritable()) { throw notCurrent(name); }
-directory.hosts().checkAllCopy();
-if (replicas > 1) {
-if (!queue.home().replicated()) { admitReplicated(name, null); }
-context.host().replication().chooseGroup(name, replicas);
-}
-}
+    /**
+     * Throws unless an existing queue can get another number of replicas. It may found their group.
+     */
+    void admitReplicas(KnownQueue queue, int replicas) {
+        String name = queue.name();
+        if (name.startsWith(TopicName.CONTROL_PREFIX)) {
+            throw MpregRequestException.field(
+                    "replicas",
+                    "the node decides on those of queue '" + name + "'; see mpreg.queue.replicas");
+        }
+        ServedQueues.checkDurability(replicas, queue.definition().settings().durability());
+        if (!context.registry().isWritable()) {
+            throw notCurrent(name);
+        }
+        directory.hosts().checkAllCopy();
+        if (replicas > 1) {
+            if (!queue.home().replicated()) {
+                admitReplicated(name, null);
+            }
+            context.host().replication().chooseGroup(name, replicas);
+        }
+    }
 
-private void admitReplicated(String name, @Nullable Permissions by) {
+    private void admitReplicated(String name, @Nullable Permissions by) {
         int limit = context.shared().settings.maxQueues();
         List<KnownQueue> replicated =
                 definitions.all().stream()

@@ -303,7 +303,8 @@ public final class QueueDirectory {
         LiveQueue queue =
                 held(known.name()).stream()
                         .filter(one -> one.home().equals(home) && known.ids().contains(one.id()))
-                        .map(HeldQueue::queue).filter(one -> !one.definition().isInTransit())
+                        .map(HeldQueue::queue)
+                        .filter(one -> !one.definition().isInTransit())
                         .findFirst()
                         .orElse(null);
         KnownQueue conformed =

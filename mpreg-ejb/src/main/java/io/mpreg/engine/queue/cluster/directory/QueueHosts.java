@@ -18,8 +18,8 @@ import java.util.function.Consumer;
 public final class QueueHosts {
     private static final String KIND = "queue-host";
 
-/** The entry of a member whose release can change the replicas of a queue. */
-private static final String COPIES = "copies";
+    /** The entry of a member whose release can change the replicas of a queue. */
+    private static final String COPIES = "copies";
 
     private final Cluster cluster;
 
@@ -31,7 +31,7 @@ private static final String COPIES = "copies";
     QueueHosts(Cluster cluster) {
         this.cluster = cluster;
         cluster.catalog().names(COPIES).accept("", true);
-leaving(false);
+        leaving(false);
     }
 
     /** Follows the catalog, and reports each member that arrives or leaves. */
@@ -89,15 +89,20 @@ leaving(false);
     }
 
     /** Throws if a member would serve a queue that is in transit, or has not told yet. */
-public void checkAllCopy() {
-for (Member member : cluster.members()) {
-if (cluster.catalog().entries(member, COPIES).isEmpty()) {
-throw MpregException.of(ErrorCode.UNAVAILABLE, "no queue changes its replicas while node '" + member.node() + "' is joining or runs an earlier release; wait, or upgrade it", Map.of("node", member.node(), "field", "replicas"));
-}
-}
-}
+    public void checkAllCopy() {
+        for (Member member : cluster.members()) {
+            if (cluster.catalog().entries(member, COPIES).isEmpty()) {
+                throw MpregException.of(
+                        ErrorCode.UNAVAILABLE,
+                        "no queue changes its replicas while node '"
+                                + member.node()
+                                + "' is joining or runs an earlier release; wait, or upgrade it",
+                        Map.of("node", member.node(), "field", "replicas"));
+            }
+        }
+    }
 
-public boolean isLeaving() {
+    public boolean isLeaving() {
         return leaving;
     }
 

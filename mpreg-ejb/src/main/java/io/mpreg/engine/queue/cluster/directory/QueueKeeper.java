@@ -104,7 +104,8 @@ public final class QueueKeeper {
                 context.host().own().all().stream()
                         .filter(queue -> !QueueSubscription.isNodeLocal(queue.name()))
                         .filter(queue -> fresh || !isKnown(new HeldQueue(context.here(), queue)))
-                        .map(LiveQueue::definition).filter(queue -> !queue.isInTransit())
+                        .map(LiveQueue::definition)
+                        .filter(queue -> !queue.isInTransit())
                         .toList());
         context.host().replication().restored().forEach(definitions::introduceTentatively);
         directory.watch(this::check);

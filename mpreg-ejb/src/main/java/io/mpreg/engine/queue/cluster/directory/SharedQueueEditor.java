@@ -1,8 +1,5 @@
 package io.mpreg.engine.queue.cluster.directory;
 
-import java.time.Duration;
-import java.util.Objects;
-import io.mpreg.engine.queue.spi.ReplicaSettings;
 import io.mpreg.api.queue.QueueBinding;
 import io.mpreg.api.queue.QueueSettings;
 import io.mpreg.api.queue.QueueSpec;
@@ -11,19 +8,23 @@ import io.mpreg.engine.queue.definition.KnownQueue;
 import io.mpreg.engine.queue.definition.QueueDefinition;
 import io.mpreg.engine.queue.host.QueueEditor;
 import io.mpreg.engine.queue.live.QueueArguments;
+import io.mpreg.engine.queue.spi.ReplicaSettings;
 import io.mpreg.engine.queue.spi.subscription.QueueSubscription;
 import io.mpreg.engine.topic.TopicPattern;
+import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.UnaryOperator;
 
 /**
  * The changes of a queue in the registry. Any node makes them, also while the queue's owner is
  * away.
  */
-public record SharedQueueEditor(OwnerContext context, QueueCreation creation, KnownQueue queue) implements QueueEditor {
+public record SharedQueueEditor(OwnerContext context, QueueCreation creation, KnownQueue queue)
+        implements QueueEditor {
 
-/** The time for which a caller waits for another number of replicas. */
-private static final Duration REPLICAS = Duration.ofSeconds(5);
+    /** The time for which a caller waits for another number of replicas. */
+    private static final Duration REPLICAS = Duration.ofSeconds(5);
 
     @Override
     public String maker() {
@@ -62,26 +63,37 @@ private static final Duration REPLICAS = Duration.ofSeconds(5);
     @Override
     public QueueSettings configure(QueueSpec spec) {
         QueueDefinition wanted = configured(spec, queue.definition());
-if (wanted.change().wanted() != 0 && wanted.change().wanted() != queue.definition().change().wanted()) {
-creation.admitReplicas(queue, wanted.change().wanted());
-}
-QueueDefinition changed = configured(spec, change(present -> configured(spec, present)));
-if (spec.replicas().isEmpty() || changed.change().wanted() == 0) { return changed.settings(); }
-context.awaitDone(context.workers().until(() -> latest().change().wanted() == 0, REPLICAS), REPLICAS);
-return changed.settings().withReplicas(latest().settings().replicas());
-}
+        if (wanted.change().wanted() != 0
+                && wanted.change().wanted() != queue.definition().change().wanted()) {
+            creation.admitReplicas(queue, wanted.change().wanted());
+        }
+        QueueDefinition changed = configured(spec, change(present -> configured(spec, present)));
+        if (spec.replicas().isEmpty() || changed.change().wanted() == 0) {
+            return changed.settings();
+        }
+        context.awaitDone(
+                context.workers().until(() -> latest().change().wanted() == 0, REPLICAS), REPLICAS);
+        return changed.settings().withReplicas(latest().settings().replicas());
+    }
 
-private QueueDefinition latest() {
-return Objects.requireNonNullElse(context.definitions().find(queue.name()), queue).definition();
-}
+    private QueueDefinition latest() {
+        return Objects.requireNonNullElse(context.definitions().find(queue.name()), queue)
+                .definition();
+    }
 
-/* The number of replicas is only asked for here. It changes when the queue has its new home. */
-private static QueueDefinition configured(QueueSpec spec, QueueDefinition present) {
-int has = present.settings().replicas();
-int asked = spec.replicas().orElse(has);
-QueueDefinition next = present.with(QueueArguments.changed(spec, present.settings().withReplicas(asked)).withReplicas(has));
-return spec.replicas().isEmpty() ? next : next.withChange(change -> change.wanting(asked == has ? 0 : ReplicaSettings.check(asked)));
-}
+    /* The number of replicas is only asked for here. It changes when the queue has its new home. */
+    private static QueueDefinition configured(QueueSpec spec, QueueDefinition present) {
+        int has = present.settings().replicas();
+        int asked = spec.replicas().orElse(has);
+        QueueDefinition next =
+                present.with(
+                        QueueArguments.changed(spec, present.settings().withReplicas(asked))
+                                .withReplicas(has));
+        return spec.replicas().isEmpty()
+                ? next
+                : next.withChange(
+                        change -> change.wanting(asked == has ? 0 : ReplicaSettings.check(asked)));
+    }
 
     @Override
     public void resubscribe(UnaryOperator<QueueSubscription> edit) {

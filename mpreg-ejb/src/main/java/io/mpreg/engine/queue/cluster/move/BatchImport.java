@@ -233,7 +233,8 @@ final class BatchImport {
     }
 
     /** Stores the failures, dead letters and acknowledgements of a message. */
-static CompletableFuture<Void> putProgress(QueueStore store, Durability level, long ref, StoredCopies copies) {
+    static CompletableFuture<Void> putProgress(
+            QueueStore store, Durability level, long ref, StoredCopies copies) {
         List<UnaryOperator<StoredCopies>> changes = new ArrayList<>();
         copies.failed().forEach((group, failed) -> changes.add(to -> to.failed(group, failed)));
         copies.failedAt().forEach((name, failed) -> changes.add(to -> to.failed(name, failed)));

@@ -1,85 +1,142 @@
 package io.mpreg.engine.queue.cluster.move;
 
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
 import io.mpreg.api.ErrorCode;
-import java.lang.System.Logger;
-import java.util.Map;
-import io.mpreg.engine.cluster.spi.Member;
 import io.mpreg.api.MpregException;
-import io.mpreg.wire.form.Nothing;
+import io.mpreg.engine.cluster.spi.Member;
 import io.mpreg.engine.queue.cluster.directory.OwnerContext;
 import io.mpreg.engine.queue.cluster.directory.QueueDirectory;
 import io.mpreg.engine.queue.definition.QueueHome;
-import java.util.Set;
 import io.mpreg.engine.queue.spi.StoredQueue;
-/** The copies that this node is receiving, in its own store or in a group that it leads.
+import io.mpreg.wire.form.Nothing;
+import java.lang.System.Logger;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+
+/**
+ * The copies that this node is receiving, in its own store or in a group that it leads.
  *
  * <p><b>Threads.</b> Thread-safe.
  */
 final class CopyArrivals {
 
-private static final Logger LOG = System.getLogger(CopyArrivals.class.getName());
+    private static final Logger LOG = System.getLogger(CopyArrivals.class.getName());
 
-private final OwnerContext context;
-private final QueueDirectory directory;
+    private final OwnerContext context;
+    private final QueueDirectory directory;
 
-/** The attempts of which a step is being stored, or a further one is expected. */
-private final Set<Long> active = ConcurrentHashMap.newKeySet();
+    /** The attempts of which a step is being stored, or a further one is expected. */
+    private final Set<Long> active = ConcurrentHashMap.newKeySet();
 
-/** The copies between two steps. The thread that removes one has it to itself. */
-private final Map<Long, Waiting> waiting = new ConcurrentHashMap<>();
+    /** The copies between two steps. The thread that removes one has it to itself. */
+    private final Map<Long, Waiting> waiting = new ConcurrentHashMap<>();
 
-private record Waiting(String name, StagedCopy copy, Member from, long heardAt) {}
+    private record Waiting(String name, StagedCopy copy, Member from, long heardAt) {}
 
-CopyArrivals(OwnerContext context, QueueDirectory directory) {
-this.context = context; this.directory = directory;
-context.cluster().questions().answerLater(CopyStep.QUESTION, this::receive);
-}
+    CopyArrivals(OwnerContext context, QueueDirectory directory) {
+        this.context = context;
+        this.directory = directory;
+        context.cluster().questions().answerLater(CopyStep.QUESTION, this::receive);
+    }
 
-/** Returns whether the sender of an attempt may still be at work. */
-boolean isActive(long attempt) { return active.contains(attempt); }
+    /** Returns whether the sender of an attempt may still be at work. */
+    boolean isActive(long attempt) {
+        return active.contains(attempt);
+    }
 
-private CompletableFuture<Nothing> receive(Member from, byte[] request) {
-long millis = context.shared().millis();
-return QueueArrivals.whenCurrent(context, () -> store(from, CopyStep.of(request, millis))).thenApply(stored -> Nothing.VALUE);
-}
+    private CompletableFuture<Nothing> receive(Member from, byte[] request) {
+        long millis = context.shared().millis();
+        return QueueArrivals.whenCurrent(context, () -> store(from, CopyStep.of(request, millis)))
+                .thenApply(stored -> Nothing.VALUE);
+    }
 
-private CompletableFuture<Void> store(Member from, CopyStep step) {
-long attempt = step.attempt();
-String name = step.batch().definition().name();
-Waiting before = waiting.remove(attempt);
-if (before == null && !(step.batch().first() && active.add(attempt))) { return QueueArrivals.refuse(context); }
-CompletableFuture<StagedCopy> staged = before != null ? CompletableFuture.completedFuture(before.copy) : CompletableFuture.completedFuture(step).thenCompose(this::begin);
-return staged.thenComposeAsync(copy -> copy.store(step), context.workers()).whenCompleteAsync((stored, failure) -> {
-if (staged.isCompletedExceptionally()) { active.remove(attempt); }
-else if (failure != null) { end(attempt, staged.join()); }
-else { waiting.put(attempt, new Waiting(name, staged.join(), from, context.now())); }
-}, context.workers());
-}
+    private CompletableFuture<Void> store(Member from, CopyStep step) {
+        long attempt = step.attempt();
+        String name = step.batch().definition().name();
+        Waiting before = waiting.remove(attempt);
+        if (before == null && !(step.batch().first() && active.add(attempt))) {
+            return QueueArrivals.refuse(context);
+        }
+        CompletableFuture<StagedCopy> staged =
+                before != null
+                        ? CompletableFuture.completedFuture(before.copy)
+                        : CompletableFuture.completedFuture(step).thenCompose(this::begin);
+        return staged.thenComposeAsync(copy -> copy.store(step), context.workers())
+                .whenCompleteAsync(
+                        (stored, failure) -> {
+                            if (staged.isCompletedExceptionally()) {
+                                active.remove(attempt);
+                            } else if (failure != null) {
+                                end(attempt, staged.join());
+                            } else {
+                                waiting.put(
+                                        attempt,
+                                        new Waiting(name, staged.join(), from, context.now()));
+                            }
+                        },
+                        context.workers());
+    }
 
-private CompletableFuture<StagedCopy> begin(CopyStep step) {
-QueueHome home = step.home();
-StoredQueue definition = step.batch().definition().withTransit(new StoredQueue.Transit(StoredQueue.Transit.Stage.STAGED, step.attempt()));
-if (directory.hosts().isLeaving()) { return QueueArrivals.refuse(context); }
-CompletableFuture<Boolean> created = home.replicated() ? context.host().replication().create(home.id(), definition) : CompletableFuture.completedFuture(context.host().own().create(definition, null));
-return created.thenApply(fresh -> directory.held(definition.name()).stream()
-.filter(held -> fresh && held.home().equals(home) && held.queue().definition().transit().equals(definition.transit()))
-.findAny().map(held -> new StagedCopy(context, held))
-.orElseThrow(() -> MpregException.of(ErrorCode.UNAVAILABLE, "its next home still has an earlier part of it")));
-}
+    private CompletableFuture<StagedCopy> begin(CopyStep step) {
+        QueueHome home = step.home();
+        StoredQueue definition =
+                step.batch()
+                        .definition()
+                        .withTransit(
+                                new StoredQueue.Transit(
+                                        StoredQueue.Transit.Stage.STAGED, step.attempt()));
+        if (directory.hosts().isLeaving()) {
+            return QueueArrivals.refuse(context);
+        }
+        CompletableFuture<Boolean> created =
+                home.replicated()
+                        ? context.host().replication().create(home.id(), definition)
+                        : CompletableFuture.completedFuture(
+                                context.host().own().create(definition, null));
+        return created.thenApply(
+                fresh ->
+                        directory.held(definition.name()).stream()
+                                .filter(
+                                        held ->
+                                                fresh
+                                                        && held.home().equals(home)
+                                                        && held.queue()
+                                                                .definition()
+                                                                .transit()
+                                                                .equals(definition.transit()))
+                                .findAny()
+                                .map(held -> new StagedCopy(context, held))
+                                .orElseThrow(
+                                        () ->
+                                                MpregException.of(
+                                                        ErrorCode.UNAVAILABLE,
+                                                        "its next home still has an earlier part of it")));
+    }
 
-/** Ends the copies whose attempt has ended, or whose sender is lost or silent. It blocks. */
-void tidy() {
-waiting.forEach((attempt, one) -> {
-boolean open = context.definitions().inRegistry(one.name).filter(known -> known.definition().change().open() == attempt).isPresent();
-if ((!open || QueueArrivals.isGone(context, one.from, one.heardAt)) && waiting.remove(attempt, one)) { end(attempt, one.copy); }
-});
-}
+    /** Ends the copies whose attempt has ended, or whose sender is lost or silent. It blocks. */
+    void tidy() {
+        waiting.forEach(
+                (attempt, one) -> {
+                    boolean open =
+                            context.definitions()
+                                    .inRegistry(one.name)
+                                    .filter(known -> known.definition().change().open() == attempt)
+                                    .isPresent();
+                    if ((!open || QueueArrivals.isGone(context, one.from, one.heardAt))
+                            && waiting.remove(attempt, one)) {
+                        end(attempt, one.copy);
+                    }
+                });
+    }
 
-private void end(long attempt, StagedCopy copy) {
-try { copy.discard(); } catch (MpregException e) {
-LOG.log(Logger.Level.DEBUG, "an unfinished copy of a queue is removed later", e);
-} finally { active.remove(attempt); }
-}
+    private void end(long attempt, StagedCopy copy) {
+        try {
+            copy.discard();
+        } catch (MpregException e) {
+            LOG.log(Logger.Level.DEBUG, "an unfinished copy of a queue is removed later", e);
+        } finally {
+            active.remove(attempt);
+        }
+    }
 }

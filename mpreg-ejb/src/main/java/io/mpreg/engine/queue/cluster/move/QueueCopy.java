@@ -1,196 +1,301 @@
 package io.mpreg.engine.queue.cluster.move;
 
-import java.util.ArrayList;
-import java.util.function.BooleanSupplier;
-import java.util.concurrent.CompletableFuture;
 import io.mpreg.api.ErrorCode;
-import java.util.function.Function;
-import java.util.HashMap;
-import io.mpreg.engine.queue.host.HeldQueue;
-import java.util.Iterator;
-import java.util.LinkedHashMap;
-import java.util.List;
-import io.mpreg.engine.queue.live.LiveQueue;
-import java.util.Map;
 import io.mpreg.api.MpregException;
-import java.util.Optional;
 import io.mpreg.engine.queue.cluster.directory.OwnerContext;
-import io.mpreg.engine.queue.state.QueueContents;
 import io.mpreg.engine.queue.definition.QueueHome;
+import io.mpreg.engine.queue.host.HeldQueue;
+import io.mpreg.engine.queue.live.LiveQueue;
 import io.mpreg.engine.queue.spi.StoredCopies;
 import io.mpreg.engine.queue.spi.StoredMark;
 import io.mpreg.engine.queue.spi.StoredMessage;
 import io.mpreg.engine.queue.spi.StoredQueue;
 import io.mpreg.engine.queue.spi.StreamStore;
+import io.mpreg.engine.queue.state.QueueContents;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import java.util.function.Supplier;
-/** The sending end of a copy. Most of a queue is copied while it serves, and only the changes since then after it has closed. It removes nothing here.
+
+/**
+ * The sending end of a copy. Most of a queue is copied while it serves, and only the changes since
+ * then after it has closed. It removes nothing here.
  *
  * <p><b>Threads.</b> Used by one worker at a time.
  */
 final class QueueCopy {
 
-/** The rounds after which a queue closes although its senders are as fast as the copy. */
-private static final int MAX_ROUNDS = 6;
+    /** The rounds after which a queue closes although its senders are as fast as the copy. */
+    private static final int MAX_ROUNDS = 6;
 
-private final OwnerContext context;
-private final HeldQueue source;
-private final LiveQueue queue;
-private final long attempt;
-private final QueueHome home;
-private final MoveCarrier carrier;
-private final Runnable check;
-private final boolean isStream;
+    private final OwnerContext context;
+    private final HeldQueue source;
+    private final LiveQueue queue;
+    private final long attempt;
+    private final QueueHome home;
+    private final MoveCarrier carrier;
+    private final Runnable check;
+    private final boolean isStream;
 
-/** The copied messages by reference, in their order. */
-private final Map<Long, QueueContents.Held> copied = new LinkedHashMap<>();
+    /** The copied messages by reference, in their order. */
+    private final Map<Long, QueueContents.Held> copied = new LinkedHashMap<>();
 
-/** The messages that could not be read, as is usual for one that has just been acknowledged. */
-private final Map<Long, MpregException> unread = new HashMap<>();
+    /** The messages that could not be read, as is usual for one that has just been acknowledged. */
+    private final Map<Long, MpregException> unread = new HashMap<>();
 
-private long nextOffset;
-private long steps;
+    private long nextOffset;
+    private long steps;
 
-/** Prepares a copy.
- *
- * @param check runs before each step, and throws if the copy is to end
- */
-QueueCopy(OwnerContext context, HeldQueue source, long attempt, QueueHome home, MoveCarrier carrier, Runnable check) {
-this.context = context; this.source = source; this.queue = source.queue(); this.attempt = attempt; this.home = home; this.carrier = carrier; this.check = check;
-this.isStream = queue.stream().isPresent();
-}
+    /**
+     * Prepares a copy.
+     *
+     * @param check runs before each step, and throws if the copy is to end
+     */
+    QueueCopy(
+            OwnerContext context,
+            HeldQueue source,
+            long attempt,
+            QueueHome home,
+            MoveCarrier carrier,
+            Runnable check) {
+        this.context = context;
+        this.source = source;
+        this.queue = source.queue();
+        this.attempt = attempt;
+        this.home = home;
+        this.carrier = carrier;
+        this.check = check;
+        this.isStream = queue.stream().isPresent();
+    }
 
-/** Copies the serving queue until little is left. */
-CompletableFuture<Void> catchUp() {
-return send(0, List.of(), batch(List.of(), List.of(), false)).thenCompose(begun -> round(1));
-}
+    /** Copies the serving queue until little is left. */
+    CompletableFuture<Void> catchUp() {
+        return send(0, List.of(), batch(List.of(), List.of(), false))
+                .thenCompose(begun -> round(1));
+    }
 
-private CompletableFuture<Void> round(int number) {
-long before = steps;
-List<QueueContents.Held> fresh = queue.call(state -> QueueContents.list(state, queue.number(), copy -> !copied.containsKey(copy.ref())));
-// The addressees of a message are part of its head, and may still change.
-List<QueueContents.Held> stable = fresh.stream().takeWhile(one -> !one.head().terms().isDirected()).toList();
-return copyMessages(stable, false).thenCompose(done -> copyLog())
-.thenCompose(done -> steps - before <= 2 || number == MAX_ROUNDS ? CompletableFuture.completedFuture(null) : round(number + 1));
-}
+    private CompletableFuture<Void> round(int number) {
+        long before = steps;
+        List<QueueContents.Held> fresh =
+                queue.call(
+                        state ->
+                                QueueContents.list(
+                                        state,
+                                        queue.number(),
+                                        copy -> !copied.containsKey(copy.ref())));
+        // The addressees of a message are part of its head, and may still change.
+        List<QueueContents.Held> stable =
+                fresh.stream().takeWhile(one -> !one.head().terms().isDirected()).toList();
+        return copyMessages(stable, false)
+                .thenCompose(done -> copyLog())
+                .thenCompose(
+                        done ->
+                                steps - before <= 2 || number == MAX_ROUNDS
+                                        ? CompletableFuture.completedFuture(null)
+                                        : round(number + 1));
+    }
 
-/** Copies the rest of the closed queue. Then the receiver has stored all of it. */
-CompletableFuture<Void> finish(QueueContents contents, List<byte[]> cursors) {
-if (isStream != queue.definition().settings().isStream()) { throw changed(); }
-Map<Long, QueueContents.Held> present = new LinkedHashMap<>();
-contents.messages().forEach(one -> present.put(one.ref(), one));
-List<CopyStep.Update> updates = new ArrayList<>();
-int index = 0;
-for (QueueContents.Held before : copied.values()) {
-QueueContents.Held now = present.remove(before.ref());
-if (now == null) {
-updates.add(new CopyStep.Update(index, 0, StoredCopies.FRESH));
-} else if ((now.head().groups() & ~before.head().groups()) != 0) {
-throw changed();
-} else if (now.head().groups() != before.head().groups() || !now.copies().equals(before.copies())) {
-updates.add(new CopyStep.Update(index, now.head().groups(), now.copies()));
-}
-index++;
-}
-return inParts(updates, part -> send(0, part, batch(List.of(), List.of(), false)))
-.thenCompose(done -> copyMessages(List.copyOf(present.values()), true))
-.thenCompose(done -> copyLog())
-.thenCompose(done -> inParts(contents.marks(), part -> send(0, List.of(), batch(List.of(), part, false))))
-.thenCompose(done -> send(isStream ? log().first() : 0, List.of(),
-new TransferBatch(definition(), true, false, true, List.of(), List.of(), false, Optional.of(new TransferBatch.Copied(attempt, nextOffset, cursors)))));
-}
+    /** Copies the rest of the closed queue. Then the receiver has stored all of it. */
+    CompletableFuture<Void> finish(QueueContents contents, List<byte[]> cursors) {
+        if (isStream != queue.definition().settings().isStream()) {
+            throw changed();
+        }
+        Map<Long, QueueContents.Held> present = new LinkedHashMap<>();
+        contents.messages().forEach(one -> present.put(one.ref(), one));
+        List<CopyStep.Update> updates = new ArrayList<>();
+        int index = 0;
+        for (QueueContents.Held before : copied.values()) {
+            QueueContents.Held now = present.remove(before.ref());
+            if (now == null) {
+                updates.add(new CopyStep.Update(index, 0, StoredCopies.FRESH));
+            } else if ((now.head().groups() & ~before.head().groups()) != 0) {
+                throw changed();
+            } else if (now.head().groups() != before.head().groups()
+                    || !now.copies().equals(before.copies())) {
+                updates.add(new CopyStep.Update(index, now.head().groups(), now.copies()));
+            }
+            index++;
+        }
+        return inParts(updates, part -> send(0, part, batch(List.of(), List.of(), false)))
+                .thenCompose(done -> copyMessages(List.copyOf(present.values()), true))
+                .thenCompose(done -> copyLog())
+                .thenCompose(
+                        done ->
+                                inParts(
+                                        contents.marks(),
+                                        part -> send(0, List.of(), batch(List.of(), part, false))))
+                .thenCompose(
+                        done ->
+                                send(
+                                        isStream ? log().first() : 0,
+                                        List.of(),
+                                        new TransferBatch(
+                                                definition(),
+                                                true,
+                                                false,
+                                                true,
+                                                List.of(),
+                                                List.of(),
+                                                false,
+                                                Optional.of(
+                                                        new TransferBatch.Copied(
+                                                                attempt, nextOffset, cursors)))));
+    }
 
-private static MpregException changed() { return MpregException.of(ErrorCode.UNAVAILABLE, "it has changed its kind or its groups during the copy"); }
+    private static MpregException changed() {
+        return MpregException.of(
+                ErrorCode.UNAVAILABLE, "it has changed its kind or its groups during the copy");
+    }
 
-private CompletableFuture<Void> copyMessages(List<QueueContents.Held> messages, boolean closed) {
-Iterator<QueueContents.Held> rest = messages.iterator();
-return repeat(rest::hasNext, () -> {
-List<TransferBatch.Moved> part = new ArrayList<>();
-long bytes = 0;
-while (rest.hasNext() && bytes < QueueDeparture.BATCH_BYTES && part.size() < QueueDeparture.BATCH_ITEMS) {
-QueueContents.Held one = rest.next();
-read(one, closed).ifPresent(part::add);
-bytes += one.size();
-}
-return send(0, List.of(), batch(part, List.of(), false));
-});
-}
+    private CompletableFuture<Void> copyMessages(
+            List<QueueContents.Held> messages, boolean closed) {
+        Iterator<QueueContents.Held> rest = messages.iterator();
+        return repeat(
+                rest::hasNext,
+                () -> {
+                    List<TransferBatch.Moved> part = new ArrayList<>();
+                    long bytes = 0;
+                    while (rest.hasNext()
+                            && bytes < QueueDeparture.BATCH_BYTES
+                            && part.size() < QueueDeparture.BATCH_ITEMS) {
+                        QueueContents.Held one = rest.next();
+                        read(one, closed).ifPresent(part::add);
+                        bytes += one.size();
+                    }
+                    return send(0, List.of(), batch(part, List.of(), false));
+                });
+    }
 
-private Optional<TransferBatch.Moved> read(QueueContents.Held one, boolean closed) {
-MpregException earlier = unread.get(one.ref());
-if (earlier != null) {
-// It was not acknowledged, and later messages have overtaken it.
-throw earlier;
-}
-try {
-StoredMessage message = new StoredMessage(one.head(), queue.read(one.ref()));
-copied.put(one.ref(), one);
-return Optional.of(new TransferBatch.Moved(message, one.copies()));
-} catch (MpregException e) {
-if (closed) { throw e; }
-unread.put(one.ref(), e);
-return Optional.empty();
-}
-}
+    private Optional<TransferBatch.Moved> read(QueueContents.Held one, boolean closed) {
+        MpregException earlier = unread.get(one.ref());
+        if (earlier != null) {
+            // It was not acknowledged, and later messages have overtaken it.
+            throw earlier;
+        }
+        try {
+            StoredMessage message = new StoredMessage(one.head(), queue.read(one.ref()));
+            copied.put(one.ref(), one);
+            return Optional.of(new TransferBatch.Moved(message, one.copies()));
+        } catch (MpregException e) {
+            if (closed) {
+                throw e;
+            }
+            unread.put(one.ref(), e);
+            return Optional.empty();
+        }
+    }
 
-/* It ends with a block that has reached the end which the log had when that block was read. */
-private CompletableFuture<Void> copyLog() {
-long[] end = {isStream ? log().next() : 0};
-return repeat(() -> nextOffset < end[0], () -> {
-end[0] = log().next();
-return copyBlock();
-});
-}
+    /* It ends with a block that has reached the end which the log had when that block was read. */
+    private CompletableFuture<Void> copyLog() {
+        long[] end = {isStream ? log().next() : 0};
+        return repeat(
+                () -> nextOffset < end[0],
+                () -> {
+                    end[0] = log().next();
+                    return copyBlock();
+                });
+    }
 
-private CompletableFuture<Void> copyBlock() {
-long from = Math.max(nextOffset, log().first());
-List<Long> offsets = new ArrayList<>();
-List<TransferBatch.Moved> messages = new ArrayList<>();
-nextOffset = Math.max(from, log().read(from, QueueDeparture.BATCH_ITEMS, QueueDeparture.BATCH_BYTES, (offset, head, content) -> {
-offsets.add(offset);
-messages.add(new TransferBatch.Moved(new StoredMessage(head, content), StoredCopies.FRESH));
-}));
-long begin = nextOffset - messages.size();
-if ((!offsets.isEmpty() && offsets.get(0) != begin) || (begin > from && begin > log().first())) {
-throw MpregException.of(ErrorCode.STORAGE, "messages from offset " + from + " on are damaged, and a copy can have no gap; it goes on when the retention or a purge has removed them");
-}
-return send(begin, List.of(), batch(messages, List.of(), true));
-}
+    private CompletableFuture<Void> copyBlock() {
+        long from = Math.max(nextOffset, log().first());
+        List<Long> offsets = new ArrayList<>();
+        List<TransferBatch.Moved> messages = new ArrayList<>();
+        nextOffset =
+                Math.max(
+                        from,
+                        log().read(
+                                        from,
+                                        QueueDeparture.BATCH_ITEMS,
+                                        QueueDeparture.BATCH_BYTES,
+                                        (offset, head, content) -> {
+                                            offsets.add(offset);
+                                            messages.add(
+                                                    new TransferBatch.Moved(
+                                                            new StoredMessage(head, content),
+                                                            StoredCopies.FRESH));
+                                        }));
+        long begin = nextOffset - messages.size();
+        if ((!offsets.isEmpty() && offsets.get(0) != begin)
+                || (begin > from && begin > log().first())) {
+            throw MpregException.of(
+                    ErrorCode.STORAGE,
+                    "messages from offset "
+                            + from
+                            + " on are damaged, and a copy can have no gap; it goes on when the retention or a purge has removed them");
+        }
+        return send(begin, List.of(), batch(messages, List.of(), true));
+    }
 
-private StreamStore log() { return queue.stream("a copy").store(); }
+    private StreamStore log() {
+        return queue.stream("a copy").store();
+    }
 
-private StoredQueue definition() { return queue.definition().identified(source.id()); }
+    private StoredQueue definition() {
+        return queue.definition().identified(source.id());
+    }
 
-private TransferBatch batch(List<TransferBatch.Moved> messages, List<StoredMark> marks, boolean retained) {
-return new TransferBatch(definition(), true, steps == 0, false, messages, marks, retained, Optional.empty());
-}
+    private TransferBatch batch(
+            List<TransferBatch.Moved> messages, List<StoredMark> marks, boolean retained) {
+        return new TransferBatch(
+                definition(), true, steps == 0, false, messages, marks, retained, Optional.empty());
+    }
 
-private CompletableFuture<Void> send(long offset, List<CopyStep.Update> updates, TransferBatch batch) {
-check.run();
-steps++;
-byte[] step = new CopyStep(attempt, home, offset, updates, batch).toBytes(context.shared().millis());
-return carrier.ask(CopyStep.QUESTION, step).thenRunAsync(() -> {}, context.workers());
-}
+    private CompletableFuture<Void> send(
+            long offset, List<CopyStep.Update> updates, TransferBatch batch) {
+        check.run();
+        steps++;
+        byte[] step =
+                new CopyStep(attempt, home, offset, updates, batch)
+                        .toBytes(context.shared().millis());
+        return carrier.ask(CopyStep.QUESTION, step).thenRunAsync(() -> {}, context.workers());
+    }
 
-private <T> CompletableFuture<Void> inParts(List<T> all, Function<List<T>, CompletableFuture<Void>> action) {
-int[] next = {0};
-return repeat(() -> next[0] < all.size(), () -> {
-int from = next[0];
-next[0] = Math.min(all.size(), from + QueueDeparture.BATCH_ITEMS);
-return action.apply(all.subList(from, next[0]));
-});
-}
+    private <T> CompletableFuture<Void> inParts(
+            List<T> all, Function<List<T>, CompletableFuture<Void>> action) {
+        int[] next = {0};
+        return repeat(
+                () -> next[0] < all.size(),
+                () -> {
+                    int from = next[0];
+                    next[0] = Math.min(all.size(), from + QueueDeparture.BATCH_ITEMS);
+                    return action.apply(all.subList(from, next[0]));
+                });
+    }
 
-/* Not a chain of futures, which would grow with the queue. */
-private CompletableFuture<Void> repeat(BooleanSupplier more, Supplier<CompletableFuture<Void>> step) {
-CompletableFuture<Void> done = new CompletableFuture<>();
-repeat(more, step, done);
-return done;
-}
+    /* Not a chain of futures, which would grow with the queue. */
+    private CompletableFuture<Void> repeat(
+            BooleanSupplier more, Supplier<CompletableFuture<Void>> step) {
+        CompletableFuture<Void> done = new CompletableFuture<>();
+        repeat(more, step, done);
+        return done;
+    }
 
-private void repeat(BooleanSupplier more, Supplier<CompletableFuture<Void>> step, CompletableFuture<Void> done) {
-if (!more.getAsBoolean()) { done.complete(null); return; }
-var unused = CompletableFuture.completedFuture(step).thenCompose(Supplier::get).whenCompleteAsync((sent, failure) -> {
-if (failure == null) { repeat(more, step, done); } else { done.completeExceptionally(failure); }
-}, context.workers());
-}
+    private void repeat(
+            BooleanSupplier more,
+            Supplier<CompletableFuture<Void>> step,
+            CompletableFuture<Void> done) {
+        if (!more.getAsBoolean()) {
+            done.complete(null);
+            return;
+        }
+        var unused =
+                CompletableFuture.completedFuture(step)
+                        .thenCompose(Supplier::get)
+                        .whenCompleteAsync(
+                                (sent, failure) -> {
+                                    if (failure == null) {
+                                        repeat(more, step, done);
+                                    } else {
+                                        done.completeExceptionally(failure);
+                                    }
+                                },
+                                context.workers());
+    }
 }

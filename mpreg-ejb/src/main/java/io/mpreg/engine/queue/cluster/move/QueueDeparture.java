@@ -1,20 +1,16 @@
 package io.mpreg.engine.queue.cluster.move;
 
-import io.mpreg.api.ErrorCode;
-import io.mpreg.api.MpregException;
 import io.mpreg.api.queue.Durability;
 import io.mpreg.engine.cluster.spi.ErrorCodec;
 import io.mpreg.engine.queue.cluster.directory.OwnerContext;
 import io.mpreg.engine.queue.cluster.directory.QueueKeeper;
 import io.mpreg.engine.queue.host.HeldQueue;
 import io.mpreg.engine.queue.live.LiveQueue;
-import io.mpreg.engine.queue.live.QueueRecovery;
 import io.mpreg.engine.queue.live.WriteResult;
 import io.mpreg.engine.queue.spi.QueueStore;
 import io.mpreg.engine.queue.spi.StoredMessage;
 import io.mpreg.engine.queue.state.QueueContents;
 import io.mpreg.engine.queue.state.QueueState;
-import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
@@ -41,7 +37,8 @@ import org.jspecify.annotations.Nullable;
  * <p><b>Threads.</b> Used by one worker at a time.
  */
 final class QueueDeparture {
-    static final int BATCH_ITEMS = 2_048; static final int BATCH_BYTES = 1 << 20;
+    static final int BATCH_ITEMS = 2_048;
+    static final int BATCH_BYTES = 1 << 20;
     private final OwnerContext context;
     private final LiveQueue queue;
     private final HeldQueue source;
@@ -52,7 +49,8 @@ final class QueueDeparture {
     private final long since;
 
     private final MoveCarrier carrier;
-    private final LogCopy copy; private final QueueClosing closing;
+    private final LogCopy copy;
+    private final QueueClosing closing;
     private final CompletableFuture<Integer> outcome = new CompletableFuture<>();
     private QueueContents contents = new QueueContents(List.of(), List.of());
     private int messagesMoved;
@@ -83,7 +81,8 @@ final class QueueDeparture {
         this.id = merge.map(QueueKeeper.Merge::id).orElse(source.id());
         this.handOver = merge.isEmpty();
         this.since = merge.map(QueueKeeper.Merge::since).orElse(Long.MIN_VALUE);
-        this.carrier = carrier; this.closing = new QueueClosing(context, source);
+        this.carrier = carrier;
+        this.closing = new QueueClosing(context, source);
         this.copy = new LogCopy(context, source, carrier);
     }
 
@@ -99,7 +98,8 @@ final class QueueDeparture {
     }
 
     private CompletableFuture<Integer> leave() {
-        closing.quieten(ChronoUnit.FOREVER.getDuration(), () -> isTied(source)).thenRun(this::close)
+        closing.quieten(ChronoUnit.FOREVER.getDuration(), () -> isTied(source))
+                .thenRun(this::close)
                 .exceptionally(
                         failure -> {
                             outcome.completeExceptionally(failure);
@@ -123,7 +123,7 @@ final class QueueDeparture {
 
     private void close() {
         closing.close(isTied(source) && !abandonsHeld());
-QueueContents all = queue.call(this::takeContents);
+        QueueContents all = queue.call(this::takeContents);
         Map<Boolean, List<QueueContents.Held>> moves =
                 Stream.concat(
                                 all.messages().stream(),
@@ -282,6 +282,8 @@ QueueContents all = queue.call(this::takeContents);
     }
 
     private void reopen() {
-        var unused = closing.reopen(queue.definition(), new QueueContents(rest(), contents.marks()), cursors);
-}
+        var unused =
+                closing.reopen(
+                        queue.definition(), new QueueContents(rest(), contents.marks()), cursors);
+    }
 }

@@ -1,7 +1,5 @@
 package io.mpreg.engine.queue.cluster.move;
 
-import java.util.Map;
-import io.mpreg.engine.time.Scheduler;
 import io.mpreg.engine.cluster.spi.ErrorCodec;
 import io.mpreg.engine.cluster.spi.Member;
 import io.mpreg.engine.queue.cluster.directory.OwnerContext;
@@ -10,12 +8,14 @@ import io.mpreg.engine.queue.cluster.directory.QueueKeeper;
 import io.mpreg.engine.queue.host.HeldQueue;
 import io.mpreg.engine.queue.live.LiveQueue;
 import io.mpreg.engine.queue.spi.subscription.QueueSubscription;
+import io.mpreg.engine.time.Scheduler;
 import io.mpreg.engine.time.SerialLoop;
 import io.mpreg.wire.text.LogText;
 import java.lang.System.Logger;
 import java.time.Duration;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -47,7 +47,8 @@ public final class QueueMoves {
     private final OwnerContext context;
     private final QueueDirectory directory;
     private final QueueArrivals arrivals;
-    private final QueueKeeper keeper; private final ReplicaChanges replicas;
+    private final QueueKeeper keeper;
+    private final ReplicaChanges replicas;
     private final SerialLoop.Step loop;
 
     /** The names to look at. */
@@ -63,14 +64,15 @@ public final class QueueMoves {
     private final Set<LiveQueue> tied = ConcurrentHashMap.newKeySet();
 
     private final Map<String, String> obstacles = new ConcurrentHashMap<>();
-private final AtomicInteger moving = new AtomicInteger();
+    private final AtomicInteger moving = new AtomicInteger();
     private final LongAdder merged = new LongAdder();
     private final LongAdder handedOver = new LongAdder();
     private volatile CompletableFuture<Boolean> handOver = CompletableFuture.completedFuture(true);
-    /** Whether the queues leave without a limit of time. */
-private volatile boolean draining;
 
-private int turn;
+    /** Whether the queues leave without a limit of time. */
+    private volatile boolean draining;
+
+    private int turn;
 
     public QueueMoves(OwnerContext context, QueueDirectory directory, QueueKeeper keeper) {
         this.keeper = keeper;
@@ -78,7 +80,7 @@ private int turn;
         this.directory = directory;
         this.arrivals = new QueueArrivals(context, directory, keeper);
         this.replicas = new ReplicaChanges(context, directory);
-this.loop = context.workers().loop().step(this::step);
+        this.loop = context.workers().loop().step(this::step);
         keeper.onMerge(this::check);
     }
 
@@ -123,19 +125,29 @@ this.loop = context.workers().loop().step(this::step);
     }
 
     /** Returns the shared queues in this node's own store, sorted. */
-public List<String> movable() {
-return context.host().own().all().stream().map(LiveQueue::name).filter(name -> !QueueSubscription.isNodeLocal(name)).sorted().toList();
-}
+    public List<String> movable() {
+        return context.host().own().all().stream()
+                .map(LiveQueue::name)
+                .filter(name -> !QueueSubscription.isNodeLocal(name))
+                .sorted()
+                .toList();
+    }
 
-/** Sets whether this node's queues go to the other members, however long that takes. */
-public void drain(boolean now) { draining = now; }
+    /** Sets whether this node's queues go to the other members, however long that takes. */
+    public void drain(boolean now) {
+        draining = now;
+    }
 
-/** Returns why the last move of a queue has failed, if it has. */
-public Optional<String> obstacle(String name) { return Optional.ofNullable(obstacles.get(name)); }
+    /** Returns why the last move of a queue has failed, if it has. */
+    public Optional<String> obstacle(String name) {
+        return Optional.ofNullable(obstacles.get(name));
+    }
 
-private boolean isHandingOver() { return !handOver.isDone() || (draining && directory.hosts().isLeaving()); }
+    private boolean isHandingOver() {
+        return !handOver.isDone() || (draining && directory.hosts().isLeaving());
+    }
 
-private static void warnOfStay(String stream) {
+    private static void warnOfStay(String stream) {
         LOG.log(
                 Logger.Level.WARNING,
                 "stream ''{0}'' was not copied in time, and waits whole for this node''s return; a stream with replicas needs no copy",
@@ -144,9 +156,12 @@ private static void warnOfStay(String stream) {
 
     /** Ends the hand-overs of other nodes that have broken off. */
     public void tidy() {
-        arrivals.tidy(); replicas.retry();
-obstacles.keySet().removeIf(name -> context.host().own().find(name) == null);
-if (draining && context.registry().isWritable()) { movable().forEach(this::check); }
+        arrivals.tidy();
+        replicas.retry();
+        obstacles.keySet().removeIf(name -> context.host().own().find(name) == null);
+        if (draining && context.registry().isWritable()) {
+            movable().forEach(this::check);
+        }
         tied.removeIf(LiveQueue::isClosed);
     }
 
@@ -170,11 +185,11 @@ if (draining && context.registry().isWritable()) { movable().forEach(this::check
                 continue;
             }
             if (isHandingOver() && replicas.isRunning(name)) {
-// That attempt ends at its next step.
-loop.wakeAfter(Scheduler.POLL);
-continue;
-}
-names.remove();
+                // That attempt ends at its next step.
+                loop.wakeAfter(Scheduler.POLL);
+                continue;
+            }
+            names.remove();
             if (!resting.contains(name)) {
                 consider(name);
             }
@@ -198,7 +213,8 @@ names.remove();
             warnOfHolds(merge.get().source().queue());
         } else if (merge.isPresent()) {
             move(merge.get().source(), merge.get().target(), merge);
-        } else if (isHandingOver() && !successors.isEmpty()
+        } else if (isHandingOver()
+                && !successors.isEmpty()
                 && own != null
                 && !own.isLeaving()
                 && directory.served(name) == own) {
@@ -250,9 +266,12 @@ names.remove();
                                         name,
                                         messages,
                                         LogText.of(to.node()));
-                                again.run(); } else {
-obstacles.put(name, String.valueOf(ErrorCodec.typed(failure).getMessage()));
-LOG.log(
+                                again.run();
+                            } else {
+                                obstacles.put(
+                                        name,
+                                        String.valueOf(ErrorCodec.typed(failure).getMessage()));
+                                LOG.log(
                                         Logger.Level.WARNING,
                                         "queue ''{0}'' has not moved to node ''{1}'', and its remaining messages stay here: {2}",
                                         name,

@@ -1,19 +1,13 @@
 package io.mpreg.engine.queue.cluster.move;
 
-import java.util.ArrayList;
-import java.util.concurrent.CompletableFuture;
-import io.mpreg.api.queue.Durability;
 import io.mpreg.api.ErrorCode;
-import io.mpreg.concurrent.Futures;
-import io.mpreg.engine.queue.host.HeldQueue;
-import java.util.List;
-import io.mpreg.engine.queue.live.LiveQueue;
 import io.mpreg.api.MpregException;
-import org.jspecify.annotations.Nullable;
-import java.util.Objects;
-import java.util.Optional;
+import io.mpreg.api.queue.Durability;
+import io.mpreg.concurrent.Futures;
 import io.mpreg.engine.queue.cluster.directory.OwnerContext;
-import io.mpreg.engine.queue.state.QueueContents;
+import io.mpreg.engine.queue.host.HeldQueue;
+import io.mpreg.engine.queue.live.LiveQueue;
+import io.mpreg.engine.queue.live.WriteResult;
 import io.mpreg.engine.queue.spi.QueueStore;
 import io.mpreg.engine.queue.spi.SendOrigin;
 import io.mpreg.engine.queue.spi.StoredCopies;
@@ -22,129 +16,227 @@ import io.mpreg.engine.queue.spi.StoredMark;
 import io.mpreg.engine.queue.spi.StoredMessage;
 import io.mpreg.engine.queue.spi.StoredQueue;
 import io.mpreg.engine.queue.spi.StreamStore;
-import io.mpreg.engine.queue.live.WriteResult;
-/** The receiving end of a copy. It writes to the store of a closed queue, which is built only after the last step.
+import io.mpreg.engine.queue.state.QueueContents;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The receiving end of a copy. It writes to the store of a closed queue, which is built only after
+ * the last step.
  *
  * <p><b>Threads.</b> Used by one worker at a time.
  */
 final class StagedCopy {
 
-/** An origin of its own, so that the messages displace no send from the replicas' memory of repeats. */
-private static final SendOrigin ORIGIN = new SendOrigin("/copies", false);
+    /**
+     * An origin of its own, so that the messages displace no send from the replicas' memory of
+     * repeats.
+     */
+    private static final SendOrigin ORIGIN = new SendOrigin("/copies", false);
 
-private final OwnerContext context;
-private final HeldQueue held;
-private final LiveQueue queue;
-private final QueueStore store;
+    private final OwnerContext context;
+    private final HeldQueue held;
+    private final LiveQueue queue;
+    private final QueueStore store;
 
-/** The stored messages in their order; null for one that is gone. */
-private final List<QueueContents.@Nullable Held> messages = new ArrayList<>();
+    /** The stored messages in their order; null for one that is gone. */
+    private final List<QueueContents.@Nullable Held> messages = new ArrayList<>();
 
-private final List<StoredMark> marks = new ArrayList<>();
+    private final List<StoredMark> marks = new ArrayList<>();
 
-/** Closes a new, empty queue that is marked as staged. */
-StagedCopy(OwnerContext context, HeldQueue held) {
-this.context = context; this.held = held; this.queue = held.queue(); this.store = queue.shared().store;
-queue.depose(queue.moving());
-}
+    /** Closes a new, empty queue that is marked as staged. */
+    StagedCopy(OwnerContext context, HeldQueue held) {
+        this.context = context;
+        this.held = held;
+        this.queue = held.queue();
+        this.store = queue.shared().store;
+        queue.depose(queue.moving());
+    }
 
-/** Stores a step. After a failure the copy is of no use. */
-CompletableFuture<Void> store(CopyStep step) {
-TransferBatch batch = step.batch();
-CompletableFuture<Void> stored;
-if (batch.last()) {
-stored = trim(step.offset()).thenComposeAsync(trimmed -> complete(batch), context.workers());
-} else if (batch.retained()) {
-stored = append(step.offset(), batch.messages());
-} else {
-batch.marks().forEach(mark -> marks.add(new StoredMark(queue.number(), mark.key(), mark.id(), mark.until())));
-stored = CompletableFuture.allOf(Futures.forAll(step.updates(), this::update), put(batch.messages()));
-}
-store.drive();
-return stored;
-}
+    /** Stores a step. After a failure the copy is of no use. */
+    CompletableFuture<Void> store(CopyStep step) {
+        TransferBatch batch = step.batch();
+        CompletableFuture<Void> stored;
+        if (batch.last()) {
+            stored =
+                    trim(step.offset())
+                            .thenComposeAsync(trimmed -> complete(batch), context.workers());
+        } else if (batch.retained()) {
+            stored = append(step.offset(), batch.messages());
+        } else {
+            batch.marks()
+                    .forEach(
+                            mark ->
+                                    marks.add(
+                                            new StoredMark(
+                                                    queue.number(),
+                                                    mark.key(),
+                                                    mark.id(),
+                                                    mark.until())));
+            stored =
+                    CompletableFuture.allOf(
+                            Futures.forAll(step.updates(), this::update), put(batch.messages()));
+        }
+        store.drive();
+        return stored;
+    }
 
-private CompletableFuture<Void> put(List<TransferBatch.Moved> batch) {
-List<WriteResult> refs = batch.stream().map(one -> BatchImport.write(result -> store.put(here(one), Durability.DISK, result))).toList();
-return Futures.allOf(refs).handleAsync((all, failure) -> {
-List<CompletableFuture<?>> writes = new ArrayList<>(refs);
-for (int i = 0; i < refs.size(); i++) {
-TransferBatch.Moved one = batch.get(i);
-if (!refs.get(i).isCompletedExceptionally()) {
-long ref = refs.get(i).join();
-messages.add(new QueueContents.Held(ref, here(one).head(), one.message().content().size(), one.copies()));
-writes.add(progress(ref, one.copies().finished(), one.copies()));
-}
-}
-store.drive();
-return Futures.forAll(writes, write -> write);
-}, context.workers()).thenCompose(written -> written);
-}
+    private CompletableFuture<Void> put(List<TransferBatch.Moved> batch) {
+        List<WriteResult> refs =
+                batch.stream()
+                        .map(
+                                one ->
+                                        BatchImport.write(
+                                                result ->
+                                                        store.put(
+                                                                here(one),
+                                                                Durability.DISK,
+                                                                result)))
+                        .toList();
+        return Futures.allOf(refs)
+                .handleAsync(
+                        (all, failure) -> {
+                            List<CompletableFuture<?>> writes = new ArrayList<>(refs);
+                            for (int i = 0; i < refs.size(); i++) {
+                                TransferBatch.Moved one = batch.get(i);
+                                if (!refs.get(i).isCompletedExceptionally()) {
+                                    long ref = refs.get(i).join();
+                                    messages.add(
+                                            new QueueContents.Held(
+                                                    ref,
+                                                    here(one).head(),
+                                                    one.message().content().size(),
+                                                    one.copies()));
+                                    writes.add(
+                                            progress(ref, one.copies().finished(), one.copies()));
+                                }
+                            }
+                            store.drive();
+                            return Futures.forAll(writes, write -> write);
+                        },
+                        context.workers())
+                .thenCompose(written -> written);
+    }
 
-private StoredMessage here(TransferBatch.Moved one) {
-StoredHead head = one.message().head();
-return new StoredMessage(with(head, head.groups()), one.message().content(), Optional.empty(), ORIGIN);
-}
+    private StoredMessage here(TransferBatch.Moved one) {
+        StoredHead head = one.message().head();
+        return new StoredMessage(
+                with(head, head.groups()), one.message().content(), Optional.empty(), ORIGIN);
+    }
 
-private StoredHead with(StoredHead head, long groups) {
-return new StoredHead(queue.number(), head.id(), head.sentAt(), head.terms(), groups, head.addressees());
-}
+    private StoredHead with(StoredHead head, long groups) {
+        return new StoredHead(
+                queue.number(), head.id(), head.sentAt(), head.terms(), groups, head.addressees());
+    }
 
-private CompletableFuture<?> update(CopyStep.Update update) {
-QueueContents.Held before = Objects.requireNonNull(messages.get(update.index()));
-if (update.groups() == 0) {
-messages.set(update.index(), null);
-return finish(before.ref(), QueueStore.ALL);
-}
-messages.set(update.index(), new QueueContents.Held(before.ref(), with(before.head(), update.groups()), before.size(), update.copies()));
-return progress(before.ref(), (before.head().groups() & ~update.groups()) | update.copies().finished(), update.copies());
-}
+    private CompletableFuture<?> update(CopyStep.Update update) {
+        QueueContents.Held before = Objects.requireNonNull(messages.get(update.index()));
+        if (update.groups() == 0) {
+            messages.set(update.index(), null);
+            return finish(before.ref(), QueueStore.ALL);
+        }
+        messages.set(
+                update.index(),
+                new QueueContents.Held(
+                        before.ref(),
+                        with(before.head(), update.groups()),
+                        before.size(),
+                        update.copies()));
+        return progress(
+                before.ref(),
+                (before.head().groups() & ~update.groups()) | update.copies().finished(),
+                update.copies());
+    }
 
-private CompletableFuture<?> progress(long ref, long finished, StoredCopies copies) {
-List<CompletableFuture<?>> writes = new ArrayList<>();
-for (long rest = finished; rest != 0; rest &= rest - 1) { writes.add(finish(ref, Long.numberOfTrailingZeros(rest))); }
-writes.add(BatchImport.putProgress(store, Durability.DISK, ref, copies));
-return Futures.forAll(writes, write -> write);
-}
+    private CompletableFuture<?> progress(long ref, long finished, StoredCopies copies) {
+        List<CompletableFuture<?>> writes = new ArrayList<>();
+        for (long rest = finished; rest != 0; rest &= rest - 1) {
+            writes.add(finish(ref, Long.numberOfTrailingZeros(rest)));
+        }
+        writes.add(BatchImport.putProgress(store, Durability.DISK, ref, copies));
+        return Futures.forAll(writes, write -> write);
+    }
 
-private WriteResult finish(long ref, int group) { return BatchImport.write(result -> store.finish(ref, group, Durability.DISK, result)); }
+    private WriteResult finish(long ref, int group) {
+        return BatchImport.write(result -> store.finish(ref, group, Durability.DISK, result));
+    }
 
-/* A later offset means that the sender's retention has removed all before it. */
-private CompletableFuture<Void> append(long offset, List<TransferBatch.Moved> batch) {
-StreamStore log = queue.stream("a copy").store();
-CompletableFuture<Long> begun = offset == log.next() ? CompletableFuture.completedFuture(offset) : BatchImport.write(result -> log.restartAt(offset, result));
-return begun.thenComposeAsync(any -> {
-CompletableFuture<Void> all = Futures.forAll(batch, one -> BatchImport.write(result -> log.append(here(one), List.of(), Durability.DISK, result, false)));
-store.drive();
-return all;
-}, context.workers());
-}
+    /* A later offset means that the sender's retention has removed all before it. */
+    private CompletableFuture<Void> append(long offset, List<TransferBatch.Moved> batch) {
+        StreamStore log = queue.stream("a copy").store();
+        CompletableFuture<Long> begun =
+                offset == log.next()
+                        ? CompletableFuture.completedFuture(offset)
+                        : BatchImport.write(result -> log.restartAt(offset, result));
+        return begun.thenComposeAsync(
+                any -> {
+                    CompletableFuture<Void> all =
+                            Futures.forAll(
+                                    batch,
+                                    one ->
+                                            BatchImport.write(
+                                                    result ->
+                                                            log.append(
+                                                                    here(one),
+                                                                    List.of(),
+                                                                    Durability.DISK,
+                                                                    result,
+                                                                    false)));
+                    store.drive();
+                    return all;
+                },
+                context.workers());
+    }
 
-private CompletableFuture<Long> trim(long first) {
-return queue.stream().<CompletableFuture<Long>>map(stream -> BatchImport.write(result -> stream.store().trim(first, result))).orElseGet(() -> CompletableFuture.completedFuture(first));
-}
+    private CompletableFuture<Long> trim(long first) {
+        return queue.stream()
+                .<CompletableFuture<Long>>map(
+                        stream -> BatchImport.write(result -> stream.store().trim(first, result)))
+                .orElseGet(() -> CompletableFuture.completedFuture(first));
+    }
 
-private CompletableFuture<Void> complete(TransferBatch last) {
-TransferBatch.Copied end = last.copied().orElseThrow();
-if (queue.stream().map(stream -> stream.store().next()).orElse(0L) != end.next()) {
-throw MpregException.of(ErrorCode.INTERNAL, "the copy does not end at offset " + end.next());
-}
-StoredQueue definition = last.definition().numbered(queue.number()).withReplicas(queue.settings().replicas()).withTransit(queue.definition().transit());
-if (!marks.isEmpty()) { store.putMarks(marks); }
-store.save(definition);
-QueueContents contents = new QueueContents(messages.stream().filter(Objects::nonNull).toList(), marks);
-CompletableFuture<Void> stored = new QueueClosing(context, held).reopen(definition, contents, end.cursors());
-messages.clear();
-return stored;
-}
+    private CompletableFuture<Void> complete(TransferBatch last) {
+        TransferBatch.Copied end = last.copied().orElseThrow();
+        if (queue.stream().map(stream -> stream.store().next()).orElse(0L) != end.next()) {
+            throw MpregException.of(
+                    ErrorCode.INTERNAL, "the copy does not end at offset " + end.next());
+        }
+        StoredQueue definition =
+                last.definition()
+                        .numbered(queue.number())
+                        .withReplicas(queue.settings().replicas())
+                        .withTransit(queue.definition().transit());
+        if (!marks.isEmpty()) {
+            store.putMarks(marks);
+        }
+        store.save(definition);
+        QueueContents contents =
+                new QueueContents(messages.stream().filter(Objects::nonNull).toList(), marks);
+        CompletableFuture<Void> stored =
+                new QueueClosing(context, held).reopen(definition, contents, end.cursors());
+        messages.clear();
+        return stored;
+    }
 
-/** Removes the copy, unless it is complete: then the registry decides. It blocks. */
-void discard() {
-if (context.host().own().find(queue.name()) == queue) {
-messages.stream().filter(Objects::nonNull).forEach(one -> store.finish(one.ref(), QueueStore.ALL, Durability.OS, QueueStore.Progress.IGNORED));
-context.host().remove(held);
-} else if (context.host().replication().held(queue.name()).containsValue(queue)) {
-context.host().remove(held);
-}
-}
+    /** Removes the copy, unless it is complete: then the registry decides. It blocks. */
+    void discard() {
+        if (context.host().own().find(queue.name()) == queue) {
+            messages.stream()
+                    .filter(Objects::nonNull)
+                    .forEach(
+                            one ->
+                                    store.finish(
+                                            one.ref(),
+                                            QueueStore.ALL,
+                                            Durability.OS,
+                                            QueueStore.Progress.IGNORED));
+            context.host().remove(held);
+        } else if (context.host().replication().held(queue.name()).containsValue(queue)) {
+            context.host().remove(held);
+        }
+    }
 }

@@ -1,16 +1,18 @@
 package io.mpreg.engine.queue.cluster.move;
 
-import io.mpreg.engine.queue.host.HeldQueue;
-import io.mpreg.engine.queue.definition.KnownQueue;
-import io.mpreg.engine.queue.live.LiveQueue;
-import java.util.Optional;
 import io.mpreg.engine.queue.cluster.directory.OwnerContext;
+import io.mpreg.engine.queue.definition.KnownQueue;
 import io.mpreg.engine.queue.definition.ReplicaChange;
+import io.mpreg.engine.queue.host.HeldQueue;
+import io.mpreg.engine.queue.live.LiveQueue;
 import io.mpreg.engine.queue.spi.StoredQueue;
-import java.util.function.UnaryOperator;
+import java.util.Optional;
 import java.util.function.LongPredicate;
+import java.util.function.UnaryOperator;
 
-/** Ends the transit of a stored queue as the registry has decided. Only a current node applies them: it knows each attempt whose mark it finds.
+/**
+ * Ends the transit of a stored queue as the registry has decided. Only a current node applies them:
+ * it knows each attempt whose mark it finds.
  *
  * <pre>
  * the attempt is   the sealed original          the staged copy
@@ -24,41 +26,54 @@ import java.util.function.LongPredicate;
  */
 record TransitRules(OwnerContext context, LongPredicate isActive) {
 
-/** Takes the next step for a queue in transit. It blocks. */
-void apply(HeldQueue held) {
-StoredQueue.Transit transit = held.queue().definition().transit();
-long attempt = transit.attempt();
-if (!context.registry().isWritable()) { return; }
-Optional<KnownQueue> known = context.definitions().inRegistry(held.queue().name()).filter(one -> one.ids().contains(held.id()));
-if (known.filter(KnownQueue::provisional).isPresent()) { return; }
-ReplicaChange change = known.map(one -> one.definition().change()).orElse(ReplicaChange.NONE);
-boolean staged = transit.stage() == StoredQueue.Transit.Stage.STAGED;
-boolean won = change.switched() == attempt || change.finished().contains(attempt);
-if (change.open() == attempt) {
-if (!isActive.test(attempt)) { report(known.orElseThrow(), state -> state.aborting(attempt)); }
-} else if (staged && won) {
-open(held.queue(), new StoredQueue.Transit(StoredQueue.Transit.Stage.ARRIVED, attempt));
-} else if (staged || change.finished().contains(attempt)) {
-context.host().remove(held);
-} else if (!won) {
-open(held.queue(), StoredQueue.Transit.NONE);
-}
-}
+    /** Takes the next step for a queue in transit. It blocks. */
+    void apply(HeldQueue held) {
+        StoredQueue.Transit transit = held.queue().definition().transit();
+        long attempt = transit.attempt();
+        if (!context.registry().isWritable()) {
+            return;
+        }
+        Optional<KnownQueue> known =
+                context.definitions()
+                        .inRegistry(held.queue().name())
+                        .filter(one -> one.ids().contains(held.id()));
+        if (known.filter(KnownQueue::provisional).isPresent()) {
+            return;
+        }
+        ReplicaChange change =
+                known.map(one -> one.definition().change()).orElse(ReplicaChange.NONE);
+        boolean staged = transit.stage() == StoredQueue.Transit.Stage.STAGED;
+        boolean won = change.switched() == attempt || change.finished().contains(attempt);
+        if (change.open() == attempt) {
+            if (!isActive.test(attempt)) {
+                report(known.orElseThrow(), state -> state.aborting(attempt));
+            }
+        } else if (staged && won) {
+            open(held.queue(), new StoredQueue.Transit(StoredQueue.Transit.Stage.ARRIVED, attempt));
+        } else if (staged || change.finished().contains(attempt)) {
+            context.host().remove(held);
+        } else if (!won) {
+            open(held.queue(), StoredQueue.Transit.NONE);
+        }
+    }
 
-/** Tells the registry whether the queue at a switched home is the copy. If it is not, its home has lost that. It blocks. */
-void finish(KnownQueue known, LiveQueue served) {
-long attempt = known.definition().change().switched();
-boolean arrived = served.definition().transit().attempt() == attempt;
-report(known, state -> state.ending(attempt, arrived));
-}
+    /**
+     * Tells the registry whether the queue at a switched home is the copy. If it is not, its home
+     * has lost that. It blocks.
+     */
+    void finish(KnownQueue known, LiveQueue served) {
+        long attempt = known.definition().change().switched();
+        boolean arrived = served.definition().transit().attempt() == attempt;
+        report(known, state -> state.ending(attempt, arrived));
+    }
 
-private void open(LiveQueue queue, StoredQueue.Transit transit) {
-queue.changes().mark(transit);
-queue.pins().stay();
-context.shared().definitionChanged(queue.name());
-}
+    private void open(LiveQueue queue, StoredQueue.Transit transit) {
+        queue.changes().mark(transit);
+        queue.pins().stay();
+        context.shared().definitionChanged(queue.name());
+    }
 
-private void report(KnownQueue known, UnaryOperator<ReplicaChange> edit) {
-context.await(context.definitions().maintain(known, present -> present.withChange(edit)));
-}
+    private void report(KnownQueue known, UnaryOperator<ReplicaChange> edit) {
+        context.await(context.definitions().maintain(known, present -> present.withChange(edit)));
+    }
 }

@@ -1,12 +1,12 @@
 package io.mpreg.engine.queue.cluster.send;
 
-import io.mpreg.engine.queue.spi.StoredQueue;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.Ulid;
 import io.mpreg.api.queue.SendReceipt;
 import io.mpreg.engine.cluster.spi.ErrorCodec;
 import io.mpreg.engine.queue.live.LiveQueue;
 import io.mpreg.engine.queue.spi.SendOrigin;
+import io.mpreg.engine.queue.spi.StoredQueue;
 import io.mpreg.engine.queue.state.QueueContents;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -62,7 +62,10 @@ final class SendIntake {
         Map<Ulid, OptionalLong> known;
         try {
             // The replicas know nothing of the sends that the former home has stored.
-known = replicated && queue.definition().transit().equals(StoredQueue.Transit.NONE) ? Map.of() : storedBefore(batch);
+            known =
+                    replicated && queue.definition().transit().equals(StoredQueue.Transit.NONE)
+                            ? Map.of()
+                            : storedBefore(batch);
         } catch (MpregException unreadable) {
             // The sender repeats the batch, and reports the sends as uncertain if that lasts.
             endEpoch(batch);
