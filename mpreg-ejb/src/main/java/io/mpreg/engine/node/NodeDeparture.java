@@ -67,7 +67,7 @@ public final class NodeDeparture {
             serverLeaves = true;
             handOvers++;
         }
-        moveAway();
+        moveAway(true);
     }
 
     /** Undoes {@link #leave}. */
@@ -122,7 +122,7 @@ public final class NodeDeparture {
             handOvers++;
             systems.queues().ownership().drain(true);
         }
-        cluster.workers().execute(this::moveAway);
+        cluster.workers().execute(() -> moveAway(false));
         cluster.workers()
                 .after(
                         GRACE,
@@ -182,7 +182,7 @@ public final class NodeDeparture {
         return queue.ready() + queue.unacknowledged() + queue.delayed() + queue.dead() > 0;
     }
 
-    private void moveAway() {
+    private void moveAway(boolean stops) {
         try {
             systems.federation().ifPresent(links -> links.leaving(true));
             systems.cluster()
@@ -192,7 +192,7 @@ public final class NodeDeparture {
                                 systems.queues().ownership().announceLeaving();
                                 systems.locks().leave();
                                 cluster.await(sessions.drain());
-                                handOver();
+                                handOver(stops);
                             });
         } finally {
             synchronized (this) {
@@ -206,11 +206,14 @@ public final class NodeDeparture {
      * Gives leaderships, queues and durable names to the other members. It blocks for a bounded
      * time.
      */
-    void handOver() {
+    private void handOver(boolean stops) {
         systems.queues().ownership().announceLeaving();
         systems.cache().leave();
         systems.replicas().leave();
-        systems.queues().ownership().handOver();
+        // In a drain the queues leave in the background, and a later stop waits for the rest.
+        if (stops) {
+            systems.queues().ownership().handOver();
+        }
         systems.exchange().leave();
         systems.sharedRegistry().ifPresent(ClusterRegistry::leave);
     }
@@ -220,7 +223,7 @@ public final class NodeDeparture {
         synchronized (this) {
             handOvers++;
         }
-        handOver();
+        handOver(true);
     }
 
     /* A hand-over that is still running would undo it. */

@@ -115,7 +115,9 @@ public interface StreamStore {
      *
      * @param next at least {@link #next}
      */
-    void restartAt(long next, Progress progress);
+    default void restartAt(long next, Progress progress) {
+        throw MpregException.of(ErrorCode.UNAVAILABLE, "this store cannot take a stream over");
+    }
 
     /**
      * Replaces a cursor. A state that still waits for its write is replaced by a later one; each

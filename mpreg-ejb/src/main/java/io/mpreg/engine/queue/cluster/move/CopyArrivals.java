@@ -45,6 +45,10 @@ final class CopyArrivals {
         return active.contains(attempt);
     }
 
+    boolean isIdle() {
+        return active.isEmpty();
+    }
+
     private CompletableFuture<Nothing> receive(Member from, byte[] request) {
         long millis = context.shared().millis();
         return QueueArrivals.whenCurrent(context, () -> store(from, CopyStep.of(request, millis)))

@@ -74,7 +74,7 @@ final class ReplicaChanges {
     /** Looks again at all that has had to wait. */
     void retry() {
         due.addAll(watched);
-        if (!due.isEmpty()) {
+        if (!due.isEmpty() || !arrivals.isIdle()) {
             loop.wake();
         }
     }

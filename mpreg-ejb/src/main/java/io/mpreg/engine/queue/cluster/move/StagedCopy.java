@@ -48,12 +48,15 @@ final class StagedCopy {
 
     private final List<StoredMark> marks = new ArrayList<>();
 
+    private boolean complete;
+
     /** Closes a new, empty queue that is marked as staged. */
     StagedCopy(OwnerContext context, HeldQueue held) {
         this.context = context;
         this.held = held;
         this.queue = held.queue();
         this.store = queue.shared().store;
+        queue.freeze();
         queue.depose(queue.moving());
     }
 
@@ -218,12 +221,16 @@ final class StagedCopy {
                 new QueueContents(messages.stream().filter(Objects::nonNull).toList(), marks);
         CompletableFuture<Void> stored =
                 new QueueClosing(context, held).reopen(definition, contents, end.cursors());
+        complete = true;
         messages.clear();
         return stored;
     }
 
     /** Removes the copy, unless it is complete: then the registry decides. It blocks. */
     void discard() {
+        if (complete) {
+            return;
+        }
         if (context.host().own().find(queue.name()) == queue) {
             messages.stream()
                     .filter(Objects::nonNull)
