@@ -15,7 +15,7 @@ public final class Patience {
     private static final long POLL_MS = 250;
 
     @Option(
-            names = "--timeout",
+            names = "--wait",
             paramLabel = "TIME",
             description = "How long to wait; 10m by default, 0s for not at all.")
     Duration timeout = Duration.ofMinutes(10);

@@ -49,6 +49,21 @@ class HoldSimulationTest {
         SeedRun.all("holds in replicas", SEEDS, (seed, report) -> run(seed, 3, report));
     }
 
+    @Test
+    void eachMessageIsCommittedOnceWhileTheReplicasChange() {
+        SeedRun.all(
+                "holds in changes of replicas",
+                SEEDS,
+                (seed, report) -> {
+                    try (OwnerLab lab = new OwnerLab(seed, "mpreg.queue.replace-after", "0s")) {
+                        Load load = new Load(lab, new SplittableRandom(seed), 1, report);
+                        load.changeReplicas(3);
+                        load.changeReplicas(1);
+                        load.finish();
+                    }
+                });
+    }
+
     private static void run(long seed, int replicas, SeedRun report) {
         try (OwnerLab lab =
                 new OwnerLab(seed, "mpreg.queue.replace-after", replicas == 1 ? "2s" : "0s")) {
@@ -153,6 +168,17 @@ class HoldSimulationTest {
             if (commits) {
                 committed.add(note.delivery.body());
             }
+        }
+
+        void changeReplicas(int replicas) {
+            lab.send(anyNode(), "q", sent, sent + PER_FAULT);
+            sent += PER_FAULT;
+            lab.pass(random.nextInt(200));
+            assertThat(
+                            lab.at(anyNode())
+                                    .configure(QueueSpec.builder("q").replicas(replicas).build())
+                                    .replicas())
+                    .isEqualTo(replicas);
         }
 
         void strike() {

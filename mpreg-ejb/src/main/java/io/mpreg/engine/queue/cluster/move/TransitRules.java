@@ -7,6 +7,8 @@ import io.mpreg.engine.queue.host.HeldQueue;
 import io.mpreg.engine.queue.live.LiveQueue;
 import io.mpreg.engine.queue.spi.StoredQueue;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongPredicate;
 import java.util.function.UnaryOperator;
 
@@ -22,9 +24,25 @@ import java.util.function.UnaryOperator;
  * none of these    serves again, or is merged   is deleted
  * </pre>
  *
- * @param isActive whether this node is sending or receiving the copy of an attempt
+ * <p><b>Threads.</b> Thread-safe.
  */
-record TransitRules(OwnerContext context, LongPredicate isActive) {
+final class TransitRules {
+
+    private final OwnerContext context;
+    private final LongPredicate isActive;
+
+    /** The names whose definitions this node is changing. */
+    private final Set<String> reporting = ConcurrentHashMap.newKeySet();
+
+    /**
+     * Creates the rules.
+     *
+     * @param isActive whether this node is sending or receiving the copy of an attempt
+     */
+    TransitRules(OwnerContext context, LongPredicate isActive) {
+        this.context = context;
+        this.isActive = isActive;
+    }
 
     /** Takes the next step for a queue in transit. It blocks. */
     void apply(HeldQueue held) {
@@ -59,7 +77,7 @@ record TransitRules(OwnerContext context, LongPredicate isActive) {
 
     /**
      * Tells the registry whether the queue at a switched home is the copy. If it is not, its home
-     * has lost that. It blocks.
+     * has lost that.
      */
     void finish(KnownQueue known, LiveQueue served) {
         long attempt = known.definition().change().switched();
@@ -74,6 +92,12 @@ record TransitRules(OwnerContext context, LongPredicate isActive) {
     }
 
     private void report(KnownQueue known, UnaryOperator<ReplicaChange> edit) {
-        context.await(context.definitions().maintain(known, present -> present.withChange(edit)));
+        // After a failure, the next round comes here again.
+        if (reporting.add(known.name())) {
+            var unused =
+                    context.definitions()
+                            .maintain(known, present -> present.withChange(edit))
+                            .whenComplete((changed, failure) -> reporting.remove(known.name()));
+        }
     }
 }
