@@ -30,12 +30,15 @@ class MoveCommandsTest extends ScriptedNode {
     @Test
     void aDrainThatDoesNotEndOrIsResumedFails() {
         replies.addAll(
-                List.of(WAITING, "{'draining':false,'safe':false,'waitsFor':[],'stays':[]}"));
+                List.of(
+                        "{'draining':false,'safe':false,'waitsFor':[],'stays':[]}",
+                        WAITING,
+                        WAITING));
 
-        assertThat(run("node", "drain", "n1", "--yes", "--wait", "0s"))
-                .matches(late -> late.exit() == 1 && late.err().contains("a hold"));
         assertThat(run("node", "drain", "n1", "--yes"))
                 .matches(ended -> ended.exit() == 1 && ended.err().contains("resumed"));
+        assertThat(run("node", "drain", "n1", "--yes", "--wait", "1ms"))
+                .matches(late -> late.exit() == 1 && late.err().contains("a hold"));
     }
 
     @Test

@@ -17,7 +17,7 @@ public final class Patience {
     @Option(
             names = "--wait",
             paramLabel = "TIME",
-            description = "How long to wait; 10m by default, 0s for not at all.")
+            description = "How long to wait; 10m by default.")
     Duration timeout = Duration.ofMinutes(10);
 
     /**

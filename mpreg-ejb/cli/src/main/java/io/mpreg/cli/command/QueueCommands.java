@@ -175,7 +175,8 @@ public final class QueueCommands extends BaseCommand {
             throws InterruptedException {
         String path = path("queues", queue);
         Row change = body(settings);
-        double replicas = change.number("replicas");
+        String asked = settings.getOrDefault("replicas", "").strip();
+        int replicas = asked.matches("\\d") ? Integer.parseInt(asked) : 0;
         if (replicas > 0 && replicas < rest().get(path).row("settings").number("replicas")) {
             confirmation.require(terminal, queue + " will survive the loss of fewer nodes.");
         }
