@@ -36,7 +36,7 @@ expect "only the TLS port leaves a pod" prints '^127\.0\.28\.10:9443( 127\.(1\.2
 expect "a stranger is refused" prints '401$' ask mpreg-0 stranger api/v1/nodes
 expect "the monitor gets the metrics" prints 'mpreg_node_info.*200$' ask mpreg-1 monitor metrics
 expect "the monitor may change nothing" prints '403$' ask mpreg-1 monitor api/v1/queues/x -X PUT --json '{}'
-#expect "the definitions are imported" soon prints '"replicas": ?3.*200$' ask mpreg-1 admin api/v1/queues/declared
+expect "the definitions are imported" soon prints '"replicas": ?3.*200$' ask mpreg-1 admin api/v1/queues/declared
 expect "a new queue takes a message" mpreg mpreg-2 queue send orders replicated
 expect "it has three replicas" prints '"replicas": ?3' ask mpreg-1 admin api/v1/queues/orders
 expect "a queue without replicas is made on mpreg-2" prints '201$' ask mpreg-2 admin api/v1/queues/single -X PUT --json '{"replicas": 1}'

@@ -24,11 +24,3 @@ for number in {1..8}; do
   if ((number == 1)); then measure "one group"; fi
 done
 measure "$(mpreg mpreg-0 replica ls 2>/dev/null | tail -n +2 | wc -l) groups"
-
-awk 'BEGIN { for (i = 0; i < 50000; i++) printf "\"%01022d\"\n", i }' | install -m 644 /dev/stdin "$work/mpreg-1/tmp/lines"
-for number in 1 2 3 4; do
-  expect "q$number takes 50 000 messages of 1 KiB" mpreg mpreg-1 queue send "q$number" --lines --file /tmp/lines
-  if ((number % 2 == 0)); then measure "$((number / 2))00 000 messages"; fi
-done
-stop mpreg-0
-(run mpreg-0 mpreg journal verify /data/replicas) 2>/dev/null

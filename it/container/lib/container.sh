@@ -48,7 +48,8 @@ start() {
   launchers[$1]=$!
 }
 
-process_of() { tr -d ' ' <"/proc/${launchers[$1]}/task/${launchers[$1]}/children"; }
+# The launcher may have an earlier child, which has ended.
+process_of() { awk '{ print $NF }' "/proc/${launchers[$1]}/task/${launchers[$1]}/children"; }
 
 # inside NAME COMMAND...: as docker exec does.
 inside() {
