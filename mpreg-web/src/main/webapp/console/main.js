@@ -3,6 +3,7 @@ import { useResource } from "./api.js";
 import { html, render, useEffect, useErrorBoundary, useState } from "./preact.js";
 import { currentRoute, go, href } from "./route.js";
 import { Notice, onSubmit } from "./ui/parts.js";
+import { Access } from "./views/access.js";
 import { Cache, Region } from "./views/cache.js";
 import { Call, Calls } from "./views/calls.js";
 import { Clients } from "./views/clients.js";
@@ -29,6 +30,7 @@ const PAGES = [
   { page: "locks", title: "Locks", key: "l", View: Locks },
   { page: "cluster", title: "Cluster", key: "n", View: Cluster, Item: Configuration },
   { page: "clients", title: "Clients", key: "s", View: Clients },
+  { page: "access", title: "Access", key: "a", View: Access },
   { page: "events", title: "Events", key: "e", View: Events, Item: Timeline },
   { page: "find", title: "Find", View: Find },
 ];

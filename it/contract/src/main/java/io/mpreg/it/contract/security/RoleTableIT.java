@@ -2,6 +2,7 @@ package io.mpreg.it.contract.security;
 
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.codec.Codecs;
@@ -121,6 +122,37 @@ public class RoleTableIT {
                 .contains("MPREG-1403");
         assertThat(RestClient.send("GET", "/mpreg/metrics", "", "Authorization", viewer).body())
                 .contains("guarded");
+    }
+
+    @Test
+    void rulesAndBlocksActOnOpenConnections() throws Exception {
+        String guest = Users.bearer("guest", 600);
+        try (Protocol session = Users.session(guest)) {
+            session.ok("subscribe", Map.of("subscription", "s", "patterns", List.of("wages.#")));
+            administer("PUT", "/rules/wages", "{'text':'deny all on wages.# to user:guest'}");
+            assertThat(session.push())
+                    .containsEntry("op", "subscription.ended")
+                    .containsEntry("code", "MPREG-1403");
+            administer("PUT", "/users/guest/block", "{}");
+            assertThat(session.closeCode()).isEqualTo(1008);
+            assertThatThrownBy(() -> Users.session(guest))
+                    .hasCauseInstanceOf(WebSocketHandshakeException.class);
+            HttpResponse<String> ticket =
+                    RestClient.send("POST", "/mpreg/api/ticket", "", "Authorization", guest);
+            assertThat(ticket.statusCode()).isEqualTo(403);
+            assertThat(ticket.body()).contains("MPREG-1403", "blocked");
+        } finally {
+            administer("DELETE", "/rules/wages", "");
+            administer("DELETE", "/users/guest/block", "");
+        }
+        Users.session(guest).close();
+    }
+
+    private static void administer(String method, String path, String body) throws Exception {
+        HttpResponse<String> reply =
+                RestClient.send(
+                        method, RestClient.API + path, body, "Authorization", Users.basic("ann"));
+        assertThat(reply.statusCode()).as(reply.body()).isBetween(200, 201);
     }
 
     private static String anonymous() {
