@@ -2,6 +2,8 @@
 # A node's own queues, below mpreg., keep results and messages for absent peers on purpose.
 # A stream's groups may read old messages, so their progress counts and not the age of a message.
 # An OpenTelemetry collector appends _total to the names of buckets.
+# MpregNodeGone lasts for an hour; silence it when you remove a node on purpose.
+# MpregWarningAlert covers the types of alerts that have no warning rule of their own.
 groups:
   - name: mpreg
     rules:
@@ -11,6 +13,12 @@ groups:
         keep_firing_for: 2m
         labels: {severity: critical}
         annotations: {summary: "{{ $labels.instance }} does not answer"}
+      - alert: MpregNodeGone
+        expr: max by (job, node) (last_over_time(mpreg_node_info[1h])) unless on (job, node) (mpreg_node_info or (last_over_time(mpreg_node_info[1h]) and on (job, instance) up))
+        for: 5m
+        keep_firing_for: 2m
+        labels: {severity: critical}
+        annotations: {summary: "Node {{ $labels.node }} has left the service discovery"}
       - alert: MpregClusterSplit
         expr: mpreg_cluster_members{state="alive"} < on (job) group_left count by (job) (mpreg_node_info)
         for: 2m
@@ -18,11 +26,11 @@ groups:
         labels: {severity: critical}
         annotations: {summary: "{{ $labels.instance }} does not see all running nodes"}
       - alert: MpregReplicaMissing
-        expr: mpreg_incomplete_groups > 0
+        expr: max by (job) (mpreg_incomplete_groups) > 0
         for: 5m
         keep_firing_for: 2m
         labels: {severity: warning}
-        annotations: {summary: "{{ $labels.instance }} sees replica groups that lack a current replica"}
+        annotations: {summary: "{{ $value }} replica groups lack a current replica; /mpreg/api/v1/alerts names nodes and queues"}
       - alert: MpregQueueWithoutOwner
         expr: max by (job) (mpreg_ownerless_queues) > 0
         for: 1m
@@ -30,11 +38,65 @@ groups:
         labels: {severity: critical}
         annotations: {summary: "No node serves {{ $value }} queues; /mpreg/api/v1/alerts names them"}
       - alert: MpregCriticalAlert
-        expr: mpreg_alerts{severity="critical"} > 0
+        expr: sum by (job, type) (mpreg_alerts_by_type{severity="critical"}) > 0
         for: 1m
         keep_firing_for: 2m
         labels: {severity: critical}
-        annotations: {summary: "{{ $labels.instance }} has critical alerts; see /mpreg/api/v1/alerts"}
+        annotations: {summary: "Nodes have critical alerts of type {{ $labels.type }}; see /mpreg/api/v1/alerts"}
+      - alert: MpregGroupWithoutLeader
+        expr: max by (job) (mpreg_leaderless_groups) > 0
+        for: 1m
+        keep_firing_for: 2m
+        labels: {severity: critical}
+        annotations: {summary: "{{ $value }} replica groups have no leader; see /mpreg/api/v1/replicas"}
+      - alert: MpregRegistryWithoutLeader
+        expr: max by (job) (mpreg_registry_has_leader) == 0
+        for: 1m
+        keep_firing_for: 2m
+        labels: {severity: critical}
+        annotations: {summary: "The registry has no leader; see /mpreg/api/v1/cluster/registry"}
+      - alert: MpregNodeNotCurrent
+        expr: mpreg_node_current == 0
+        for: 2m
+        keep_firing_for: 2m
+        labels: {severity: warning}
+        annotations: {summary: "{{ $labels.instance }} may miss definitions, and refuses guaranteed messages"}
+      - alert: MpregDiskLow
+        expr: mpreg_disk_free_bytes / mpreg_disk_size_bytes < 0.15
+        for: 5m
+        keep_firing_for: 2m
+        labels: {severity: warning}
+        annotations: {summary: "{{ $labels.instance }} has {{ $value | humanizePercentage }} of its disk left"}
+      - alert: MpregDiskFillsUp
+        expr: predict_linear(mpreg_disk_free_bytes[1h], 4 * 3600) < 0 and mpreg_disk_free_bytes / mpreg_disk_size_bytes < 0.4
+        for: 15m
+        keep_firing_for: 2m
+        labels: {severity: critical}
+        annotations: {summary: "The disk of {{ $labels.instance }} will be full within four hours"}
+      - alert: MpregOutboxStalled
+        expr: max by (job, application) (mpreg_outbox_oldest_seconds) > 300
+        for: 1m
+        keep_firing_for: 2m
+        labels: {severity: warning}
+        annotations: {summary: "A row in the outbox of {{ $labels.application }} has waited {{ $value | humanizeDuration }}"}
+      - alert: MpregOutboxRefused
+        expr: sum by (job, application) (max by (job, application, origin) (mpreg_outbox_rows{state="refused"})) > 0
+        for: 1m
+        keep_firing_for: 2m
+        labels: {severity: warning}
+        annotations: {summary: "The outbox of {{ $labels.application }} has {{ $value }} refused rows; see mpreg outbox ls"}
+      - alert: MpregMonitorUnhealthy
+        expr: max by (job, application, monitor) (mpreg_monitor_status) > 0
+        for: 2m
+        keep_firing_for: 2m
+        labels: {severity: warning}
+        annotations: {summary: "Monitor {{ $labels.monitor }} of {{ $labels.application }} is not healthy; see /mpreg/api/v1/monitors"}
+      - alert: MpregWarningAlert
+        expr: sum by (job, type) (mpreg_alerts_by_type{severity="warning",type!~"queue_age|dead_letters|missed_messages|damaged_files|replica_missing|not_current|memory|storage|undecided_transactions|branch_age|hold_age|schedule_failing|workflow_stuck|outbox_.*|application"}) > 0
+        for: 10m
+        keep_firing_for: 2m
+        labels: {severity: warning}
+        annotations: {summary: "Nodes have warnings of type {{ $labels.type }}; see /mpreg/api/v1/alerts"}
       - alert: MpregQueueStalled
         expr: max by (job, queue) ((mpreg_queue_standstill_seconds or mpreg_queue_oldest_seconds{queue!~"mpreg[.].*"}) unless on (job, instance, queue) mpreg_stream_next_offset) > 300
         for: 5m

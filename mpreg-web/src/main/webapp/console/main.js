@@ -4,6 +4,7 @@ import { html, render, useEffect, useErrorBoundary, useState } from "./preact.js
 import { currentRoute, go, href } from "./route.js";
 import { Notice, onSubmit } from "./ui/parts.js";
 import { Access } from "./views/access.js";
+import { Applications } from "./views/applications.js";
 import { Cache, Region } from "./views/cache.js";
 import { Call, Calls } from "./views/calls.js";
 import { Clients } from "./views/clients.js";
@@ -28,6 +29,7 @@ const PAGES = [
   { page: "cache", title: "Cache", key: "c", View: Cache, Item: Region },
   { page: "schedules", title: "Schedules", key: "h", View: Schedules, Item: Schedule },
   { page: "locks", title: "Locks", key: "l", View: Locks },
+  { page: "applications", title: "Applications", key: "p", View: Applications },
   { page: "cluster", title: "Cluster", key: "n", View: Cluster, Item: Configuration },
   { page: "clients", title: "Clients", key: "s", View: Clients },
   { page: "access", title: "Access", key: "a", View: Access },

@@ -14,6 +14,8 @@ function remedy({ alert, subjectKind, subject }) {
   if (alert === "workflow_stuck") return href("workflows", "", { stuck: true });
   const pages = {
     queue: href("queues", subject),
+    monitor: href("applications"),
+    outbox: href("applications"),
     transactions: href("clients"),
     system: href("events", "", { system: subject, failed: alert === "error_rate" }),
   };

@@ -10,6 +10,7 @@ import io.mpreg.api.cdi.config.ApplicationSettings;
 import io.mpreg.api.cdi.definition.DefinitionErrors;
 import io.mpreg.api.cdi.method.ObservedCalls;
 import io.mpreg.api.cdi.method.ServedMethods;
+import io.mpreg.api.cdi.monitor.MonitorBeans;
 import io.mpreg.api.cdi.node.Application;
 import io.mpreg.api.cdi.node.NodeTracker;
 import io.mpreg.api.cdi.security.MethodGuard;
@@ -72,6 +73,7 @@ public class MpregExtension implements Extension {
     private final ServedMethods methods;
     private final CacheMethods cacheMethods = new CacheMethods();
     private final DeclaredRegions declaredRegions = new DeclaredRegions();
+    private final MonitorBeans monitors = new MonitorBeans();
     private final CacheCalls cacheCalls;
     private final ServiceInjectionPoints services;
     private final RegionInjectionPoints regions;
@@ -110,6 +112,7 @@ public class MpregExtension implements Extension {
 
     void bean(@Observes ProcessManagedBean<?> bean) {
         methods.inspect(bean.getBean(), bean.getAnnotatedBeanClass());
+        monitors.inspect(bean.getBean());
         cacheMethods.inspect(bean.getAnnotatedBeanClass());
         declaredRegions.inspect(bean.getAnnotatedBeanClass());
     }
@@ -239,6 +242,7 @@ public class MpregExtension implements Extension {
             transactions.start(methods.consumerTransactions());
             node.regions().start();
             methods.start(manager, node);
+            monitors.start(manager, node);
         } catch (MpregConfigException e) {
             LOG.log(System.Logger.Level.ERROR, "MPREG is unavailable: {0}", e.toString());
         }
@@ -247,6 +251,7 @@ public class MpregExtension implements Extension {
     private boolean isUsed() {
         return used.get()
                 || !methods.isEmpty()
+                || !monitors.isEmpty()
                 || !cacheMethods.isEmpty()
                 || !declaredRegions.specs().isEmpty()
                 || !services.isEmpty()
@@ -266,6 +271,7 @@ public class MpregExtension implements Extension {
     private void stop() {
         if (stopped.compareAndSet(false, true)) {
             client.locks().resign();
+            monitors.stop();
             methods.stop(node);
             transactions.stop();
         }

@@ -17,12 +17,19 @@ import io.mpreg.api.monitor.TimelineKey;
 import io.mpreg.client.connection.Connection;
 import io.mpreg.wire.form.Nothing;
 import io.mpreg.wire.monitor.MonitorForms;
+import io.mpreg.wire.monitor.MonitorReport;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
 /** The monitor over a connection. */
-public record RemoteMonitor(Connection connection) implements MonitorClient {
+public record RemoteMonitor(Connection connection)
+        implements MonitorClient, MonitorReport.Receiver {
+
+    @Override
+    public Optional<MonitorReport.Retry> report(MonitorReport report) {
+        return connection.call(MonitorForms.APPLICATION_REPORT, report);
+    }
 
     @Override
     public ClusterAnswer<MonitorEvent> timeline(TimelineKey key, String id) {

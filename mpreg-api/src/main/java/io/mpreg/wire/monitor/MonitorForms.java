@@ -139,6 +139,12 @@ public final class MonitorForms {
                                     .as("metrics", FIGURES)
                                     .build()));
 
+    public static final Operation<MonitorReport, Optional<MonitorReport.Retry>> APPLICATION_REPORT =
+            Operation.of(
+                    "monitor.report",
+                    Form.of(MonitorReport.class),
+                    Form.of(MonitorReport.Retry.class).optional().in("retry"));
+
     public static final Operation<Requests, List<RecentRequest>> REQUESTS =
             Operation.of(
                     "transport.requests",

@@ -6,6 +6,8 @@ import io.mpreg.api.Guarantee;
 import io.mpreg.api.stream.StreamPosition;
 import io.mpreg.cli.access.RuleCommands;
 import io.mpreg.cli.access.UserCommands;
+import io.mpreg.cli.application.ApplicationMonitorCommands;
+import io.mpreg.cli.application.OutboxCommands;
 import io.mpreg.cli.command.BenchCommand;
 import io.mpreg.cli.command.CacheCommands;
 import io.mpreg.cli.command.CallCommand;
@@ -169,6 +171,8 @@ public final class Main {
                 .addSubcommand(queue)
                 .addSubcommand(new CacheCommands(connector))
                 .addSubcommand(new LockCommands(connector))
+                .addSubcommand(new OutboxCommands(connector))
+                .addSubcommand(new ApplicationMonitorCommands(connector))
                 .addSubcommand(new CounterCommands(connector))
                 .addSubcommand(new ScheduleCommands(connector))
                 .addSubcommand(new TopCommand(connector));

@@ -111,7 +111,20 @@ public enum AlertType {
             Unit.SECONDS,
             1,
             600,
-            "Request '{subject}' has needed an operator for {value}");
+            "Request '{subject}' has needed an operator for {value}"),
+    OUTBOX_AGE(
+            "outbox",
+            Unit.SECONDS,
+            300,
+            1800,
+            "The oldest row in the outbox of '{subject}' has waited {value}"),
+    OUTBOX_REFUSED(
+            "outbox",
+            Unit.COUNT,
+            1,
+            100,
+            "The number of refused rows in the outbox of '{subject}' is {value}"),
+    APPLICATION("monitor", Unit.COUNT, 1, 2, "Monitor '{subject}' is not healthy");
 
     /** The unit of a value and its thresholds. */
     public enum Unit {
@@ -148,6 +161,7 @@ public enum AlertType {
      */
     boolean isOutage(double value) {
         return this == LINK_DOWN
+                || this == APPLICATION
                 || this == MEMBER_MISSING
                 || this == LEADER_MISSING
                 || this == REGISTRY_LEADER_MISSING

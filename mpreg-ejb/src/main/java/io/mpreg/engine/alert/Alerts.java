@@ -7,7 +7,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -16,6 +15,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -54,6 +54,8 @@ public final class Alerts {
 
     private record Reading(double value, String names) {}
 
+    private static final Duration FOREVER = Duration.ofNanos(Long.MAX_VALUE);
+
     private final AlertSettings settings;
     private final String node;
     private final Clock clock;
@@ -91,7 +93,12 @@ public final class Alerts {
 
     /** Adds a source of subjects with a fault. The value is the time since it first named them. */
     public void watchDuration(AlertType type, Supplier<List<String>> faulty) {
-        watchDuration(type, faulty, Duration.ofNanos(Long.MAX_VALUE));
+        watchDuration(type, faulty, FOREVER);
+    }
+
+    /** Adds a source of subjects with a fault, each with the names of the parts at fault. */
+    public void watchNamed(AlertType type, Supplier<Map<String, String>> faulty) {
+        watchNamed(type, faulty, FOREVER);
     }
 
     /**
@@ -99,17 +106,32 @@ public final class Alerts {
      * limit.
      */
     public void watchDuration(AlertType type, Supplier<List<String>> faulty, Duration limit) {
+        watchNamed(
+                type,
+                () ->
+                        faulty.get().stream()
+                                .distinct()
+                                .collect(Collectors.toMap(subject -> subject, subject -> "")),
+                limit);
+    }
+
+    private void watchNamed(AlertType type, Supplier<Map<String, String>> faulty, Duration limit) {
         Map<String, Long> starts = new HashMap<>();
         watch(
                 readings -> {
                     long now = clock.nanos();
-                    Set<String> subjects = new HashSet<>(faulty.get());
+                    Map<String, String> names = faulty.get();
+                    Set<String> subjects = names.keySet();
                     starts.keySet().retainAll(subjects);
                     subjects.forEach(subject -> starts.putIfAbsent(subject, now));
                     starts.forEach(
                             (subject, since) -> {
                                 if (now - since < limit.toNanos()) {
-                                    readings.add(type, subject, (now - since) / 1e9);
+                                    readings.add(
+                                            type,
+                                            subject,
+                                            (now - since) / 1e9,
+                                            names.getOrDefault(subject, ""));
                                 }
                             });
                 });

@@ -80,6 +80,8 @@ public enum Metric {
     CONNECTION_BYTES(Type.COUNTER, "Traffic of connections", "kind", "direction"),
     JOURNAL_FORCE_SECONDS(Type.HISTOGRAM, "Time to force the journal to disk"),
     JOURNAL_BYTES(Type.GAUGE, "Size of the journal on disk"),
+    DISK_FREE_BYTES(Type.GAUGE, "Space that the node can still use on the disk of its data"),
+    DISK_SIZE_BYTES(Type.GAUGE, "Used and usable space of that disk"),
     MEMORY_BYTES(Type.GAUGE, "Used part of the memory budget", "use"),
     MEMORY_LIMIT_BYTES(Type.GAUGE, "Size of the memory budget"),
     CLUSTER_MEMBERS(Type.GAUGE, "Members that this node sees", "state"),
@@ -94,6 +96,7 @@ public enum Metric {
     OWNERLESS_QUEUES(Type.GAUGE, "Queues that no member owns or leads"),
     LEADERLESS_GROUPS(Type.GAUGE, "Replica groups in use without a leader"),
     INCOMPLETE_GROUPS(Type.GAUGE, "Replica groups in use that lack a current replica"),
+    REPLICAS_BEHIND(Type.GAUGE, "Replicas on a node that are silent or catching up", "holder"),
     LINK_UP(Type.GAUGE, "1 while the link to another cluster is up", "cluster", "remote_cluster"),
     LINK_SECONDS(
             Type.HISTOGRAM,
@@ -103,8 +106,19 @@ public enum Metric {
     TRANSACTIONS_UNDECIDED(Type.GAUGE, "Prepared transactions that wait for an operator"),
     TRANSACTIONS_BRANCHES(Type.GAUGE, "Prepared branches that wait for their transaction manager"),
     TRANSACTIONS_OLDEST_BRANCH_SECONDS(Type.GAUGE, "Age of the oldest prepared branch"),
+    OUTBOX_ROWS(Type.GAUGE, "Rows in an outbox", "application", "origin", "state"),
+    OUTBOX_OLDEST_SECONDS(Type.GAUGE, "Age of the oldest waiting row of an outbox", "application"),
+    MONITOR_STATUS(
+            Type.GAUGE,
+            "0 if a monitor is healthy, 1 if degraded, 2 if critical",
+            "application",
+            "monitor"),
+    MONITOR_VALUE(
+            Type.GAUGE, "A value of an application's monitor", "application", "monitor", "name"),
+    MONITOR_REFUSED(Type.COUNTER, "Reports of monitors for which the node had no room"),
     DENIED(Type.COUNTER, "Requests and connections denied", "action"),
     ALERTS(Type.GAUGE, "Active alerts", "severity"),
+    ALERTS_BY_TYPE(Type.GAUGE, "Active alerts of a type", "type", "severity"),
     OPERATIONS(Type.COUNTER, "Operations of a system", "system", "outcome"),
     NODE_INFO(Type.GAUGE, "Always 1", "node", "cluster", "version");
 
@@ -136,7 +150,7 @@ public enum Metric {
 
     /**
      * Returns the names of the labels. Only the first can have many values, apart from {@code
-     * group}, which its source bounds.
+     * group} and the labels of applications' monitors, which their sources bound.
      */
     public List<String> labels() {
         return labels;

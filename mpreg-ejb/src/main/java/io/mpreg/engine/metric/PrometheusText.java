@@ -67,7 +67,7 @@ public final class PrometheusText {
             out.append('{').append(labels).append('}');
         }
         out.append(' ');
-        if (value == Math.rint(value)) {
+        if (value == Math.rint(value) && Math.abs(value) < Long.MAX_VALUE) {
             out.append((long) value);
         } else {
             out.append(value);

@@ -52,6 +52,7 @@ public final class NodeMonitor implements Monitor, AutoCloseable {
     private final Activities activities = new Activities();
     private final PairFinder pairs;
     private final Alerts alerts;
+    private final ApplicationReports applications;
     private final Clock wall;
     private final long startedAt;
     private @Nullable HybridClock order;
@@ -73,6 +74,8 @@ public final class NodeMonitor implements Monitor, AutoCloseable {
         this.alerts = new Alerts(settings.alerts(), node.node(), wall, ulids);
         this.client = new MonitorReader(this, node);
         alerts.watch(client::measure);
+        this.applications = new ApplicationReports(wall, ulids);
+        alerts.watch(applications::measure);
         this.timer = timers.upkeep(settings.interval(), this::rotate);
     }
 
@@ -189,6 +192,10 @@ public final class NodeMonitor implements Monitor, AutoCloseable {
 
     public Alerts alerts() {
         return alerts;
+    }
+
+    public ApplicationReports applications() {
+        return applications;
     }
 
     public Activities activities() {

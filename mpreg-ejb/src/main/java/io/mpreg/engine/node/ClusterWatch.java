@@ -124,5 +124,8 @@ final class ClusterWatch {
         out.value(Metric.OWNERLESS_QUEUES, systems.queues().ownership().ownerless().size());
         out.value(Metric.LEADERLESS_GROUPS, systems.replicas().leaderless().size());
         out.value(Metric.INCOMPLETE_GROUPS, systems.replicas().incomplete().size());
+        systems.replicas().inUse().stream()
+                .flatMap(group -> group.behind().stream())
+                .forEach(holder -> out.value(Metric.REPLICAS_BEHIND, 1, holder));
     }
 }

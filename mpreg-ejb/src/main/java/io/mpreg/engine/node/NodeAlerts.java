@@ -5,6 +5,7 @@ import io.mpreg.api.Headers;
 import io.mpreg.api.Payload;
 import io.mpreg.api.Priority;
 import io.mpreg.api.monitor.Alert;
+import io.mpreg.api.replica.ReplicaGroup;
 import io.mpreg.engine.alert.AlertType;
 import io.mpreg.engine.alert.Alerts;
 import io.mpreg.engine.alert.CounterGrowth;
@@ -12,6 +13,7 @@ import io.mpreg.engine.alert.StreamWatch;
 import io.mpreg.engine.journal.spi.JournalState;
 import io.mpreg.engine.memory.MemoryBudget;
 import io.mpreg.engine.metric.Metric;
+import io.mpreg.engine.metric.MetricSink;
 import io.mpreg.engine.queue.spi.QueueGauges;
 import io.mpreg.engine.route.MessageKind;
 import io.mpreg.engine.time.Timers;
@@ -25,6 +27,7 @@ import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.RejectedExecutionException;
 import org.jspecify.annotations.Nullable;
@@ -37,12 +40,28 @@ final class NodeAlerts implements AutoCloseable {
 
     private static final Logger LOG = System.getLogger(NodeAlerts.class.getName());
 
+    private static final int MAX_NAMED_QUEUES = 5;
+
+    private record Disk(long used, long free) {
+        long size() {
+            return used + free;
+        }
+
+        double usage() {
+            return used <= 0 ? 0 : used / (double) size();
+        }
+    }
+
     private final Systems systems;
     private final Duration interval;
     private final File data;
     private final CounterGrowth deadLetters = new CounterGrowth();
     private final Map<String, StreamWatch> streams = new HashMap<>();
     private long refusals;
+
+    /** The last measurement, because a source of metrics must not wait for the disk. */
+    private volatile Disk disk = new Disk(0, 0);
+
     private volatile Timers.@Nullable Timer timer;
     private volatile boolean closed;
 
@@ -53,22 +72,59 @@ final class NodeAlerts implements AutoCloseable {
         Alerts alerts = systems.monitor().alerts();
         alerts.watch(this::measureQueues);
         alerts.watch(this::measureNode);
-        alerts.watchDuration(AlertType.LEADER_MISSING, systems.replicas()::leaderless);
-        alerts.watchDuration(AlertType.REPLICA_MISSING, systems.replicas()::incomplete);
+        alerts.watchNamed(
+                AlertType.LEADER_MISSING, () -> describe(systems.replicas().leaderless()));
+        alerts.watchNamed(
+                AlertType.REPLICA_MISSING, () -> describe(systems.replicas().incomplete()));
         alerts.watchDuration(AlertType.SCHEDULE_FAILING, systems.schedules()::failing);
         alerts.watchDuration(AlertType.WORKFLOW_STUCK, systems.rpc()::stuckRequests);
         alerts.reportTo(this::report);
-        for (Alert.Severity severity : Alert.Severity.values()) {
-            systems.metrics()
-                    .add(out -> out.value(Metric.ALERTS, count(severity), severity.label()));
-        }
+        systems.metrics().add(this::reportMetrics);
+        measureDisk();
         reviewLater();
     }
 
-    private long count(Alert.Severity severity) {
-        return systems.monitor().alerts().active().stream()
-                .filter(alert -> alert.severity() == severity)
-                .count();
+    private void reportMetrics(MetricSink out) {
+        for (Alert.Severity severity : Alert.Severity.values()) {
+            out.value(Metric.ALERTS, 0, severity.label());
+        }
+        for (Alert alert : systems.monitor().alerts().active()) {
+            out.value(Metric.ALERTS, 1, alert.severity().label());
+            out.value(Metric.ALERTS_BY_TYPE, 1, alert.type(), alert.severity().label());
+        }
+        Disk last = disk;
+        if (last.size() > 0) {
+            out.value(Metric.DISK_FREE_BYTES, last.free);
+            out.value(Metric.DISK_SIZE_BYTES, last.size());
+        }
+    }
+
+    /**
+     * Returns the nodes at fault and the queues of some groups. Everybody who sees the health reads
+     * these texts, so a secured node only counts the queues.
+     */
+    private Map<String, String> describe(List<String> groups) {
+        Map<String, String> texts = new HashMap<>();
+        if (!groups.isEmpty()) {
+            boolean secured = systems.settings().gate().access().secured();
+            systems.replicas().inUse().stream()
+                    .filter(group -> groups.contains(group.id()))
+                    .forEach(group -> texts.put(group.id(), describe(group, secured)));
+        }
+        return texts;
+    }
+
+    static String describe(ReplicaGroup group, boolean countsQueues) {
+        List<String> queues = group.queues();
+        int named = countsQueues ? 0 : Math.min(queues.size(), MAX_NAMED_QUEUES);
+        return (group.behind().isEmpty()
+                        ? "it has " + group.nodes().size() + " of " + group.size() + " replicas"
+                        : "silent or catching up on " + String.join(", ", group.behind()))
+                + "; queues: "
+                + (named == 0 ? queues.size() : String.join(", ", queues.subList(0, named)))
+                + (named > 0 && named < queues.size()
+                        ? " and " + (queues.size() - named) + " more"
+                        : "");
     }
 
     private void reviewLater() {
@@ -120,7 +176,11 @@ final class NodeAlerts implements AutoCloseable {
                     // So does a persistent name, but a full one refuses publications.
                     if (!name.startsWith(TopicName.CONTROL_PREFIX)
                             || systems.queues().isHalfFullName(name)) {
-                        readings.add(AlertType.QUEUE_AGE, name, waited);
+                        readings.add(
+                                AlertType.QUEUE_AGE,
+                                name,
+                                waited,
+                                queue.paused() ? "the queue is paused" : "");
                     }
                     if (queue.held() > 0) {
                         readings.add(AlertType.HOLD_AGE, name, queue.oldestHoldMs() / 1e3);
@@ -156,6 +216,7 @@ final class NodeAlerts implements AutoCloseable {
 
     private void measureNode(Alerts.Readings readings) {
         String node = systems.info().node();
+        measureDisk();
         MemoryBudget memory = systems.memory();
         long before = refusals;
         refusals = memory.refused();
@@ -174,12 +235,11 @@ final class NodeAlerts implements AutoCloseable {
                                 readings.add(
                                         AlertType.STORAGE,
                                         node,
-                                        journal.state() == JournalState.OK ? diskUsage() : 1));
+                                        journal.state() == JournalState.OK ? disk.usage() : 1));
     }
 
-    private double diskUsage() {
-        long used = data.getTotalSpace() - data.getFreeSpace();
-        return used <= 0 ? 0 : used / ((double) used + data.getUsableSpace());
+    private void measureDisk() {
+        disk = new Disk(data.getTotalSpace() - data.getFreeSpace(), data.getUsableSpace());
     }
 
     private void report(Alert alert, boolean resolved) {

@@ -39,6 +39,7 @@ final class SystemMetrics {
         metrics.add(systems.exchange()::report);
         metrics.add(systems.rpc()::report);
         metrics.add(systems.monitor()::reportOperations);
+        metrics.add(systems.monitor().applications()::report);
         metrics.add(sessions::report);
         metrics.add(
                 out ->

@@ -21,8 +21,12 @@ import io.mpreg.engine.cluster.spi.MemberQuestion;
 import io.mpreg.engine.gate.Action;
 import io.mpreg.engine.gate.DataSources;
 import io.mpreg.engine.gate.Permissions;
+import io.mpreg.engine.monitor.ApplicationReports;
+import io.mpreg.engine.monitor.NodeMonitor;
 import io.mpreg.engine.monitor.PairReading;
 import io.mpreg.wire.form.Nothing;
+import io.mpreg.wire.monitor.MonitorForms;
+import io.mpreg.wire.monitor.MonitorReport;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -35,19 +39,21 @@ import java.util.stream.Stream;
  * The monitor API of one caller: it authorizes a question, asks the members and merges their
  * answers.
  */
-final class ClusterMonitor implements MonitorClient {
+final class ClusterMonitor implements MonitorClient, MonitorReport.Receiver {
 
     private final MonitorClient local;
+    private final ApplicationReports applications;
     private final Questions questions;
     private final Timelines timelines;
     private final Permissions permissions;
 
     ClusterMonitor(
-            MonitorClient local,
+            NodeMonitor monitor,
             Questions questions,
             Timelines timelines,
             Permissions permissions) {
-        this.local = local;
+        this.local = monitor.client();
+        this.applications = monitor.applications();
         this.questions = questions;
         this.timelines = timelines;
         this.permissions = permissions;
@@ -183,6 +189,12 @@ final class ClusterMonitor implements MonitorClient {
         // The answer must not tell whether another user's session exists.
         authorize(Permissions.OTHERS);
         throw answers.notFound("session", session.get());
+    }
+
+    @Override
+    public Optional<MonitorReport.Retry> report(MonitorReport report) {
+        permissions.authorize(Action.REGISTER, MonitorForms.APPLICATION_REPORT.name());
+        return applications.take(permissions.caller().owner(), report);
     }
 
     private void authorize(String operation) {

@@ -73,7 +73,7 @@ public final class MonitorQueries {
 
     /** Returns the monitor as a caller sees it. */
     public MonitorClient client(Permissions permissions) {
-        return new ClusterMonitor(monitor.client(), questions, timelines, permissions);
+        return new ClusterMonitor(monitor, questions, timelines, permissions);
     }
 
     public Timelines timelines() {

@@ -1,9 +1,11 @@
 package io.mpreg.engine.metric;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.mpreg.wire.Fields;
 import io.mpreg.wire.json.Json;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -11,9 +13,11 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -37,6 +41,35 @@ class MonitoringFilesTest {
                                 .flatMap(panel -> panel.objects("targets").stream()))
                 .hasSizeGreaterThan(10)
                 .allSatisfy(target -> check(target.text("expr")));
+        assertThat(dashboard.object("templating").objects("list"))
+                .filteredOn(variable -> variable.text("type").equals("query"))
+                .hasSize(2)
+                .allSatisfy(variable -> check(variable.text("query")));
+    }
+
+    @Test
+    void theRulesFireWhenTheyShould(@TempDir Path folder) throws Exception {
+        assumeTrue(
+                System.getenv("CI") != null
+                        || Stream.of(System.getenv("PATH").split(File.pathSeparator, -1))
+                                .anyMatch(path -> new File(path, "promtool").canExecute()),
+                "promtool is not installed");
+        Path output = folder.resolve("output.txt");
+        Process promtool =
+                new ProcessBuilder(
+                                "promtool",
+                                "test",
+                                "rules",
+                                "../liberty-config/src/test/monitoring/rules-test.yml")
+                        .redirectErrorStream(true)
+                        .redirectOutput(output.toFile())
+                        .start();
+        try {
+            assertThat(promtool.waitFor(2, TimeUnit.MINUTES)).isTrue();
+            assertThat(promtool.exitValue()).as(Files.readString(output)).isZero();
+        } finally {
+            promtool.destroy();
+        }
     }
 
     @Test

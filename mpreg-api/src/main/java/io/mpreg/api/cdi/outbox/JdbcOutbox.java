@@ -6,6 +6,7 @@ import io.mpreg.api.MpregTimeoutException;
 import io.mpreg.api.MpregUnavailableException;
 import io.mpreg.api.Ulid;
 import io.mpreg.api.cdi.config.TransactionSettings;
+import io.mpreg.api.cdi.monitor.MonitorLoop;
 import io.mpreg.api.cdi.node.Application;
 import io.mpreg.api.cdi.node.NodeTracker;
 import io.mpreg.api.queue.Delivery;
@@ -38,6 +39,7 @@ public final class JdbcOutbox {
     private final InboxTable inbox;
     private final OutboxRelay relay;
     private final RelayLoop loop;
+    private final MonitorLoop monitor;
     private final AtomicBoolean running = new AtomicBoolean();
 
     /**
@@ -68,6 +70,7 @@ public final class JdbcOutbox {
                         new EnlistmentCheck(inbox, application.context(), trial)::isOutsideJta);
         this.relay = new OutboxRelay(database, table, threads::millis);
         this.loop = new RelayLoop(application.context(), this::step);
+        this.monitor = MonitorLoop.of(node, "outbox", new OutboxMonitor(database, table));
         this.nextRelease = threads.millis();
         this.nextPurge = nextRelease;
         this.nextCount = nextRelease + HOUSEKEEPING_MS;
@@ -83,12 +86,14 @@ public final class JdbcOutbox {
     public void start() {
         if (running.compareAndSet(false, true)) {
             runApart(loop);
+            monitor.start();
         }
     }
 
     /** Stops the relay. Later rows wait for the next start, or for another server. */
     public void stop() {
         if (running.getAndSet(true)) {
+            monitor.stop();
             loop.stop();
         }
     }

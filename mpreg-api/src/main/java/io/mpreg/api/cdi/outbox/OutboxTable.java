@@ -256,6 +256,11 @@ record OutboxTable(RowOwner owner, InstantSource clock, Duration takeover) {
         }
     }
 
+    /** Lets refused rows go again; each list has the sequence number of one. */
+    void clearRefusals(Connection connection, List<List<Long>> rows) throws SQLException {
+        batch(connection, "UPDATE MPREG_OUTBOX SET REFUSAL = NULL WHERE SEQ = ?", rows);
+    }
+
     /**
      * Counts the rows of any writer that are refused, or that nobody has relayed in twice the
      * takeover time.

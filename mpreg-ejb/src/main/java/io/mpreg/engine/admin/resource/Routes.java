@@ -1,6 +1,7 @@
 package io.mpreg.engine.admin.resource;
 
 import io.mpreg.engine.admin.access.AccessResource;
+import io.mpreg.engine.admin.application.ApplicationResource;
 import io.mpreg.engine.admin.inquiry.Inquiry;
 import io.mpreg.engine.admin.inquiry.MemberSteps;
 import io.mpreg.engine.admin.inquiry.MetricHistory;
@@ -62,6 +63,7 @@ public final class Routes {
         EventResource events = new EventResource(platform.clock());
         table.add("GET /health", health::ofCluster);
         table.add("GET /alerts", EventResource::alerts);
+        ApplicationResource.addTo(table, steps);
         table.add("GET /timeline", EventResource::timeline);
         table.add("GET /events", events::search);
         table.add("GET /pairs", EventResource::pairs);

@@ -7,9 +7,11 @@ import static io.mpreg.engine.session.core.Threading.WORKER;
 
 import io.mpreg.api.monitor.MonitorClient;
 import io.mpreg.api.monitor.RecentRequest;
+import io.mpreg.engine.gate.Action;
 import io.mpreg.engine.session.core.OperationContext;
 import io.mpreg.engine.session.core.OperationRows;
 import io.mpreg.wire.monitor.MonitorForms;
+import io.mpreg.wire.monitor.MonitorReport;
 import java.util.List;
 import java.util.Optional;
 
@@ -37,6 +39,11 @@ public final class MonitorOperations {
                 (monitor, of) -> monitor.active(of.system(), of.limit()));
         rows.add(MonitorForms.ALERTS, MONITOR, WORKER, (monitor, none) -> monitor.alerts());
         rows.add(MonitorForms.MEMBERS, MONITOR, WORKER, (monitor, none) -> monitor.members());
+        rows.add(
+                MonitorForms.APPLICATION_REPORT,
+                Action.REGISTER,
+                WORKER,
+                (monitor, report) -> ((MonitorReport.Receiver) monitor).report(report));
         all.breaker(ALWAYS)
                 .add(MonitorForms.REQUESTS, MONITOR, WORKER, MonitorOperations::requests);
     }

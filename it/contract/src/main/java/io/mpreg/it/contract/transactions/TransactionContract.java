@@ -13,6 +13,7 @@ import io.mpreg.api.queue.QueueSettings;
 import io.mpreg.api.queue.QueueSpec;
 import io.mpreg.api.stream.StreamMessage;
 import io.mpreg.api.stream.StreamPosition;
+import io.mpreg.it.contract.Node;
 import io.mpreg.it.probe.transactions.Script;
 import java.time.Duration;
 import java.util.List;
@@ -69,6 +70,19 @@ public abstract class TransactionContract extends NodeFixture {
                                     .containsExactlyInAnyOrderElementsOf(Receivers.EVERYTHING));
             assertThat(database.rows(id + by)).isOne();
         }
+    }
+
+    @Test
+    void theNodeHasTheMonitorsOfTheApplication() {
+        boolean outbox = !getClass().getSimpleName().endsWith("PreparedIT");
+        eventually(
+                () -> {
+                    String metrics = Node.get("/mpreg/metrics");
+                    assertThat(metrics).contains("monitor=\"TillMonitor\",name=\"coins\"} 7");
+                    if (outbox) {
+                        assertThat(metrics).contains("monitor=\"outbox\"} 0", "state=\"refused\"}");
+                    }
+                });
     }
 
     @Test

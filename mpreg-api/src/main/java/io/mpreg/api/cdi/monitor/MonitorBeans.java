@@ -1,0 +1,63 @@
+package io.mpreg.api.cdi.monitor;
+
+import io.mpreg.api.cdi.bean.BeanInvoker;
+import io.mpreg.api.cdi.bean.RequestScope;
+import io.mpreg.api.cdi.node.NodeTracker;
+import io.mpreg.api.monitor.ApplicationMonitor;
+import io.mpreg.api.monitor.MonitorReading;
+import jakarta.enterprise.inject.spi.Bean;
+import jakarta.enterprise.inject.spi.BeanManager;
+import java.lang.reflect.Method;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CopyOnWriteArrayList;
+
+/**
+ * The beans of an application that are monitors.
+ *
+ * <p><b>Threads.</b> Thread-safe.
+ */
+public final class MonitorBeans {
+
+    private static final Method READ = ApplicationMonitor.class.getMethods()[0];
+
+    private final List<Bean<?>> beans = new CopyOnWriteArrayList<>();
+    private final List<Runnable> ends = new CopyOnWriteArrayList<>();
+
+    /** Notes a bean if it is a monitor. */
+    public void inspect(Bean<?> bean) {
+        if (bean.getTypes().contains(ApplicationMonitor.class)) {
+            beans.add(bean);
+        }
+    }
+
+    public boolean isEmpty() {
+        return beans.isEmpty();
+    }
+
+    /** Begins to read the monitors. */
+    public void start(BeanManager manager, NodeTracker node) {
+        for (Bean<?> bean : beans) {
+            BeanInvoker invoker =
+                    BeanInvoker.of(manager, bean, READ, new RequestScope(manager)).orElseThrow();
+            MonitorLoop loop = MonitorLoop.of(node, name(bean), () -> read(invoker));
+            ends.add(loop::stop);
+            ends.add(invoker::close);
+            loop.start();
+        }
+    }
+
+    private static MonitorReading read(BeanInvoker invoker) throws Exception {
+        return (MonitorReading) Objects.requireNonNull(invoker.call(), "read() returned null");
+    }
+
+    private static String name(Bean<?> bean) {
+        return Objects.requireNonNullElse(bean.getName(), bean.getBeanClass().getSimpleName());
+    }
+
+    /** Withdraws the monitors, and destroys the dependent ones. */
+    public void stop() {
+        ends.forEach(Runnable::run);
+        ends.clear();
+    }
+}

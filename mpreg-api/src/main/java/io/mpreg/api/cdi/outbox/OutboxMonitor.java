@@ -1,0 +1,155 @@
+package io.mpreg.api.cdi.outbox;
+
+import io.mpreg.api.Ulid;
+import io.mpreg.api.cdi.monitor.MonitorLoop;
+import io.mpreg.api.monitor.MonitorReading;
+import io.mpreg.wire.monitor.MonitorReport.Retry;
+import io.mpreg.wire.monitor.OutboxState;
+import io.mpreg.wire.monitor.OutboxState.Origin;
+import io.mpreg.wire.monitor.OutboxState.RefusedRow;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The monitor of an application's rows in the outbox, which also carries out an operator's retries.
+ * A database that fails leaves the last figures in place, so that their alerts last.
+ *
+ * <p><b>Threads.</b> One reading at a time; the other methods are thread-safe.
+ */
+final class OutboxMonitor implements MonitorLoop.Source {
+
+    private static final String OWN = " FROM MPREG_OUTBOX WHERE APPLICATION = ? AND REFUSAL IS ";
+    private static final String FURTHER_ORIGINS = "(other)";
+
+    private final Database database;
+    private final OutboxTable table;
+    private volatile @Nullable OutboxState state;
+    private volatile @Nullable Retry wanted;
+    private String retried = "";
+
+    OutboxMonitor(Database database, OutboxTable table) {
+        this.database = database;
+        this.table = table;
+    }
+
+    @Override
+    public Optional<OutboxState> outbox() {
+        return Optional.ofNullable(state);
+    }
+
+    @Override
+    public void retry(Retry request) {
+        wanted = request;
+    }
+
+    @Override
+    public MonitorReading read() {
+        Retry request = wanted;
+        if (request != null && !request.id().equals(retried)) {
+            release(Set.copyOf(request.rows()));
+            retried = request.id();
+        }
+        state = database.local(open -> new OutboxState(origins(open), refusals(open), retried));
+        return MonitorReading.healthy();
+    }
+
+    /** Clears the refusal of some rows, or of all, in their order and a batch at a time. */
+    private void release(Set<String> ids) {
+        long last = Long.MIN_VALUE;
+        while (last < Long.MAX_VALUE) {
+            long after = last;
+            last = database.local(connection -> releaseBatch(connection, ids, after));
+        }
+    }
+
+    /** Returns the last sequence number that it has examined; the largest number at the end. */
+    private long releaseBatch(Connection connection, Set<String> ids, long after)
+            throws SQLException {
+        long last = Long.MAX_VALUE;
+        List<List<Long>> chosen = new ArrayList<>();
+        String sql = "SELECT SEQ, ID" + OWN + "NOT NULL AND SEQ > ?";
+        try (PreparedStatement query = first(connection, sql, OutboxTable.BATCH_ROWS)) {
+            query.setLong(2, after);
+            try (ResultSet result = query.executeQuery()) {
+                while (result.next()) {
+                    last = result.getLong(1);
+                    if (ids.isEmpty() || ids.contains(result.getString(2))) {
+                        chosen.add(List.of(last));
+                    }
+                }
+            }
+        }
+        table.clearRefusals(connection, chosen);
+        return last;
+    }
+
+    private List<Origin> origins(Connection connection) throws SQLException {
+        Map<String, Origin> all = new LinkedHashMap<>();
+        all.put(table.owner().origin(), new Origin(table.owner().origin(), 0, 0, 0));
+        count(connection, false, all);
+        count(connection, true, all);
+        return List.copyOf(all.values());
+    }
+
+    private void count(Connection connection, boolean refused, Map<String, Origin> into)
+            throws SQLException {
+        String sql = "SELECT ORIGIN, COUNT(*), MIN(ID)" + OWN + (refused ? "NOT NULL" : "NULL");
+        try (PreparedStatement query =
+                connection.prepareStatement(sql + " GROUP BY ORIGIN ORDER BY ORIGIN")) {
+            query.setString(1, table.owner().application());
+            try (ResultSet result = query.executeQuery()) {
+                while (result.next()) {
+                    String origin = result.getString(1).strip();
+                    if (!into.containsKey(origin) && into.size() >= OutboxState.MAX_ITEMS - 1) {
+                        origin = FURTHER_ORIGINS;
+                    }
+                    long rows = result.getLong(2);
+                    into.merge(
+                            origin,
+                            refused
+                                    ? new Origin(origin, 0, rows, 0)
+                                    : new Origin(origin, rows, 0, age(result.getString(3))),
+                            Origin::plus);
+                }
+            }
+        }
+    }
+
+    /* The id has the time of the send. CREATED moves on while a row waits for its queue. */
+    private long age(String id) {
+        return Ulid.isValid(id) ? Math.max(0, table.clock().millis() - Ulid.parse(id).millis()) : 0;
+    }
+
+    private List<RefusedRow> refusals(Connection connection) throws SQLException {
+        String sql = "SELECT ID, DESTINATION, REFUSAL" + OWN + "NOT NULL";
+        try (PreparedStatement query = first(connection, sql, OutboxState.MAX_ITEMS);
+                ResultSet result = query.executeQuery()) {
+            List<RefusedRow> rows = new ArrayList<>();
+            while (result.next()) {
+                rows.add(
+                        new RefusedRow(
+                                result.getString(1), result.getString(2), result.getString(3)));
+            }
+            return rows;
+        }
+    }
+
+    /** Prepares a query for the application's oldest rows. */
+    private PreparedStatement first(Connection connection, String sql, int rows)
+            throws SQLException {
+        PreparedStatement query =
+                connection.prepareStatement(sql + " ORDER BY SEQ" + database.dialect().limit(rows));
+        query.setMaxRows(rows);
+        query.setString(1, table.owner().application());
+        return query;
+    }
+}

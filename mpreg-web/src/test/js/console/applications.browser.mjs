@@ -1,0 +1,34 @@
+// The monitors and the outbox that an application reports.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { dialog, MARKUP, page, photograph, press, row, see, visit } from "./browser.mjs";
+
+const ID = "01JABCDEFGHJKMNPQRSTVWXYZ0";
+const outbox = {
+  origins: [{ origin: "here", waiting: 7, refused: 1, oldestMs: 4000 }],
+  refusals: [{ id: ID, destination: "SEND mail", refusal: MARKUP }],
+  retried: "",
+};
+
+const report = (fields) =>
+  page.evaluate(async (more) => {
+    const { connect, ticket } = await import("/mpreg/mpreg.js");
+    const client = await connect(undefined, { ticket });
+    return client.request("monitor.report", { application: "billing", instance: "1", ...more }).finally(() => client.close());
+  }, fields);
+
+test("a monitor shows its reading, and the retry of a refused row reaches the application", async (context) => {
+  const reading = { status: "HEALTHY", message: "", values: {} };
+  await visit("locks");
+  context.after(() => Promise.all(["gateway", "outbox"].map((monitor) => report({ monitor }))));
+  await report({ monitor: "gateway", reading: { status: "DEGRADED", message: MARKUP, values: { open: 0.25 } } });
+  await report({ monitor: "outbox", reading, outbox });
+  await visit("applications");
+  await see("open 0.25", row("degraded"));
+  await see(MARKUP, row("SEND mail"));
+  await photograph("applications");
+  await press("Retry…", row("SEND mail"));
+  await press("Retry", dialog);
+  await see("a retry is under way");
+  assert.deepEqual((await report({ monitor: "outbox", reading, outbox })).retry.rows, [ID]);
+});
