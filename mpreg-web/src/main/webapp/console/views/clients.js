@@ -1,10 +1,11 @@
-// Connections, their breakers, undecided transactions, and branches.
+// Traffic, connections, their breakers, undecided transactions, and branches.
 import { path, request } from "../api.js";
 import { count, list, percent, time } from "../format.js";
 import { html } from "../preact.js";
 import { confirmed } from "../ui/dialog.js";
 import { code, state } from "../ui/parts.js";
 import { actions, derived, List, numeric, prose, text } from "../ui/table.js";
+import { ClientTraffic } from "./traffic.js";
 
 export function breakerAction(me, breaker, current) {
   const [verb, effect] = current === "CLOSED" ? ["Open", "refused until the breaker is reset"] : ["Reset", "allowed again"];
@@ -83,6 +84,7 @@ export function Clients({ me }) {
   return html`<h1>Clients</h1>
     <${List} title="Undecided transactions" from="transactions" optional columns=${transactions} />
     <${List} title="Branches that wait for their transaction manager" from="branches" optional columns=${branches} />
+    <${ClientTraffic} me=${me} />
     <${List} title="Connections" from="sessions" filter="Part of an address, name or user" columns=${sessions} />
     <${List} title="Circuit breakers" from="breakers" optional limit=${10} columns=${breakers} />`;
 }

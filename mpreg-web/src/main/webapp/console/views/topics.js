@@ -1,4 +1,4 @@
-// The topic explorer: receivers of a topic, subscriptions and drops.
+// The topic explorer: receivers of a topic, the busiest topics, subscriptions and drops.
 import { path, request, useResource } from "../api.js";
 import { count, list, time, words } from "../format.js";
 import { html } from "../preact.js";
@@ -8,6 +8,7 @@ import { code, idLink, link, onSubmit, Resource } from "../ui/parts.js";
 import { messageBody, payloadFields } from "../ui/payload.js";
 import { derived, List, numeric, prose, Table, text } from "../ui/table.js";
 import { LiveMessages } from "./live-messages.js";
+import { TopicTraffic } from "./traffic.js";
 
 const SHOWN = 100;
 const KINDS = { pubsub: "subscriber", rpc: "function" };
@@ -75,6 +76,7 @@ export function Topics({ name, query, me }) {
     </form>
     <div>${isTopic && html`<${Resource} from=${path`topics/${name}/receivers`}>${explanation}<//>`}</div>
     <div>${name && (query.live || !isTopic) && me.node && html`<${LiveMessages} pattern=${name} secured=${me.secured} />`}</div>
+    <${TopicTraffic} />
     <${List} title="Subscriptions" from="subscriptions" filter="Part of a pattern or application" columns=${SUBSCRIPTIONS} />
     <${List} title="Dropped messages" from="drops" optional limit=${10} columns=${DROPS} />`;
 }

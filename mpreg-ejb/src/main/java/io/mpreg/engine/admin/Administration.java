@@ -23,6 +23,7 @@ import io.mpreg.engine.system.NodeSettings;
 import io.mpreg.engine.time.Platform;
 import io.mpreg.engine.time.Scheduler;
 import io.mpreg.engine.time.SerialLoop;
+import io.mpreg.engine.traffic.TrafficMeter;
 import io.mpreg.wire.Fields;
 import io.mpreg.wire.json.Json;
 import io.mpreg.wire.text.LogText;
@@ -102,6 +103,14 @@ public final class Administration implements AutoCloseable {
 
     /** Answers a request below {@code /api/v1}. */
     public RestResponse answer(Caller caller, RestRequest request) {
+        TrafficMeter traffic = node.traffic().shared(caller.source());
+        RestResponse response = respond(caller, request);
+        traffic.answered(1, response.status() >= 400);
+        traffic.delivered(1, response.body().weight());
+        return response;
+    }
+
+    private RestResponse respond(Caller caller, RestRequest request) {
         return guarded(
                 () -> {
                     checkLogin(caller);

@@ -1,5 +1,6 @@
 package io.mpreg.engine.gate;
 
+import io.mpreg.engine.traffic.TrafficSource;
 import io.mpreg.wire.form.Form;
 import java.text.Normalizer;
 import java.util.Collections;
@@ -83,6 +84,13 @@ public record Caller(String application, String principal, Set<String> roles, Or
                                 folded.appendCodePoint(
                                         Character.toLowerCase(Character.toUpperCase(c))));
         return folded.toString().replace("ß", "ss");
+    }
+
+    /** Returns the caller as the lists of traffic name it. */
+    public TrafficSource source() {
+        return origin == Origin.REMOTE
+                ? TrafficSource.remote(application, principal)
+                : TrafficSource.local(application, principal);
     }
 
     /** Returns the caller as errors name it. */

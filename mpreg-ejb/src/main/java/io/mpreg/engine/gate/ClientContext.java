@@ -2,6 +2,7 @@ package io.mpreg.engine.gate;
 
 import io.mpreg.api.Payload;
 import io.mpreg.api.codec.ValueCodec;
+import io.mpreg.engine.traffic.TrafficMeter;
 import java.util.Objects;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
@@ -14,15 +15,31 @@ import org.jspecify.annotations.Nullable;
  * @param gate checks the requests
  * @param callbacks runs the caller's listeners and functions
  * @param permissions decides what the caller may do
+ * @param traffic counts what the caller does
  */
 public record ClientContext(
-        Caller caller, ValueCodec codec, Gate gate, Executor callbacks, Permissions permissions) {
+        Caller caller,
+        ValueCodec codec,
+        Gate gate,
+        Executor callbacks,
+        Permissions permissions,
+        TrafficMeter traffic) {
 
     public ClientContext {
         Objects.requireNonNull(caller, "caller");
         Objects.requireNonNull(codec, "codec");
         Objects.requireNonNull(gate, "gate");
         Objects.requireNonNull(callbacks, "callbacks");
+    }
+
+    /** Creates a context whose traffic is not counted. */
+    public ClientContext(
+            Caller caller,
+            ValueCodec codec,
+            Gate gate,
+            Executor callbacks,
+            Permissions permissions) {
+        this(caller, codec, gate, callbacks, permissions, TrafficMeter.NONE);
     }
 
     /** Creates a context with the permissions that the gate gives the caller. */
@@ -33,6 +50,11 @@ public record ClientContext(
     /** Returns a context with these services for another caller, with that one's permissions. */
     public ClientContext forCaller(Caller other) {
         return new ClientContext(other, codec, gate, callbacks);
+    }
+
+    /** Returns this context with a meter. */
+    public ClientContext countedBy(TrafficMeter meter) {
+        return new ClientContext(caller, codec, gate, callbacks, permissions, meter);
     }
 
     /** Encodes a value and checks the payload limit. */

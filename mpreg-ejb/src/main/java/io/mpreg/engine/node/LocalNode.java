@@ -41,6 +41,8 @@ import io.mpreg.engine.system.RouterSystem;
 import io.mpreg.engine.system.TopicSystem;
 import io.mpreg.engine.time.Platform;
 import io.mpreg.engine.time.Trampoline;
+import io.mpreg.engine.traffic.ClientTraffic;
+import io.mpreg.engine.traffic.TrafficMeter;
 import io.mpreg.wire.ws.CloseCode;
 import java.util.Optional;
 import java.util.Set;
@@ -160,7 +162,9 @@ public final class LocalNode implements MpregNode, AutoCloseable {
     MpregClient client(Caller caller, ValueCodec codec, Executor context) {
         Executor workers = systems.platform().workers();
         Executor own = task -> workers.execute(() -> AwaitedCallback.runIn(context, task));
-        return client(new ClientContext(caller, codec, systems.gate(), own), own, own);
+        TrafficMeter meter = traffic().shared(caller.source());
+        return client(
+                new ClientContext(caller, codec, systems.gate(), own).countedBy(meter), own, own);
     }
 
     @Override
@@ -189,6 +193,7 @@ public final class LocalNode implements MpregNode, AutoCloseable {
     public void left(String application) {
         systems.transactions().left(application);
         systems.queues().left(application);
+        traffic().left(application);
         cleanup.begin();
     }
 
@@ -271,6 +276,10 @@ public final class LocalNode implements MpregNode, AutoCloseable {
         return systems.cache();
     }
 
+    public ClientTraffic traffic() {
+        return systems.traffic();
+    }
+
     public Metrics metrics() {
         return systems.metrics();
     }
@@ -326,7 +335,8 @@ public final class LocalNode implements MpregNode, AutoCloseable {
     private SessionClient sessionClient(Caller caller) {
         Executor workers = systems.platform().workers();
         ClientContext context =
-                new ClientContext(caller, new PayloadCodec(), systems.gate(), workers);
+                new ClientContext(caller, new PayloadCodec(), systems.gate(), workers)
+                        .countedBy(traffic().ofRequests(caller.source()));
         // The RPC callbacks of a session only write frames, so they run on the calling thread.
         return client(context, new Trampoline(), sessions.gathering(workers));
     }

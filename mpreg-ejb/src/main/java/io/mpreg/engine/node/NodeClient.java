@@ -28,6 +28,7 @@ import io.mpreg.engine.schedule.NodeSchedules;
 import io.mpreg.engine.session.spi.ClusterAdministration;
 import io.mpreg.engine.session.spi.SessionClient;
 import io.mpreg.engine.topic.TopicName;
+import io.mpreg.engine.traffic.TrafficMeter;
 import io.mpreg.engine.transaction.LocalTransactions;
 import io.mpreg.wire.lock.LeaseService;
 import java.util.Optional;
@@ -70,12 +71,22 @@ final class NodeClient implements SessionClient {
 
     private ClientContext on(Executor executor) {
         return new ClientContext(
-                context.caller(), context.codec(), context.gate(), executor, context.permissions());
+                context.caller(),
+                context.codec(),
+                context.gate(),
+                executor,
+                context.permissions(),
+                context.traffic());
     }
 
     @Override
     public Permissions permissions() {
         return permissions;
+    }
+
+    @Override
+    public TrafficMeter traffic() {
+        return context.traffic();
     }
 
     @Override

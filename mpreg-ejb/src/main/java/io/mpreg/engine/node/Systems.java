@@ -38,6 +38,7 @@ import io.mpreg.engine.system.RouterSystem;
 import io.mpreg.engine.system.TopicSystem;
 import io.mpreg.engine.time.Platform;
 import io.mpreg.engine.time.UlidSource;
+import io.mpreg.engine.traffic.ClientTraffic;
 import io.mpreg.engine.transaction.TransactionEngine;
 import java.util.Comparator;
 import java.util.Optional;
@@ -58,6 +59,7 @@ final class Systems implements AutoCloseable {
     private final CallSystem calls;
     private final OpenParts parts;
     private final EventSource events;
+    private final ClientTraffic traffic;
     private final MonitorQueries queries;
     private final Optional<FederationPort> federation;
     private final TransactionEngine transactions;
@@ -84,6 +86,7 @@ final class Systems implements AutoCloseable {
         this.topics = topics;
         this.calls = calls;
         this.parts = parts;
+        traffic = parts.add(new ClientTraffic(platform().clock(), platform().timers()));
         events =
                 new EventSource(
                         MpregSystem.TRANSPORT, info(), router(), ulids(), platform().clock());
@@ -94,7 +97,9 @@ final class Systems implements AutoCloseable {
                         new TransactionEngine(
                                 queues(),
                                 new SystemTargets(exchange().deferred(), cache(), rpc()),
-                                sender -> node.context(sender, new PayloadCodec()),
+                                sender ->
+                                        node.context(sender, new PayloadCodec())
+                                                .countedBy(traffic.shared(sender.source())),
                                 cluster(),
                                 info().node(),
                                 platform(),
@@ -220,6 +225,10 @@ final class Systems implements AutoCloseable {
     /** Returns the source of the events about the node itself. */
     EventSource events() {
         return events;
+    }
+
+    ClientTraffic traffic() {
+        return traffic;
     }
 
     MonitorQueries queries() {

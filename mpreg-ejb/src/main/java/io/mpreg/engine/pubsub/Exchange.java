@@ -35,6 +35,7 @@ import io.mpreg.engine.route.UnifiedMessage;
 import io.mpreg.engine.time.Platform;
 import io.mpreg.engine.time.UlidSource;
 import io.mpreg.engine.topic.TopicPattern;
+import io.mpreg.engine.traffic.TopicTraffic;
 import java.time.Duration;
 import java.util.Iterator;
 import java.util.List;
@@ -260,6 +261,11 @@ public final class Exchange implements AutoCloseable {
         if (others != null) {
             others.close();
         }
+    }
+
+    /** Returns the rates of the busiest topics among the publications at this node. */
+    public TopicTraffic.Reading traffic() {
+        return publisher.traffic();
     }
 
     /** Creates a queue client for a publisher; empty if the node has no queues. */

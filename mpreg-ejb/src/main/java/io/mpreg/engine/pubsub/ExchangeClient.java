@@ -70,6 +70,15 @@ final class ExchangeClient implements TopicClient, OrderedPublisher {
 
     @Override
     public PublishReceipt publish(Publication publication) {
+        try {
+            return publishAndWait(publication);
+        } catch (MpregException e) {
+            context.traffic().refused();
+            throw e;
+        }
+    }
+
+    private PublishReceipt publishAndWait(Publication publication) {
         if (publication.guarantee() != Guarantee.FIRE_AND_FORGET) {
             return publisher.result(guaranteed.publish(context, queues(), publication, order));
         }
@@ -96,6 +105,7 @@ final class ExchangeClient implements TopicClient, OrderedPublisher {
                             : publisher.publishAsync(context, publication);
             return outcome.isDone() ? outcome : onCallbacks(outcome);
         } catch (MpregException e) {
+            context.traffic().refused();
             return CompletableFuture.failedFuture(e);
         }
     }
@@ -117,6 +127,7 @@ final class ExchangeClient implements TopicClient, OrderedPublisher {
                     try {
                         onCallbacks.complete(Futures.join(outcome));
                     } catch (RuntimeException e) {
+                        context.traffic().refused();
                         onCallbacks.completeExceptionally(e);
                     }
                 };

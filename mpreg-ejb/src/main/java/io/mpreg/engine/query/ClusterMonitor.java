@@ -24,6 +24,7 @@ import io.mpreg.engine.gate.Permissions;
 import io.mpreg.engine.monitor.ApplicationReports;
 import io.mpreg.engine.monitor.NodeMonitor;
 import io.mpreg.engine.monitor.PairReading;
+import io.mpreg.engine.traffic.TrafficSource;
 import io.mpreg.wire.form.Nothing;
 import io.mpreg.wire.monitor.MonitorForms;
 import io.mpreg.wire.monitor.MonitorReport;
@@ -77,11 +78,18 @@ final class ClusterMonitor implements MonitorClient, MonitorReport.Receiver {
     @Override
     public ClusterAnswer<MonitorEvent> timeline(TimelineKey key, String id) {
         authorize("monitor.timeline");
-        return timelines.read(
-                key,
-                id,
-                event ->
-                        permissions.isUnrestricted() || DataSources.readsEvent(permissions, event));
+        ClusterAnswer<MonitorEvent> found =
+                timelines.read(
+                        key,
+                        id,
+                        event ->
+                                permissions.isUnrestricted()
+                                        || DataSources.readsEvent(permissions, event));
+        return permissions.oversees()
+                ? found
+                : new ClusterAnswer<>(
+                        found.items().stream().map(TrafficSource::withoutPublisher).toList(),
+                        found.unanswered());
     }
 
     @Override

@@ -11,6 +11,7 @@ import io.mpreg.engine.monitor.MonitorReader;
 import io.mpreg.engine.monitor.RecordedEvent;
 import io.mpreg.engine.topic.TopicName;
 import io.mpreg.engine.topic.TopicPattern;
+import io.mpreg.engine.traffic.TrafficSource;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
@@ -87,6 +88,9 @@ final class EventSearch {
                 });
         NavigableMap<EventPosition, MonitorEvent> found = new TreeMap<>();
         page.forEach((position, recorded) -> found.put(position, events.shown(recorded)));
+        if (!reader.oversees()) {
+            found.replaceAll((position, event) -> TrafficSource.withoutPublisher(event));
+        }
         return new FoundEvents(found, List.of());
     }
 

@@ -14,6 +14,7 @@ import io.mpreg.engine.cluster.spi.MemberQuestion;
 import io.mpreg.engine.monitor.MonitorReader;
 import io.mpreg.engine.monitor.NodeMonitor;
 import io.mpreg.engine.monitor.RecordedEvent;
+import io.mpreg.engine.traffic.TrafficSource;
 import io.mpreg.wire.form.FieldType;
 import io.mpreg.wire.form.FieldTypes;
 import io.mpreg.wire.form.Form;
@@ -137,8 +138,11 @@ public final class Timelines {
                                 event ->
                                         event.cluster().equals(node.cluster())
                                                 && neighbour.equals(neighbourOf(event)));
+        NavigableMap<EventPosition, MonitorEvent> events =
+                found.filter(event -> crossed && shown.test(event)).events();
+        events.replaceAll((position, event) -> TrafficSource.withoutPublisher(event));
         return new FoundEvents(
-                found.filter(event -> crossed && shown.test(event)).events(),
+                events,
                 found.unanswered().stream()
                         .map(name -> name.contains("/") ? name : node.cluster() + "/" + name)
                         .toList());

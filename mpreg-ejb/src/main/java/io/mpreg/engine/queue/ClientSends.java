@@ -78,6 +78,19 @@ final class ClientSends {
     }
 
     SendReceipt send(String queue, QueueMessage given) {
+        try {
+            return sendAndWait(queue, given);
+        } catch (MpregException e) {
+            throw counted(e);
+        }
+    }
+
+    private MpregException counted(MpregException refusal) {
+        context.traffic().refused();
+        return refusal;
+    }
+
+    private SendReceipt sendAndWait(String queue, QueueMessage given) {
         QueueMessage message = withEffectiveTerms(given);
         authorize(context, queue);
         RefusedStage<SendReceipt> refused = refusal(queue, message);
@@ -99,21 +112,26 @@ final class ClientSends {
             authorize(context, queue);
             RefusedStage<SendReceipt> refused = refusal(queue, message);
             if (refused != null) {
+                context.traffic().refused();
                 return refused;
             }
             return completions.forApplication(begin(queue, message, false));
         } catch (MpregException e) {
-            return new RefusedStage<>(e);
+            return new RefusedStage<>(counted(e));
         }
     }
 
     RoutedReceipt sendVia(String topic, QueueMessage message, SendStrategy strategy) {
         topicSending.awaitBindings();
-        CompletableFuture<RoutedReceipt> outcome = route(topic, message, strategy);
-        if (!outcome.isDone()) {
-            shared.store.drive();
+        try {
+            CompletableFuture<RoutedReceipt> outcome = route(topic, message, strategy);
+            if (!outcome.isDone()) {
+                shared.store.drive();
+            }
+            return placement.awaitSend(outcome);
+        } catch (MpregException e) {
+            throw counted(e);
         }
-        return placement.awaitSend(outcome);
     }
 
     CompletionStage<RoutedReceipt> sendViaAsync(
@@ -121,7 +139,7 @@ final class ClientSends {
         try {
             return completions.forApplication(route(topic, message, strategy));
         } catch (MpregException e) {
-            return CompletableFuture.failedFuture(e);
+            return CompletableFuture.failedFuture(counted(e));
         }
     }
 
@@ -199,6 +217,7 @@ final class ClientSends {
                         content(message.topic(), message),
                         terms,
                         message.timeToLive().isPresent());
+        context.traffic().sent(send.content().payload().weight());
         if (isAdditional(name, message)) {
             return sendAdditional(name, message, send);
         }
@@ -254,6 +273,7 @@ final class ClientSends {
         permissions.authorize(Action.SEND, topic);
         DeliveryTerms terms = terms(withEffectiveTerms(message));
         MessageContent content = content(Optional.of(topic), message);
+        context.traffic().sent(content.payload().weight());
         Ulid id = id(message);
         Supplier<CompletableFuture<RoutedReceipt>> here =
                 () -> routeHere(topic, message, strategy, terms, content, id);

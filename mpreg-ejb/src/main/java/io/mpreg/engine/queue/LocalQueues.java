@@ -94,7 +94,8 @@ final class LocalQueues implements NodeQueueClient {
                         client.codec(),
                         client.gate(),
                         client.callbacks(),
-                        permissions);
+                        permissions,
+                        client.traffic());
         this.sends = sends;
         this.owner =
                 new OwnerCalls(placement, permissions, new QueueAdministration(placement, context));

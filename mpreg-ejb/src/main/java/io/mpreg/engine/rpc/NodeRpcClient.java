@@ -259,7 +259,7 @@ final class NodeRpcClient implements SessionRpc {
 
     @Override
     public RpcPlan explain(RpcRequest request) {
-        return requests.explain(authorized(request, false), context);
+        return requests.explain(checked(request, false), context);
     }
 
     @Override
@@ -289,6 +289,17 @@ final class NodeRpcClient implements SessionRpc {
     }
 
     private RpcRequest authorized(RpcRequest request, boolean stored) {
+        try {
+            RpcRequest allowed = checked(request, stored);
+            context.traffic().called();
+            return allowed;
+        } catch (MpregException e) {
+            context.traffic().refused();
+            throw e;
+        }
+    }
+
+    private RpcRequest checked(RpcRequest request, boolean stored) {
         CallRights.authorizeCall(context.permissions(), request, stored);
         return CallScope.traced(request);
     }

@@ -95,6 +95,7 @@ public final class Session implements FrameReceiver {
         }
         core.peerIsAlive();
         host.counts().received(frame.length);
+        core.client().traffic().received(frame.length);
         if (frame.length > host.settings().maxFrame()) {
             skipped(frame, frame.length);
             return;

@@ -2,6 +2,7 @@ package io.mpreg.engine.transport;
 
 import io.mpreg.engine.memory.MemoryAccount;
 import io.mpreg.engine.route.UnifiedMessage;
+import io.mpreg.engine.traffic.TrafficMeter;
 import io.mpreg.engine.transport.spi.Channel;
 import java.util.ArrayList;
 import java.util.List;
@@ -36,6 +37,7 @@ public final class Outbox {
     private final Framing framing;
     private final Channel channel;
     private final TransportCounts counts;
+    private volatile TrafficMeter traffic = TrafficMeter.NONE;
     private final Consumer<Throwable> onFailure;
     private final Object lock = new Object();
 
@@ -70,6 +72,11 @@ public final class Outbox {
         this.counts = counts;
         this.memory = new OutboxMemory(account);
         this.onFailure = onFailure;
+    }
+
+    /** Counts the outgoing frames for a client. */
+    public void countIn(TrafficMeter meter) {
+        traffic = meter;
     }
 
     /**
@@ -249,6 +256,7 @@ public final class Outbox {
                 continue;
             }
             counts.sent(batch.size(), frame.length);
+            traffic.delivered(batch.size(), frame.length);
             Send flight = new Send(batch);
             channel.send(frame, flight);
             if (!flight.completedInline()) {

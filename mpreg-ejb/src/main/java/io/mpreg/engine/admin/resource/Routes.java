@@ -10,6 +10,7 @@ import io.mpreg.engine.admin.inquiry.Row;
 import io.mpreg.engine.admin.node.DrainResource;
 import io.mpreg.engine.admin.node.JvmResource;
 import io.mpreg.engine.admin.spi.EffectiveSetting;
+import io.mpreg.engine.admin.traffic.TrafficResource;
 import io.mpreg.engine.node.LocalNode;
 import io.mpreg.engine.time.Platform;
 import io.mpreg.wire.federation.FederationForms.BreakerAction;
@@ -196,6 +197,7 @@ public final class Routes {
                 connections::holder,
                 in -> ConnectionResource.change(in, BreakerAction.RESET));
 
+        TrafficResource.addTo(table, steps);
         steps.serve(platform.workers());
     }
 

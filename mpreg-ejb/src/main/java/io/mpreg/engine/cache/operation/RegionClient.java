@@ -37,6 +37,7 @@ import io.mpreg.engine.cache.store.RegionEntry;
 import io.mpreg.engine.gate.Action;
 import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.gate.ClientContext;
+import io.mpreg.engine.traffic.TrafficMeter;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
@@ -56,6 +57,7 @@ public final class RegionClient implements CacheClient, RegionDifferences, Clust
 
     private final CacheContext core;
     private final ClientContext context;
+    private final TrafficMeter traffic;
     private final String name;
     private final ChangeCause cause;
 
@@ -71,6 +73,7 @@ public final class RegionClient implements CacheClient, RegionDifferences, Clust
     public RegionClient(CacheContext core, ClientContext context, String name, ChangeCause cause) {
         this.core = core;
         this.context = context;
+        this.traffic = context.traffic();
         this.name = name;
         this.cause = cause;
         this.correlated = cause.correlation().isPresent();
@@ -112,6 +115,7 @@ public final class RegionClient implements CacheClient, RegionDifferences, Clust
 
     @Override
     public Optional<Value> get(String key) {
+        traffic.cacheRequest();
         // No check for a closed cache is needed here: it has no hot slots.
         Region region = readsHot() ? known : null;
         checkAwake(region);
@@ -126,12 +130,14 @@ public final class RegionClient implements CacheClient, RegionDifferences, Clust
 
     @Override
     public <T> Optional<T> get(String key, Class<T> type) {
+        traffic.cacheRequest();
         RegionEntry entry = read(key);
         return entry == null ? Optional.empty() : decoded.of(entry, type);
     }
 
     @Override
     public Optional<CacheEntry> entry(String key) {
+        traffic.cacheRequest();
         Region region = find(key);
         RegionEntry entry = region == null ? null : region.peek(key);
         if (region == null || entry == null) {
@@ -152,6 +158,7 @@ public final class RegionClient implements CacheClient, RegionDifferences, Clust
     @Override
     public <T> @Nullable T getOrLoad(
             String key, Class<T> type, CacheLoader<T> loader, PutOptions options) {
+        traffic.cacheRequest();
         CacheNames.key(key);
         CacheNames.options(options);
         RegionEntry entry = read(key);
@@ -170,6 +177,7 @@ public final class RegionClient implements CacheClient, RegionDifferences, Clust
 
     @Override
     public CacheLookup getOrReserve(String key, PutOptions options) {
+        traffic.cacheRequest();
         CacheNames.key(key);
         CacheNames.options(options);
         RegionEntry entry = read(key);
@@ -213,12 +221,14 @@ public final class RegionClient implements CacheClient, RegionDifferences, Clust
 
     @Override
     public boolean contains(String key) {
+        traffic.cacheRequest();
         Region region = find(key);
         return region != null && region.peek(key) != null;
     }
 
     @Override
     public PutReceipt put(String key, @Nullable Object value, PutOptions options) {
+        traffic.cacheRequest();
         core.ensureOpen();
         CacheNames.key(key);
         CacheNames.options(options);
@@ -226,6 +236,7 @@ public final class RegionClient implements CacheClient, RegionDifferences, Clust
     }
 
     private PutReceipt store(String key, Payload payload, PutOptions options) {
+        traffic.stored(payload.weight());
         if (options.ifAbsent() && atomicsBlock()) {
             updates.awaitJoin(known());
             return updates.putIfAbsent(obtain(), key, payload, options);
@@ -244,6 +255,7 @@ public final class RegionClient implements CacheClient, RegionDifferences, Clust
 
     @Override
     public int putAll(Map<String, ?> values, PutOptions options) {
+        traffic.cacheRequest();
         rights.write();
         core.ensureOpen();
         CacheNames.options(options);
@@ -259,6 +271,7 @@ public final class RegionClient implements CacheClient, RegionDifferences, Clust
 
     @Override
     public boolean remove(String key) {
+        traffic.cacheRequest();
         rights.invalidate();
         core.ensureOpen();
         return core.cascade().remove(new KeyRef(name, CacheNames.key(key)), cause.orCurrent());
@@ -317,6 +330,7 @@ public final class RegionClient implements CacheClient, RegionDifferences, Clust
             @Nullable Object expected,
             @Nullable Object value,
             PutOptions created) {
+        traffic.cacheRequest();
         rights.read();
         core.ensureOpen();
         CacheNames.key(key);
@@ -347,6 +361,7 @@ public final class RegionClient implements CacheClient, RegionDifferences, Clust
             String operation,
             Map<String, ?> arguments,
             PutOptions created) {
+        traffic.cacheRequest();
         core.ensureOpen();
         CacheNames.key(key);
         CacheNames.options(created);
@@ -359,6 +374,7 @@ public final class RegionClient implements CacheClient, RegionDifferences, Clust
 
     @Override
     public ChangeResult apply(String key, EntryChange change) {
+        traffic.cacheRequest();
         rights.read();
         rights.write();
         core.ensureOpen();
@@ -370,6 +386,7 @@ public final class RegionClient implements CacheClient, RegionDifferences, Clust
 
     @Override
     public boolean touch(String key, Duration timeToLive) {
+        traffic.cacheRequest();
         rights.write();
         AtomicUpdates.checkLifetime("timeToLive", timeToLive);
         Region region = find(key);
@@ -387,6 +404,7 @@ public final class RegionClient implements CacheClient, RegionDifferences, Clust
 
     @Override
     public ScanPage scan(String pattern, int limit, Optional<String> cursor) {
+        traffic.cacheRequest();
         if (rights.reads()) {
             awaitEntries();
         }
@@ -473,6 +491,7 @@ public final class RegionClient implements CacheClient, RegionDifferences, Clust
 
     /** Carries out an invalidation and returns the number of entries dropped. */
     private int invalidate(Invalidation invalidation) {
+        traffic.cacheRequest();
         rights.invalidate();
         core.ensureOpen();
         return core.cascade().invalidate(name, invalidation, cause.orCurrent());

@@ -269,7 +269,18 @@ public final class ListenerAdapter {
         } finally {
             Correlation.leave(outer);
         }
+        count(batch, done);
         return done;
+    }
+
+    private void count(DeliveryBatch batch, int delivered) {
+        if (context.traffic().isDirect()) {
+            long bytes = 0;
+            for (int i = 0; i < delivered; i++) {
+                bytes += batch.get(i).payload().weight();
+            }
+            context.traffic().delivered(delivered, bytes);
+        }
     }
 
     private int deliver(BatchedListener to, DeliveryBatch batch, DeliveryRecorder deliveries) {

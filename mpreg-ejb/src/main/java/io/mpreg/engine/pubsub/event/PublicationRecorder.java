@@ -1,15 +1,20 @@
 package io.mpreg.engine.pubsub.event;
 
 import io.mpreg.api.MpregSystem;
+import io.mpreg.engine.gate.Caller;
+import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.monitor.EventChunk;
 import io.mpreg.engine.monitor.Monitor;
 import io.mpreg.engine.route.UnifiedMessage;
+import io.mpreg.engine.traffic.TopicTraffic;
+import io.mpreg.engine.traffic.TrafficMeter;
+import io.mpreg.engine.traffic.TrafficSource;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Records publications in the monitor, without counting them. Consecutive publications with no
- * other event in between share one chunk.
+ * Records publications in the monitor, and counts them by client and topic. Consecutive
+ * publications of one client with no other event in between share one chunk.
  *
  * <p><b>Threads.</b> Guarded by the sequencer lock.
  */
@@ -20,7 +25,7 @@ public final class PublicationRecorder {
     /** Event positions that may be reserved after a chunk that is still being filled. */
     private static final int MAX_DISTANCE = 512;
 
-    private static final String TYPE = "message.published";
+    private static final String TYPE = TrafficSource.PUBLISHED;
 
     private final Monitor monitor;
     private @Nullable EventChunk chunk;
@@ -28,8 +33,24 @@ public final class PublicationRecorder {
     private long begunAt;
     private int length = 1;
 
-    public PublicationRecorder(Monitor monitor) {
+    private final TopicTraffic topics;
+
+    // The last publisher, and the details of its events.
+    private TrafficSource publisher = TrafficMeter.NONE.source();
+    private Map<String, String> details = Map.of();
+
+    // The last publisher without a meter, such as a schedule or another cluster.
+    private Caller unmetered = Caller.NODE;
+    private TrafficSource unmeteredSource = Caller.NODE.source();
+
+    public PublicationRecorder(Monitor monitor, long now) {
         this.monitor = monitor;
+        this.topics = new TopicTraffic(now);
+    }
+
+    /** Returns the rates of the busiest topics. */
+    public TopicTraffic.Reading traffic(long now) {
+        return topics.read(now);
     }
 
     /**
@@ -37,21 +58,49 @@ public final class PublicationRecorder {
      *
      * @param fresh whether the node has just generated its id
      */
-    public void add(UnifiedMessage message, long now, boolean fresh) {
+    @SuppressWarnings("ReferenceEquality") // a meter keeps its source, and a miss is harmless
+    public void add(ClientContext by, UnifiedMessage message, long now, boolean fresh) {
+        TrafficSource source = count(by, message, now);
         if (!monitor.watches(MpregSystem.PUBSUB)) {
             return;
         }
         Object correlation = ExchangeEvents.correlation(message);
         boolean alone = fresh && correlation == message.id();
+        boolean same = source == publisher;
+        if (!same) {
+            publisher = source;
+            details = by.traffic().counts() ? by.traffic().details() : source.details();
+        }
         EventChunk to = chunk;
-        if (to == null || to.size() == to.capacity() || !fits(alone, now)) {
+        if (to == null || !same || to.size() == to.capacity() || !fits(alone, now)) {
             to = next(now, alone);
         }
         if (to == null) {
-            monitor.remember(ExchangeEvents.event(TYPE, message, 0, true, Map.of()), now);
+            monitor.remember(ExchangeEvents.event(TYPE, message, 0, true, details), now);
         } else {
             to.add(message.id(), correlation, message.topic(), now, 0);
         }
+    }
+
+    @SuppressWarnings("ReferenceEquality") // a miss is harmless
+    private TrafficSource count(ClientContext by, UnifiedMessage message, long now) {
+        TrafficMeter meter = by.traffic();
+        int bytes = message.payload().weight();
+        TrafficSource source;
+        if (meter.counts()) {
+            meter.published(bytes);
+            source = meter.source();
+        } else {
+            if (by.caller() != unmetered) {
+                unmetered = by.caller();
+                unmeteredSource = unmetered.source();
+            }
+            source = unmeteredSource;
+        }
+        if (!message.topic().isControl()) {
+            topics.add(message.topic().value(), bytes, source, now);
+        }
+        return source;
     }
 
     /*
@@ -78,7 +127,7 @@ public final class PublicationRecorder {
         chunk = null;
         long place = monitor.reserve(MpregSystem.PUBSUB, length);
         if (place >= 0) {
-            EventChunk begun = new EventChunk(TYPE, MpregSystem.PUBSUB, Map.of(), length);
+            EventChunk begun = new EventChunk(TYPE, MpregSystem.PUBSUB, details, length);
             monitor.place(place, begun, now);
             chunk = begun;
             begunAt = now;

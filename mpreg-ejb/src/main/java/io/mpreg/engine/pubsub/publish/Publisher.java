@@ -35,6 +35,7 @@ import io.mpreg.engine.time.Deadlines;
 import io.mpreg.engine.time.MessageSeries;
 import io.mpreg.engine.time.UlidSequence;
 import io.mpreg.engine.topic.TopicName;
+import io.mpreg.engine.traffic.TopicTraffic;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -91,7 +92,8 @@ public final class Publisher {
         this.backlog = backlog;
         this.memoryPressure = memoryPressure;
         this.copies = copies;
-        this.publications = new PublicationRecorder(shared.monitor);
+        this.publications =
+                new PublicationRecorder(shared.monitor, shared.platform.clock().millis());
         this.ids = new UlidSequence(shared.ulids);
         this.deduplication =
                 new DeduplicationWindow(
@@ -134,6 +136,16 @@ public final class Publisher {
     /** Releases the expired ids of EXACTLY_ONCE publications. */
     public void sweep() {
         shared.sequencer.exclusively(deduplication::trim);
+    }
+
+    /** Returns the rates of the busiest topics. */
+    public TopicTraffic.Reading traffic() {
+        shared.sequencer.lock();
+        try {
+            return publications.traffic(shared.platform.clock().millis());
+        } finally {
+            shared.sequencer.unlock();
+        }
     }
 
     /** Returns the number of EXACTLY_ONCE ids evicted before their expiry. */
@@ -197,7 +209,7 @@ public final class Publisher {
                         payload,
                         checked.headers(),
                         burstMillis);
-        int matched = sequence(context.caller(), message, burstMillis, false, true);
+        int matched = sequence(context, message, burstMillis, false, true);
         copies.send(context.permissions(), publication, message);
         return new PublishReceipt(message.id(), checked.headers().correlationId(), matched);
     }
@@ -221,7 +233,7 @@ public final class Publisher {
             long now = burstMillis == NO_BURST ? shared.platform.clock().millis() : burstMillis;
             Ulid id = given != null ? given : ids.next(now);
             message = message(id, topic, publication, payload, headers, now);
-            matched = sequence(context.caller(), message, now, blocking, given == null);
+            matched = sequence(context, message, now, blocking, given == null);
             copies.send(context.permissions(), publication, message);
             // A traced publication has a span of its own.
             if (burstMillis != NO_BURST && !headers.values().containsKey(Headers.TRACE_PARENT)) {
@@ -331,7 +343,7 @@ public final class Publisher {
                             outcomes,
                             () ->
                                     sequence(
-                                            context.caller(),
+                                            context,
                                             message,
                                             message.timestamp(),
                                             mayBlock(context, mayWait),
@@ -424,13 +436,18 @@ public final class Publisher {
 
     /* Needs the sequencer lock. */
     private int sequence(
-            Caller caller, UnifiedMessage message, long now, boolean blocking, boolean fresh) {
+            ClientContext context,
+            UnifiedMessage message,
+            long now,
+            boolean blocking,
+            boolean fresh) {
+        Caller caller = context.caller();
         // A nested publication must not wait, because the outer one still holds the lock.
         boolean waits = blocking && shared.sequencer.isOutermost();
         Forwarder.Distribution spread = forwarder == null ? null : forwarder.plan(message, waits);
         memoryPressure.before(message);
         shared.events.countPublished(message.topic());
-        publications.add(message, now, fresh);
+        publications.add(context, message, now, fresh);
         if (!backlog.isOff()) {
             backlog.add(message, now);
         }

@@ -21,6 +21,7 @@ import io.mpreg.engine.queue.spi.client.NodeConsumer;
 import io.mpreg.engine.queue.spi.client.NodeDelivery;
 import io.mpreg.engine.queue.spi.client.NodeTakes;
 import io.mpreg.engine.selector.MessageSelector;
+import io.mpreg.engine.traffic.TrafficMeter;
 import java.lang.reflect.Type;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -52,10 +53,17 @@ public record ClientConsumers(
                 listener -> attachPull(spec.autoAck(false), type, sink(listener)));
     }
 
-    private static DeliverySink<NodeDelivery> sink(DeliveryListener<?> listener) {
+    private DeliverySink<NodeDelivery> sink(DeliveryListener<?> listener) {
         @SuppressWarnings({"unchecked", "rawtypes"}) // The codec returns the requested type.
         DeliveryListener<Object> any = (DeliveryListener) listener;
-        return any::onDelivery;
+        TrafficMeter traffic = context.traffic();
+        if (!traffic.isDirect()) {
+            return any::onDelivery;
+        }
+        return delivery -> {
+            traffic.delivered(1, delivery.payload().weight());
+            any.onDelivery(delivery);
+        };
     }
 
     public NodeConsumer attach(ConsumerSpec spec, DeliverySink<NodeDelivery> listener) {

@@ -3,6 +3,7 @@ package io.mpreg.engine.session.core;
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.monitor.RecentRequest;
 import io.mpreg.engine.time.Clock;
+import io.mpreg.engine.traffic.TrafficMeter;
 import io.mpreg.engine.transport.LinkHealth;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -20,8 +21,10 @@ public final class RequestHealth {
     private final LinkHealth all;
     private final RequestHistory history;
     private final boolean judged;
+    private final TrafficMeter traffic;
 
-    RequestHealth(SessionHost host) {
+    RequestHealth(SessionHost host, TrafficMeter traffic) {
+        this.traffic = traffic;
         this.clock = host.platform().clock();
         this.own = new LinkHealth(clock, host.settings().links().breaker());
         this.all = host.health();
@@ -42,6 +45,7 @@ public final class RequestHealth {
     public void completed(String op, int count, long started) {
         long now = clock.nanos();
         history.add(op, count, started, now, null);
+        traffic.answered(count, false);
         if (judged) {
             own.completed(count, now - started, now);
             all.completed(count, now - started, now);
@@ -57,6 +61,7 @@ public final class RequestHealth {
     void ended(String op, @Nullable ErrorCode failure, long started, boolean affectsBreaker) {
         long now = clock.nanos();
         history.add(op, 1, started, now, failure);
+        traffic.answered(1, failure != null);
         if (judged && affectsBreaker && (failure == null || LinkHealth.isFailureOfNode(failure))) {
             own.completed(failure == null, now - started, now);
             all.completed(failure == null, now - started, now);
@@ -72,6 +77,7 @@ public final class RequestHealth {
     void refused(String op, ErrorCode failure) {
         long now = clock.nanos();
         history.add(op, 1, now, now, failure);
+        traffic.answered(1, true);
     }
 
     /**

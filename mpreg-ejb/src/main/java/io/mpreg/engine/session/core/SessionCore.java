@@ -107,13 +107,15 @@ public final class SessionCore {
                         host.counts(),
                         host.connectionMemory(),
                         this::abort);
+        outbox.countIn(client.traffic());
         this.dialect = dialect;
         this.blocking =
                 RequestTask.inOrder(host.platform().workers(), host.settings().openRequests());
-        this.requests = new RequestHealth(host);
+        this.requests = new RequestHealth(host, client.traffic());
         this.releaseMemory = releaseMemory;
         this.unregister = unregister;
         this.heartbeat = new SessionHeartbeat(this);
+        client.traffic().open(id);
         recordEvent("transport.opened", Map.of("caller", caller.application()));
     }
 
@@ -144,6 +146,7 @@ public final class SessionCore {
 
     public void rename(String by) {
         name = Fields.shortened(by);
+        client.traffic().rename(name);
     }
 
     public Caller caller() {
@@ -423,6 +426,7 @@ public final class SessionCore {
             return;
         }
         host.counts().malformed();
+        client.traffic().answered(1, true);
         int limit = host.settings().malformedFrames();
         if (malformed.incrementAndGet() >= limit) {
             close(CloseCode.POLICY, limit + " malformed frames in a row");
@@ -505,6 +509,7 @@ public final class SessionCore {
         Optional.ofNullable(block).ifPresent(OpenRights.Watch::close);
         recordEvent("transport.closed", Map.of("reason", Fields.shortened(reason)));
         host.sessions().remove(this);
+        client.traffic().close();
         permissions().limits().release(UserLimits.Resource.SESSIONS);
         return true;
     }

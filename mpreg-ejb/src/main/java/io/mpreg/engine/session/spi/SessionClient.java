@@ -14,6 +14,7 @@ import io.mpreg.engine.route.MessageKind;
 import io.mpreg.engine.route.Router;
 import io.mpreg.engine.rpc.spi.SessionRpc;
 import io.mpreg.engine.schedule.NodeSchedules;
+import io.mpreg.engine.traffic.TrafficMeter;
 import io.mpreg.engine.transaction.LocalTransactions;
 import io.mpreg.wire.lock.LeaseService;
 import java.util.Optional;
@@ -29,6 +30,11 @@ public interface SessionClient extends MpregClient {
 
     /** Returns the permissions under which this client acts. */
     Permissions permissions();
+
+    /** Returns the meter of this client. */
+    default TrafficMeter traffic() {
+        return TrafficMeter.NONE;
+    }
 
     @Override
     NodeQueueClient queues();
