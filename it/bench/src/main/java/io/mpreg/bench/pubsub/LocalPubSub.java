@@ -17,6 +17,7 @@ import io.mpreg.engine.time.Clock;
 import io.mpreg.engine.time.Platform;
 import io.mpreg.engine.time.ThreadTimers;
 import io.mpreg.engine.time.UlidSource;
+import io.mpreg.engine.traffic.ClientTraffic;
 import java.util.Random;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -30,11 +31,13 @@ public final class LocalPubSub implements AutoCloseable {
     private final ThreadTimers timers = new ThreadTimers(LocalPubSub::thread);
     private final NodeMonitor monitor;
     private final Exchange exchange;
+    private final ClientTraffic traffic;
 
     public LocalPubSub(PubSubSettings settings) {
         NodeInfo node = new NodeInfo("bench", "bench", "0.1");
         Platform platform = new Platform(Clock.system(), timers, workers, LocalPubSub::thread);
         UlidSource ulids = new UlidSource(Clock.system(), new Random());
+        traffic = new ClientTraffic(platform.clock(), timers);
         monitor = new NodeMonitor(MonitorSettings.defaults(), node, platform, ulids);
         exchange = new Exchange(settings, node, platform, ulids, new UnifiedRouter(node), monitor);
     }
@@ -49,10 +52,11 @@ public final class LocalPubSub implements AutoCloseable {
     public TopicClient client(String application) {
         return exchange.client(
                 new ClientContext(
-                        Caller.local(application),
-                        Codecs.plain(),
-                        new Gate(GateSettings.defaults()),
-                        workers));
+                                Caller.local(application),
+                                Codecs.plain(),
+                                new Gate(GateSettings.defaults()),
+                                workers)
+                        .countedBy(traffic.shared(Caller.local(application).source())));
     }
 
     ExchangeStatistics statistics() {
@@ -62,6 +66,7 @@ public final class LocalPubSub implements AutoCloseable {
     @Override
     public void close() {
         exchange.close();
+        traffic.close();
         monitor.close();
         timers.close();
         workers.shutdownNow();
