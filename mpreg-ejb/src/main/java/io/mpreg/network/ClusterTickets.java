@@ -68,6 +68,14 @@ public final class ClusterTickets {
         return own.issue(user, user.name()) + suffix;
     }
 
+    /**
+     * Returns a ticket without its node id, which only {@link #redeemOwn} of its issuer takes. The
+     * ticket of a redirect to TCP can have no dot.
+     */
+    public static String forIssuer(String ticket) {
+        return ticket.split("\\.", 2)[0];
+    }
+
     public Duration lifetime() {
         return own.settings().lifetime();
     }

@@ -7,6 +7,7 @@ import io.mpreg.api.MpregUnavailableException;
 import io.mpreg.engine.gate.TicketSettings;
 import io.mpreg.engine.gate.Tickets;
 import io.mpreg.engine.node.SimulatedNodes;
+import io.mpreg.wire.tcp.TcpRedirect;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -64,6 +65,13 @@ class ClusterTicketsTest {
         }
         User withoutToken = new User("bob", Set.of());
         assertThat(b.redeem(a.issue(withoutToken))).contains(withoutToken);
+    }
+
+    @Test
+    void aMembersTicketFitsARedirectToTcp() throws Exception {
+        String header =
+                new TcpRedirect(false, 7400, ClusterTickets.forIssuer(a.issue(ANN))).encode();
+        assertThat(a.redeemOwn(TcpRedirect.decode(header).ticket())).contains(ANN);
     }
 
     @Test

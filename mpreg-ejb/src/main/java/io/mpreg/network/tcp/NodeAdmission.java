@@ -2,6 +2,7 @@ package io.mpreg.network.tcp;
 
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
+import io.mpreg.network.ClusterTickets;
 import io.mpreg.network.Peer;
 import io.mpreg.network.PeerPort;
 import io.mpreg.network.SocketSettings;
@@ -48,7 +49,7 @@ final class NodeAdmission implements TcpAdmission {
     String ticket(Purpose purpose, User user) {
         return user.isAnonymous() || purpose == Purpose.MEMBER
                 ? pass(purpose)
-                : prefix(purpose) + ports.tickets().issue(user);
+                : prefix(purpose) + ClusterTickets.forIssuer(ports.tickets().issue(user));
     }
 
     /* The ticket of a link begins with the pass, so that a client's ticket opens none. */
