@@ -9,6 +9,7 @@ import { Cache, Region } from "./views/cache.js";
 import { Call, Calls } from "./views/calls.js";
 import { Clients } from "./views/clients.js";
 import { Cluster, Configuration } from "./views/cluster.js";
+import { Definitions } from "./views/definitions.js";
 import { Events, Timeline } from "./views/events.js";
 import { Find } from "./views/find.js";
 import { Locks } from "./views/locks.js";
@@ -30,6 +31,7 @@ const PAGES = [
   { page: "schedules", title: "Schedules", key: "h", View: Schedules, Item: Schedule },
   { page: "locks", title: "Locks", key: "l", View: Locks },
   { page: "applications", title: "Applications", key: "p", View: Applications },
+  { page: "definitions", title: "Definitions", key: "d", View: Definitions },
   { page: "cluster", title: "Cluster", key: "n", View: Cluster, Item: Configuration },
   { page: "clients", title: "Clients", key: "s", View: Clients },
   { page: "access", title: "Access", key: "a", View: Access },

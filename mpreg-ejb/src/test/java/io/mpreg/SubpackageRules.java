@@ -21,12 +21,15 @@ class SubpackageRules {
     /** The subpackages of each system. Each one may use only those after it. */
     private static final Map<String, String> LAYERS =
             Map.ofEntries(
-                    Map.entry("admin", "resource access application node traffic inquiry spi"),
+                    Map.entry(
+                            "admin",
+                            "resource definitions access application node traffic inquiry spi"),
                     Map.entry(
                             "cache",
                             "member cluster cluster.protocol operation region store structure spi"),
                     Map.entry("cluster", "catalog link spi"),
                     Map.entry("consensus", "raft log spi"),
+                    Map.entry("definitions", "spi"),
                     Map.entry(
                             "federation",
                             "carrier durable relay link rule graph core protocol spi"),

@@ -2,6 +2,7 @@ package io.mpreg.config;
 
 import io.mpreg.api.MpregConfigException;
 import io.mpreg.api.cdi.config.KnownKeys;
+import io.mpreg.engine.definitions.spi.StartFile;
 import io.mpreg.engine.gate.GateSettings;
 import io.mpreg.engine.gate.TicketSettings;
 import io.mpreg.engine.pubsub.spi.PubSubSettings;
@@ -14,6 +15,7 @@ import io.mpreg.network.tcp.TcpSettings;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
@@ -29,6 +31,7 @@ import java.util.function.Function;
  * @param fabric the settings of the links to other nodes
  * @param dialling the credentials for links to other clusters
  * @param operator the settings of the metrics, and the values of all keys
+ * @param definitions the file that the node imports when it starts
  * @param keys all known keys
  * @param notices warnings about valid values, one line each
  */
@@ -41,6 +44,7 @@ public record NodeConfiguration(
         FabricSettings fabric,
         DialSettings dialling,
         OperatorKeys operator,
+        Optional<StartFile> definitions,
         Set<String> keys,
         List<String> notices) {
 
@@ -94,6 +98,7 @@ public record NodeConfiguration(
         ClusterKeys cluster = new ClusterKeys(keys);
         FabricSettings fabric = cluster.fabric();
         PubSubSettings pubSub = systems.pubSub();
+        Optional<StartFile> definitions = own.definitions();
         NodeSettings node =
                 new NodeSettings(
                         own.identity(),
@@ -103,7 +108,7 @@ public record NodeConfiguration(
                         systems.router(names),
                         systems.rpc(),
                         pubSub,
-                        queues.queues(),
+                        queues.queues(definitions.map(StartFile::queues).orElse(Map.of())),
                         queues.journal(),
                         systems.cache(),
                         systems.schedules(),
@@ -132,6 +137,7 @@ public record NodeConfiguration(
                 fabric,
                 dialling,
                 operator,
+                definitions,
                 keys.read(),
                 keys.notices());
     }

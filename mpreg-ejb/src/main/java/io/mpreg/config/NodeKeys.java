@@ -1,8 +1,11 @@
 package io.mpreg.config;
 
+import io.mpreg.api.MpregConfigException;
+import io.mpreg.engine.definitions.spi.StartFile;
 import io.mpreg.engine.system.NodeIdentity;
 import io.mpreg.engine.system.NodeSettings;
 import io.mpreg.executor.WorkerSettings;
+import io.mpreg.wire.Fields;
 import io.mpreg.wire.text.ListText;
 import io.mpreg.wire.text.MalformedTextException;
 import java.io.File;
@@ -72,6 +75,16 @@ final class NodeKeys {
                                     + "; move the folder when you correct the key");
         } else {
             keys.problem(setting + "is not valid, " + mistake);
+        }
+    }
+
+    /** Reads the definitions file that its key names. */
+    Optional<StartFile> definitions() {
+        try {
+            return keys.file(StartFile.KEY).map(Path::toAbsolutePath).map(StartFile::read);
+        } catch (MpregConfigException e) {
+            new Fields(e.details()).texts("problems").forEach(keys::problem);
+            return Optional.empty();
         }
     }
 

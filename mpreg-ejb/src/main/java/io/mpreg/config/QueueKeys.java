@@ -1,6 +1,7 @@
 package io.mpreg.config;
 
 import io.mpreg.api.queue.QueueSettings;
+import io.mpreg.api.queue.QueueSpec;
 import io.mpreg.engine.journal.spi.JournalSettings;
 import io.mpreg.engine.queue.spi.OwnerSettings;
 import io.mpreg.engine.queue.spi.QueueEngineSettings;
@@ -12,6 +13,7 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -31,7 +33,7 @@ final class QueueKeys {
         this.keys = keys;
     }
 
-    QueueEngineSettings queues() {
+    QueueEngineSettings queues(Map<String, QueueSpec> defined) {
         QueueEngineSettings preset = QueueEngineSettings.defaults();
         return new QueueEngineSettings(
                 queue(preset.queue()),
@@ -76,7 +78,8 @@ final class QueueKeys {
                 new SendDefaults(
                         keys.choice("mpreg.queue.guarantee", preset.sends().guarantee()),
                         keys.choice("mpreg.queue.strategy", preset.sends().strategy())),
-                BindingKeys.read(keys));
+                BindingKeys.read(keys),
+                defined);
     }
 
     private static List<TopicPattern> parked(String text) {

@@ -1,5 +1,7 @@
 package io.mpreg.ejb;
 
+import io.mpreg.engine.definitions.StartImport;
+import io.mpreg.engine.definitions.spi.StartFile;
 import io.mpreg.engine.node.LocalNode;
 import jakarta.annotation.PostConstruct;
 import jakarta.annotation.PreDestroy;
@@ -13,6 +15,7 @@ import jakarta.ejb.Startup;
 import jakarta.ejb.TransactionManagement;
 import jakarta.ejb.TransactionManagementType;
 import jakarta.inject.Inject;
+import java.util.Optional;
 
 /**
  * The host of the node as a whole. It joins the systems, gives them sessions and starts the
@@ -35,6 +38,7 @@ public class NodeBean {
     @EJB CallBean calls;
 
     private LocalNode node;
+    private Optional<StartImport> definitions = Optional.empty();
 
     @PostConstruct
     void open() {
@@ -49,10 +53,16 @@ public class NodeBean {
                                         topics.system(),
                                         calls.system()));
         node.onApplicationStopped(services.workers()::renew);
+        definitions = services.configuration().definitions().map(this::beginImport);
+    }
+
+    private StartImport beginImport(StartFile file) {
+        return lifecycle.open(() -> StartImport.begin(node, services.shared().platform(), file));
     }
 
     @PreDestroy
     void close() {
+        definitions.ifPresent(lifecycle::close);
         lifecycle.close(node);
     }
 

@@ -5,6 +5,7 @@ import io.mpreg.api.codec.ValueCodec;
 import io.mpreg.api.schedule.ScheduleClient;
 import io.mpreg.api.schedule.ScheduleInfo;
 import io.mpreg.api.schedule.ScheduleSpec;
+import io.mpreg.api.spi.ApplicationDeclarer;
 import io.mpreg.client.connection.Connection;
 import io.mpreg.client.request.ClientFailures;
 import io.mpreg.wire.form.Operation;
@@ -15,7 +16,8 @@ import java.util.List;
 import java.util.Optional;
 
 /** Schedules over a connection. */
-public record RemoteSchedules(Connection connection, ValueCodec codec) implements ScheduleClient {
+public record RemoteSchedules(Connection connection, ValueCodec codec)
+        implements ScheduleClient, ApplicationDeclarer {
 
     @Override
     public boolean put(ScheduleSpec spec) {
@@ -24,9 +26,16 @@ public record RemoteSchedules(Connection connection, ValueCodec codec) implement
 
     @Override
     public List<String> declare(String application, List<ScheduleSpec> specs) {
+        return declare(application, specs, List.of());
+    }
+
+    @Override
+    public List<String> declare(
+            String application, List<ScheduleSpec> specs, List<String> definitions) {
         return call(
                 ScheduleForms.DECLARE,
-                new ScheduleForms.Declare(application, specs.stream().map(this::encoded).toList()));
+                new ScheduleForms.Declare(
+                        application, specs.stream().map(this::encoded).toList(), definitions));
     }
 
     private ScheduleSpec encoded(ScheduleSpec spec) {

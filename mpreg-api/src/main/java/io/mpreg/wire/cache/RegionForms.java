@@ -67,7 +67,7 @@ public final class RegionForms {
                                     .filter(choice -> !chosen.contains(choice))
                                     .forEach(choice -> out.remove(field(choice))));
 
-    private static final Form<RegionSpec> SPEC =
+    public static final Form<RegionSpec> SPEC =
             Form.builder(RegionSpec.class)
                     .preset("mode", RegionSpec.Mode.INVALIDATION)
                     .preset("policy", RegionSpec.Policy.W_TINY_LFU)

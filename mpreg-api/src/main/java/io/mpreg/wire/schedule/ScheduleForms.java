@@ -21,8 +21,9 @@ import org.jspecify.annotations.Nullable;
 /** The operations that show and change schedules. A spec's payload must be encoded already. */
 public final class ScheduleForms {
 
-    /** The request that states all schedules of an application. */
-    public record Declare(String application, List<ScheduleSpec> schedules) {}
+    /** The request that states all schedules of an application, and names its other definitions. */
+    public record Declare(
+            String application, List<ScheduleSpec> schedules, List<String> definitions) {}
 
     /**
      * A part of the list of schedules.
@@ -53,7 +54,10 @@ public final class ScheduleForms {
     public static final Operation<Declare, List<String>> DECLARE =
             Operation.of(
                     "schedule.declare",
-                    Form.builder(Declare.class).with(ScheduleSpec.class, SPEC).build(),
+                    Form.builder(Declare.class)
+                            .with(ScheduleSpec.class, SPEC)
+                            .omitPreset("definitions")
+                            .build(),
                     TEXT.list().in("undeclared"));
 
     public static final Operation<String, Boolean> REMOVE =

@@ -29,6 +29,7 @@ import io.mpreg.cli.coordination.BranchCommands;
 import io.mpreg.cli.coordination.CounterCommands;
 import io.mpreg.cli.coordination.LockCommands;
 import io.mpreg.cli.coordination.ScheduleCommands;
+import io.mpreg.cli.definitions.DefinitionsCommands;
 import io.mpreg.cli.jms.JmsCommands;
 import io.mpreg.cli.terminal.CommandFailure;
 import io.mpreg.cli.terminal.PositionText;
@@ -175,6 +176,7 @@ public final class Main {
                 .addSubcommand(new ApplicationMonitorCommands(connector))
                 .addSubcommand(new CounterCommands(connector))
                 .addSubcommand(new ScheduleCommands(connector))
+                .addSubcommand(new DefinitionsCommands(connector))
                 .addSubcommand(new TopCommand(connector));
         new MonitorCommands(connector).all().forEach(root::addSubcommand);
         root.addSubcommand(new ClusterCommands(connector))

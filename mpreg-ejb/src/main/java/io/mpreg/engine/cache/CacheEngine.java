@@ -37,6 +37,7 @@ import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.memory.MemoryBudget;
 import io.mpreg.engine.monitor.Activity;
 import io.mpreg.engine.monitor.Monitor;
+import io.mpreg.engine.registry.spi.Registry;
 import io.mpreg.engine.route.RouteReceiver;
 import io.mpreg.engine.route.Router;
 import io.mpreg.engine.time.Platform;
@@ -46,6 +47,7 @@ import io.mpreg.engine.topic.TopicPattern;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -78,6 +80,7 @@ public final class CacheEngine implements AutoCloseable {
     private final RegionMetricsPublisher metrics;
     private final Map<RouteReceiver, TopicPattern> receivers = new ConcurrentHashMap<>();
     private volatile Timers.@Nullable Timer timer;
+    private volatile @Nullable StoredRegions stored;
 
     /**
      * Creates a cache.
@@ -160,6 +163,18 @@ public final class CacheEngine implements AutoCloseable {
         return peers;
     }
 
+    /** Follows the regions in the registry, before the cluster starts. */
+    public void follow(Registry registry, String node) {
+        StoredRegions regions = new StoredRegions(registry, node, core.regions(), cascade);
+        stored = regions;
+        regions.tick();
+    }
+
+    /** Returns the regions in the registry that the cache {@link #follow}s. */
+    public StoredRegions stored() {
+        return Objects.requireNonNull(stored);
+    }
+
     private void reclaim(long bytes) {
         core.regions().reclaim(bytes);
         cascade.processEvictions();
@@ -175,6 +190,7 @@ public final class CacheEngine implements AutoCloseable {
             // Expiries are otherwise noticed only by the next use.
             core.regions().all().stream().filter(core.events()::watches).forEach(Region::cleanUp);
             cluster.tick();
+            Optional.ofNullable(stored).ifPresent(StoredRegions::tick);
             cascade.processEvictions();
             metrics.tick();
             timer = timers.upkeep(settings.coordination().gossipInterval(), this::tick);

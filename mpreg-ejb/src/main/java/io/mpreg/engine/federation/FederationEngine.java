@@ -191,9 +191,14 @@ public final class FederationEngine implements FederationPort, AutoCloseable {
     }
 
     @Override
-    public boolean put(FederationRule rule) {
+    public void check(FederationRule rule) {
         rules.check(rule);
         desk.check(rule);
+    }
+
+    @Override
+    public boolean put(FederationRule rule) {
+        check(rule);
         boolean created = rules.put(rule);
         announcer.awaitSummaries();
         return created;

@@ -12,6 +12,7 @@ import io.mpreg.engine.access.AccessRules;
 import io.mpreg.engine.cache.CacheEngine;
 import io.mpreg.engine.cluster.Cluster;
 import io.mpreg.engine.cluster.spi.Group;
+import io.mpreg.engine.declaration.Declarations;
 import io.mpreg.engine.federation.spi.FederationPort;
 import io.mpreg.engine.gate.AwaitedCallback;
 import io.mpreg.engine.gate.Caller;
@@ -239,6 +240,7 @@ public final class LocalNode implements MpregNode, AutoCloseable {
         return registry().map(ClusterRegistry::isReady).orElse(true)
                 && !ClusterWatch.isIdTaken(systems)
                 && !departure.isDraining()
+                && !declarations().awaitsImport()
                 && systems.queues().hasDeclaredBindings();
     }
 
@@ -254,6 +256,14 @@ public final class LocalNode implements MpregNode, AutoCloseable {
     /** Returns the rules, limits and blocks that change while the node runs. */
     public AccessRules access() {
         return systems.access();
+    }
+
+    public NodeSettings settings() {
+        return systems.settings();
+    }
+
+    public Declarations declarations() {
+        return systems.declarations();
     }
 
     public Router router() {

@@ -6,6 +6,7 @@ import io.mpreg.engine.access.AccessRules;
 import io.mpreg.engine.cache.CacheEngine;
 import io.mpreg.engine.cluster.Cluster;
 import io.mpreg.engine.cluster.spi.Group;
+import io.mpreg.engine.declaration.Declarations;
 import io.mpreg.engine.event.EventSource;
 import io.mpreg.engine.federation.FederationEngine;
 import io.mpreg.engine.federation.spi.FederatedNode;
@@ -65,6 +66,7 @@ final class Systems implements AutoCloseable {
     private final TransactionEngine transactions;
     private final ScheduleEngine schedules;
     private final LockEngine locks;
+    private final Declarations declarations;
 
     /**
      * Joins open systems, and starts the cluster now that all of them listen to it.
@@ -116,11 +118,13 @@ final class Systems implements AutoCloseable {
                                 platform(),
                                 memory()));
         metrics().add(locks::report);
+        declarations = new Declarations(node.registry(), info().node());
         schedules =
                 parts.add(
                         new ScheduleEngine(
                                 settings().schedules(),
                                 node.registry(),
+                                declarations,
                                 new ScheduleEngine.Receivers(
                                         queues(),
                                         exchange(),
@@ -286,6 +290,10 @@ final class Systems implements AutoCloseable {
 
     ScheduleEngine schedules() {
         return schedules;
+    }
+
+    Declarations declarations() {
+        return declarations;
     }
 
     CacheEngine cache() {

@@ -194,6 +194,10 @@ public final class QueueEngine implements AutoCloseable {
         return placement.replicas();
     }
 
+    public QueueCatalog catalog() {
+        return new QueueCatalog(placement);
+    }
+
     public QueueLeaders leaders() {
         return new QueueLeaders(served);
     }

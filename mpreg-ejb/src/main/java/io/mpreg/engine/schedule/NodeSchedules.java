@@ -8,6 +8,9 @@ import io.mpreg.api.Ulid;
 import io.mpreg.api.schedule.ScheduleClient;
 import io.mpreg.api.schedule.ScheduleInfo;
 import io.mpreg.api.schedule.ScheduleSpec;
+import io.mpreg.api.spi.ApplicationDeclarer;
+import io.mpreg.engine.declaration.Declarations;
+import io.mpreg.engine.gate.Action;
 import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.registry.spi.Definition;
 import io.mpreg.engine.registry.spi.Registry;
@@ -33,7 +36,7 @@ import java.util.function.UnaryOperator;
  *
  * <p><b>Threads.</b> Thread-safe. A change blocks until it binds all nodes.
  */
-public final class NodeSchedules implements ScheduleClient {
+public final class NodeSchedules implements ScheduleClient, ApplicationDeclarer {
 
     /** The size limit of a payload, which every node keeps on its heap. */
     static final int MAX_PAYLOAD = 16 << 10;
@@ -52,6 +55,7 @@ public final class NodeSchedules implements ScheduleClient {
     record Shared(
             Registry registry,
             ScheduleBook book,
+            Declarations declarations,
             ScheduleSender sender,
             Clock clock,
             UlidSource ulids,
@@ -70,6 +74,31 @@ public final class NodeSchedules implements ScheduleClient {
     @Override
     public boolean put(ScheduleSpec spec) {
         return node.registry.await(store(admitted(spec), Optional.empty())).before().isEmpty();
+    }
+
+    /** Throws if {@link #put} would refuse a spec for what it says. */
+    public void check(ScheduleSpec spec) {
+        admitted(spec);
+    }
+
+    /** Throws unless the caller may create a schedule, or change the one that exists. */
+    public void authorizeChange(String schedule) {
+        rights.authorizeName(schedule);
+        node.book.find(schedule).ifPresent(rights::authorizeChange);
+    }
+
+    /** Throws if the caller sees a schedule without its payload. */
+    public void authorizePayload(String schedule) {
+        if (node.book
+                .find(schedule)
+                .filter(one -> !rights.readsPayload(one) && !one.payload().equals(Payload.NULL))
+                .isPresent()) {
+            throw context.permissions()
+                    .deny(
+                            Action.SCHEDULE,
+                            schedule,
+                            "its payload is only for those who may read its queue or topic");
+        }
     }
 
     /** Checks a spec, and returns it as it is stored. */
@@ -146,6 +175,14 @@ public final class NodeSchedules implements ScheduleClient {
                     Map.of("limit", node.limit));
         }
         node.book.checkMemory(ScheduleForms.encoded(spec.payload()));
+    }
+
+    @Override
+    public List<String> declare(
+            String application, List<ScheduleSpec> specs, List<String> definitions) {
+        List<String> undeclared = declare(application, specs);
+        node.declarations.declare(context.caller(), application, definitions);
+        return undeclared;
     }
 
     @Override

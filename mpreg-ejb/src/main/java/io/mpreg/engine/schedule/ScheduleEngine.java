@@ -1,5 +1,6 @@
 package io.mpreg.engine.schedule;
 
+import io.mpreg.engine.declaration.Declarations;
 import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.memory.MemoryBudget;
 import io.mpreg.engine.metric.Metric;
@@ -42,6 +43,7 @@ public final class ScheduleEngine implements AutoCloseable {
     public ScheduleEngine(
             ScheduleSettings settings,
             Registry registry,
+            Declarations declarations,
             Receivers receivers,
             Platform platform,
             UlidSource ulids,
@@ -51,7 +53,13 @@ public final class ScheduleEngine implements AutoCloseable {
                 new ScheduleSender(receivers.queues, receivers.exchange, receivers.node);
         shared =
                 new NodeSchedules.Shared(
-                        registry, book, sender, platform.clock(), ulids, settings.maxSchedules());
+                        registry,
+                        book,
+                        declarations,
+                        sender,
+                        platform.clock(),
+                        ulids,
+                        settings.maxSchedules());
         counts = new ScheduleCounts(platform.clock());
         Scheduler workers = new Scheduler(platform.workers(), platform, () -> closed);
         registry.whileLeading(

@@ -30,6 +30,7 @@ public record CacheSystem(CacheEngine engine) implements AutoCloseable {
                                                         monitor::gauge)),
                         node.memory());
         node.cluster().ifPresent(members -> engine.watchNames(members.catalog().names("region")));
+        engine.follow(node.registry(), node.info().node());
         node.gate().findRegionOwnersBy(engine::owner);
         monitor.activities().add(MpregSystem.CACHE, engine::activities);
         return new CacheSystem(engine);

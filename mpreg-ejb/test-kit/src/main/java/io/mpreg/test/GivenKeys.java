@@ -37,7 +37,7 @@ final class GivenKeys {
      *
      * @throws MpregConfigException naming each unknown key of MPREG and each invalid value
      */
-    NodeSettings node() {
+    NodeConfiguration configuration() {
         List<String> problems = new ArrayList<>();
         for (String key : keys.keySet()) {
             if (key.equals("mpreg.node.data-dir")
@@ -53,10 +53,14 @@ final class GivenKeys {
                     .unknown(keys.keySet())
                     .forEach(key -> problems.add(key.toString()));
             if (problems.isEmpty()) {
-                return node.node();
+                return node;
             }
         }
         throw MpregConfigException.of(problems);
+    }
+
+    NodeSettings node() {
+        return configuration().node();
     }
 
     /** Refuses the keys that are neither MPREG's nor named by a placeholder of a deployed bean. */

@@ -8,6 +8,9 @@ import io.mpreg.api.codec.ApplicationCodec;
 import io.mpreg.api.codec.Codecs;
 import io.mpreg.api.lock.FencedLock;
 import io.mpreg.api.lock.LockSpec;
+import io.mpreg.config.NodeConfiguration;
+import io.mpreg.engine.definitions.StartImport;
+import io.mpreg.engine.definitions.spi.StartFile;
 import io.mpreg.engine.node.LocalNode;
 import io.mpreg.engine.queue.MemoryStore;
 import io.mpreg.engine.system.NodeSettings;
@@ -61,8 +64,10 @@ public final class TestNode implements AutoCloseable {
      */
     public static TestNode start(Map<String, String> configuration, Class<?>... beans) {
         GivenKeys keys = new GivenKeys(configuration);
-        TestNode started = new TestNode(keys.node(), keys);
+        NodeConfiguration read = keys.configuration();
+        TestNode started = new TestNode(read.node(), keys);
         try {
+            read.definitions().ifPresent(started::importAtStart);
             if (beans.length > 0) {
                 started.deploy(beans);
             }
@@ -72,6 +77,11 @@ public final class TestNode implements AutoCloseable {
             started.close();
             throw e;
         }
+    }
+
+    /* A node without a cluster has made the import when this returns. */
+    private void importAtStart(StartFile file) {
+        StartImport.begin(node, platform.platform(), file).close();
     }
 
     private BeanContainer deploy(Class<?>... beans) {

@@ -95,6 +95,22 @@ final class DeclaredBindings {
         return declared.all().isEmpty();
     }
 
+    /** Returns each bound queue and each pattern, by its kind, a blank and its name. */
+    Stream<String> definitions() {
+        return declared.all().stream()
+                .flatMap(
+                        one ->
+                                Stream.concat(
+                                        Stream.of("queue " + one.queue()),
+                                        one.patterns().stream()
+                                                .map(
+                                                        pattern ->
+                                                                "binding "
+                                                                        + one.queue()
+                                                                        + " "
+                                                                        + pattern)));
+    }
+
     /** Creates a registration for each binding. */
     List<TrackedRegistration<Registration>> tracked() {
         return declared.all().stream().map(this::tracked).toList();

@@ -25,6 +25,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -56,10 +57,12 @@ final class DeclaredQueues {
     private record Declaration(Object value, String method) {}
 
     private final Map<Setting, Declaration> declared = new HashMap<>();
+    private final Set<String> names = new TreeSet<>();
 
     /** Checks the settings of an annotation, also against earlier ones for the same queue. */
     void add(MpregConsumer annotation, @Nullable MpregReplicas replicas, String method) {
         maxRunTime(annotation);
+        names.add(annotation.queue());
         QueueSpec spec =
                 spec(
                         annotation,
@@ -138,6 +141,11 @@ final class DeclaredQueues {
         ConsumerSpec plain = ConsumerSpec.of(annotation.queue()).prefetch(annotation.concurrency());
         ConsumerSpec spec = annotation.group().isEmpty() ? plain : plain.group(annotation.group());
         return value(Setting.from(annotation), StreamPosition.class).map(spec::from).orElse(spec);
+    }
+
+    /** Returns the queues from which methods consume. */
+    Set<String> names() {
+        return names;
     }
 
     /** Returns whether a method declares the queue as a stream. */

@@ -162,9 +162,10 @@ final class ScheduledMethods {
     }
 
     /** Creates the registration that tells each node the schedules, also if there are none. */
-    TrackedRegistration<Registration> tracked(NodeTracker node) {
+    TrackedRegistration<Registration> tracked(NodeTracker node, List<String> definitions) {
         return ScheduleAnnouncement.tracked(
                 List.copyOf(declared),
+                definitions,
                 client -> replicated.forEach(consumer -> queues.apply(consumer.queue(), client)),
                 node);
     }

@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * The annotated methods of an application. They are collected while the container starts,
@@ -160,10 +161,21 @@ public final class ServedMethods {
         all.addAll(bound);
         all.addAll(persistent);
         all.addAll(consumers);
-        TrackedRegistration<?> announcement = schedules.tracked(node);
+        TrackedRegistration<?> announcement = schedules.tracked(node, definitions(node));
         receivers.add(announcement);
         all.add(announcement);
         node.registerLater(all);
+    }
+
+    /** Returns the queues, bindings and regions that the annotations declare. */
+    private List<String> definitions(NodeTracker node) {
+        return Stream.of(
+                        queues.names().stream().map(queue -> "queue " + queue),
+                        bindings.definitions(),
+                        node.regions().names().stream().map(region -> "region " + region))
+                .flatMap(Function.identity())
+                .distinct()
+                .toList();
     }
 
     private void logStart(String application) {

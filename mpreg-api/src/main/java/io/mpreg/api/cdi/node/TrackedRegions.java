@@ -28,6 +28,11 @@ public final class TrackedRegions {
         replace(region, tracked(region, spec));
     }
 
+    /** Returns the names of the declared regions. */
+    public List<String> names() {
+        return List.copyOf(byName.keySet());
+    }
+
     /** Starts to declare the added regions in the background. */
     public void start() {
         if (!byName.isEmpty()) {

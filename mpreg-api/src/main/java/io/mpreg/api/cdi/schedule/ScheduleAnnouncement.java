@@ -6,14 +6,17 @@ import io.mpreg.api.Registration;
 import io.mpreg.api.cdi.node.NodeTracker;
 import io.mpreg.api.cdi.node.TrackedRegistration;
 import io.mpreg.api.queue.QueueClient;
+import io.mpreg.api.schedule.ScheduleClient;
 import io.mpreg.api.schedule.ScheduleSpec;
+import io.mpreg.api.spi.ApplicationDeclarer;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * The statement to one node of all schedules that an application declares. Closing it leaves the
- * schedules as they are, because other instances of the application go on.
+ * The statement to one node of all that an application declares: its schedules, and the names of
+ * its other definitions. Closing it leaves the schedules as they are, because other instances of
+ * the application go on.
  *
  * <p><b>Threads.</b> Thread-safe.
  */
@@ -24,9 +27,11 @@ public final class ScheduleAnnouncement implements Registration {
 
     private final NodeTracker node;
     private final MpregClient client;
+    private final List<String> definitions;
     private volatile boolean closed;
 
-    private ScheduleAnnouncement(NodeTracker node, MpregClient client) {
+    private ScheduleAnnouncement(NodeTracker node, MpregClient client, List<String> definitions) {
+        this.definitions = definitions;
         this.node = node;
         this.client = client;
     }
@@ -34,15 +39,20 @@ public final class ScheduleAnnouncement implements Registration {
     /**
      * Creates the registration of an application's schedules.
      *
+     * @param definitions the others, as {@link ApplicationDeclarer} names them
      * @param createQueues creates the queues that need replicas, before a first due time would
      *     create them without
      */
     public static TrackedRegistration<Registration> tracked(
-            List<ScheduleSpec> specs, Consumer<QueueClient> createQueues, NodeTracker node) {
+            List<ScheduleSpec> specs,
+            List<String> definitions,
+            Consumer<QueueClient> createQueues,
+            NodeTracker node) {
         return new TrackedRegistration<>(
                 "the list of schedules " + specs.stream().map(ScheduleSpec::name).toList(),
                 (client, id) -> {
-                    ScheduleAnnouncement announcement = new ScheduleAnnouncement(node, client);
+                    ScheduleAnnouncement announcement =
+                            new ScheduleAnnouncement(node, client, definitions);
                     if (specs.isEmpty()) {
                         node.execute(announcement::declareNone);
                     } else {
@@ -55,7 +65,11 @@ public final class ScheduleAnnouncement implements Registration {
 
     private void declare(List<ScheduleSpec> specs) {
         String application = node.application().name();
-        List<String> dropped = client.schedules().declare(application, specs);
+        ScheduleClient schedules = client.schedules();
+        List<String> dropped =
+                schedules instanceof ApplicationDeclarer whole
+                        ? whole.declare(application, specs, definitions)
+                        : schedules.declare(application, specs);
         if (!dropped.isEmpty()) {
             LOG.log(
                     System.Logger.Level.WARNING,

@@ -13,6 +13,11 @@ public final class Confirmation {
             description = "Does not ask.")
     boolean yes;
 
+    /** Returns whether the user has agreed to anything in advance. */
+    public boolean isSkipped() {
+        return yes;
+    }
+
     /** Fails unless the user agrees. */
     public void require(Terminal terminal, String effect) {
         require(terminal, effect + " Continue? [y/N]", answer -> answer.matches("(?i)y|yes"));

@@ -152,8 +152,9 @@ public final class RestClient {
         }
         if (reply.text("code").startsWith("MPREG-")) {
             throw CommandFailure.of(
-                    reply.text("code"),
-                    reply.text(reply.fields().containsKey("detail") ? "detail" : "message"));
+                            reply.text("code"),
+                            reply.text(reply.fields().containsKey("detail") ? "detail" : "message"))
+                    .with(reply.row("details"));
         }
         String message = root + " answers with HTTP " + status + " and no reply of a node";
         throw switch (status) {

@@ -13,6 +13,7 @@ public final class CommandFailure extends RuntimeException {
 
     private final int exitCode;
     private final String code;
+    private transient Row details = Row.of();
 
     private CommandFailure(int exitCode, String code, String message) {
         super(code + ": " + message);
@@ -80,6 +81,17 @@ public final class CommandFailure extends RuntimeException {
     /** Returns whether this is a refusal because something is unavailable for now. */
     public boolean isOutage() {
         return exitCode == REFUSED && code.equals(ErrorCode.UNAVAILABLE.id());
+    }
+
+    /** Adds the details of a node's error, and returns this failure. */
+    public CommandFailure with(Row errorDetails) {
+        details = errorDetails;
+        return this;
+    }
+
+    /** Returns the details of a node's error; none for other failures. */
+    public Row details() {
+        return details;
     }
 
     int exitCode() {

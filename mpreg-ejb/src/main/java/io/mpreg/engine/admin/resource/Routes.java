@@ -2,6 +2,7 @@ package io.mpreg.engine.admin.resource;
 
 import io.mpreg.engine.admin.access.AccessResource;
 import io.mpreg.engine.admin.application.ApplicationResource;
+import io.mpreg.engine.admin.definitions.DefinitionsResource;
 import io.mpreg.engine.admin.inquiry.Inquiry;
 import io.mpreg.engine.admin.inquiry.MemberSteps;
 import io.mpreg.engine.admin.inquiry.MetricHistory;
@@ -178,6 +179,7 @@ public final class Routes {
         table.add("POST /schedules/{schedule}/pause", ScheduleResource::pause);
         table.add("POST /schedules/{schedule}/resume", ScheduleResource::resume);
         table.add("POST /schedules/{schedule}/run", ScheduleResource::run);
+        DefinitionsResource.addTo(table, steps);
 
         AccessResource.addTo(table);
 

@@ -36,6 +36,8 @@ public final class Regions {
     /** The settings that callers have declared last; the oldest go first. */
     private final Map<String, RegionSpec> declared;
 
+    private final Map<String, RegionSpec> stored = new ConcurrentHashMap<>();
+
     private BiConsumer<String, Boolean> nameWatcher = (name, exists) -> {};
     private long formerUses;
     private boolean closed;
@@ -69,6 +71,21 @@ public final class Regions {
     public synchronized void declare(String name, RegionSpec spec) {
         declared.remove(name);
         declared.put(name, spec);
+    }
+
+    /**
+     * Returns the settings in the registry, for their keeper to change. Only the node's
+     * configuration goes before them.
+     */
+    public Map<String, RegionSpec> stored() {
+        return stored;
+    }
+
+    /** Creates a missing region, unless the node has no room for it. */
+    public synchronized void obtainIfRoom(String name) {
+        if (!closed && regions.size() < settings.maxRegions()) {
+            obtain(name);
+        }
     }
 
     /** Creates a peer's region if there is room, or gives an existing one its owner. */
@@ -107,10 +124,11 @@ public final class Regions {
             return present;
         }
         Optional<RegionSpec> chosen =
-                given.or(
-                        () ->
-                                Optional.ofNullable(
-                                        settings.regions().getOrDefault(name, declared.get(name))));
+                Optional.ofNullable(stored.get(name))
+                        .filter(any -> !settings.regions().containsKey(name))
+                        .or(() -> given)
+                        .or(() -> Optional.ofNullable(settings.regions().get(name)))
+                        .or(() -> Optional.ofNullable(declared.get(name)));
         RegionSpec spec = chosen.orElseGet(RegionSpec::defaults);
         CacheSettings.check(spec);
         if (regions.size() >= settings.maxRegions()) {

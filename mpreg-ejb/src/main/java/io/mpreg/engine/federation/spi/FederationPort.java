@@ -41,6 +41,9 @@ public interface FederationPort {
      */
     boolean put(FederationRule rule);
 
+    /** Throws if {@link #put} would refuse a rule. May block. */
+    void check(FederationRule rule);
+
     /** Removes a rule that {@link #put} has added; returns false if there is none. May block. */
     boolean remove(String id);
 

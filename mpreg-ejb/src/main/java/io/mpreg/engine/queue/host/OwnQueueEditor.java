@@ -4,6 +4,7 @@ import io.mpreg.api.queue.QueueBinding;
 import io.mpreg.api.queue.QueueSettings;
 import io.mpreg.api.queue.QueueSpec;
 import io.mpreg.engine.queue.live.LiveQueue;
+import io.mpreg.engine.queue.spi.StoredQueue;
 import io.mpreg.engine.queue.spi.subscription.QueueSubscription;
 import io.mpreg.engine.topic.TopicPattern;
 import java.util.List;
@@ -14,6 +15,17 @@ public record OwnQueueEditor(OwnQueues queues, LiveQueue queue) implements Queue
     @Override
     public String maker() {
         return queue.owner();
+    }
+
+    @Override
+    public StoredQueue definition() {
+        return queue.definition();
+    }
+
+    @Override
+    public void addGroup(String group) {
+        queue.join(group);
+        queue.save();
     }
 
     @Override

@@ -3,6 +3,7 @@ package io.mpreg.engine.queue.host;
 import io.mpreg.api.queue.QueueBinding;
 import io.mpreg.api.queue.QueueSettings;
 import io.mpreg.api.queue.QueueSpec;
+import io.mpreg.engine.queue.spi.StoredQueue;
 import io.mpreg.engine.queue.spi.subscription.QueueSubscription;
 import io.mpreg.engine.topic.TopicPattern;
 import java.util.List;
@@ -15,6 +16,11 @@ import java.util.function.UnaryOperator;
 public interface QueueEditor {
     /** Returns the user or application that made the queue; empty for none. */
     String maker();
+
+    StoredQueue definition();
+
+    /** Adds a consumer group, unless the queue has it. */
+    void addGroup(String group);
 
     /** Returns whether binding would change nothing. */
     boolean has(QueueBinding binding);

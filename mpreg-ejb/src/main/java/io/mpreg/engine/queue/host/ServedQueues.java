@@ -54,9 +54,10 @@ public record ServedQueues(QueueContext shared, OwnQueues own, QueueReplication 
     /** Returns the specification of a queue that a send creates. */
     public QueueSpec implicit(String name) {
         QueueSettings preset = shared.settings.queue();
+        QueueSpec defined = shared.settings.asDefined(QueueSpec.named(name));
         return QueueSpec.builder(name)
-                .type(preset.type())
-                .singleActive(preset.singleActive())
+                .type(defined.order().orElse(preset.type()))
+                .singleActive(defined.oneActive().orElse(preset.singleActive()))
                 .build();
     }
 
@@ -67,15 +68,25 @@ public record ServedQueues(QueueContext shared, OwnQueues own, QueueReplication 
         if (TemporaryQueue.isTemporary(spec.name())) {
             throw TemporaryQueues.ended(spec.name());
         }
-        return QueueArguments.settings(spec, shared.settings.queue())
+        return QueueArguments.settings(shared.settings.asDefined(spec), shared.settings.queue())
                 .withReplicas(by == null && spec.replicas().isEmpty() ? 1 : replicas(spec));
+    }
+
+    /** Checks a specification, and fills it in from the keys of the configuration alone. */
+    public QueueSettings withDefaults(QueueSpec spec) {
+        QueueSettings settings = QueueArguments.settings(spec, shared.settings.queue());
+        return settings.withReplicas(replicas(spec, settings.durability()));
     }
 
     /**
      * Returns the number of replicas of a new queue. The default applies only to durable queues.
      */
     public int replicas(QueueSpec spec) {
-        Durability durability = spec.durability().orElse(shared.settings.queue().durability());
+        Durability preset = shared.settings.queue().durability();
+        return replicas(spec, shared.settings.asDefined(spec).durability().orElse(preset));
+    }
+
+    private int replicas(QueueSpec spec, Durability durability) {
         int preset =
                 durability == Durability.DISK
                         ? shared.settings.replication().replicas(spec.name(), replication.nodes())

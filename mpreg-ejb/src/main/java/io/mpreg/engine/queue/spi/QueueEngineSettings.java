@@ -9,10 +9,12 @@ import io.mpreg.api.queue.Durability;
 import io.mpreg.api.queue.QueueBinding;
 import io.mpreg.api.queue.QueueMessage;
 import io.mpreg.api.queue.QueueSettings;
+import io.mpreg.api.queue.QueueSpec;
 import io.mpreg.api.queue.QueueType;
 import io.mpreg.api.queue.SendStrategy;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -34,6 +36,7 @@ import java.util.Optional;
  * @param owners the settings for queues on other nodes
  * @param sends the options of a send that names none
  * @param bindings the bindings that the node makes whenever it starts
+ * @param defined the queues of the node's definitions file, by name
  */
 public record QueueEngineSettings(
         QueueSettings queue,
@@ -51,7 +54,8 @@ public record QueueEngineSettings(
         ReplicaSettings replication,
         OwnerSettings owners,
         SendDefaults sends,
-        List<QueueBinding> bindings) {
+        List<QueueBinding> bindings,
+        Map<String, QueueSpec> defined) {
 
     /** The queue that keeps unroutable messages as dead letters. */
     public static final String UNROUTABLE = "unroutable";
@@ -98,7 +102,39 @@ public record QueueEngineSettings(
                 ReplicaSettings.PRESET,
                 OwnerSettings.PRESET,
                 SendDefaults.PRESET,
-                List.of());
+                List.of(),
+                Map.of());
+    }
+
+    /**
+     * Fills in the settings that cannot change from the definitions file, so that whoever creates a
+     * queue before the import does not spoil that.
+     */
+    public QueueSpec asDefined(QueueSpec spec) {
+        QueueSpec file = defined.get(spec.name());
+        if (file == null) {
+            return spec;
+        }
+        return new QueueSpec(
+                spec.name(),
+                spec.order().or(file::order),
+                spec.maxDepth(),
+                spec.maxRetries(),
+                spec.ackTimeout(),
+                spec.timeToLive(),
+                spec.backoff(),
+                spec.duplicates(),
+                spec.dedupeWindow(),
+                spec.keepsDead(),
+                spec.durability().or(file::durability),
+                spec.oneActive().or(file::oneActive),
+                spec.delay(),
+                spec.replicas(),
+                spec.retainTime(),
+                spec.retainBytes(),
+                spec.ratePerSecond(),
+                spec.maxInFlight(),
+                spec.unusedTimeout());
     }
 
     /** The options of a send that names none. */

@@ -19,7 +19,9 @@ public final class ScheduleOperations {
                         ScheduleForms.DECLARE,
                         SCHEDULE,
                         WORKER,
-                        (schedules, all) -> schedules.declare(all.application(), all.schedules()))
+                        (schedules, all) ->
+                                schedules.declare(
+                                        all.application(), all.schedules(), all.definitions()))
                 .provisionalIf((client, all) -> client.hasProvisionalChanges());
         rows.add(ScheduleForms.REMOVE, SCHEDULE, WORKER, NodeSchedules::remove)
                 .provisionalIf((client, name) -> client.hasProvisionalChanges());

@@ -9,6 +9,7 @@ import io.mpreg.engine.queue.definition.QueueDefinition;
 import io.mpreg.engine.queue.host.QueueEditor;
 import io.mpreg.engine.queue.live.QueueArguments;
 import io.mpreg.engine.queue.spi.ReplicaSettings;
+import io.mpreg.engine.queue.spi.StoredQueue;
 import io.mpreg.engine.queue.spi.subscription.QueueSubscription;
 import io.mpreg.engine.topic.TopicPattern;
 import java.time.Duration;
@@ -29,6 +30,16 @@ public record SharedQueueEditor(OwnerContext context, QueueCreation creation, Kn
     @Override
     public String maker() {
         return queue.definition().maker();
+    }
+
+    @Override
+    public StoredQueue definition() {
+        return queue.definition().toStored(queue.id());
+    }
+
+    @Override
+    public void addGroup(String group) {
+        change(present -> present.withGroups(List.of(group), false));
     }
 
     @Override

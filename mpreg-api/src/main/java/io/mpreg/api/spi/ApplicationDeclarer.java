@@ -1,0 +1,21 @@
+package io.mpreg.api.spi;
+
+import io.mpreg.api.schedule.ScheduleSpec;
+import java.util.List;
+
+/**
+ * A client of schedules that also tells its node what else an application declares, so that no
+ * import of definitions prunes that. Applications do not use it.
+ *
+ * @since 0.1
+ */
+public interface ApplicationDeclarer {
+
+    /**
+     * Works like {@link io.mpreg.api.schedule.ScheduleClient#declare}.
+     *
+     * @param definitions each as {@code queue NAME}, {@code binding QUEUE PATTERN} or {@code region
+     *     NAME}; they replace the application's earlier ones
+     */
+    List<String> declare(String application, List<ScheduleSpec> specs, List<String> definitions);
+}

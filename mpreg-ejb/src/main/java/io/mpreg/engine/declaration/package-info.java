@@ -1,0 +1,8 @@
+/**
+ * The declarations of applications and of the files of starting nodes, kept in the registry. The
+ * import of definitions reads it. Start at {@link io.mpreg.engine.declaration.Declarations}.
+ */
+@NullMarked
+package io.mpreg.engine.declaration;
+
+import org.jspecify.annotations.NullMarked;

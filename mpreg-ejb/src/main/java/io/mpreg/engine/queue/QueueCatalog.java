@@ -1,0 +1,94 @@
+package io.mpreg.engine.queue;
+
+import io.mpreg.api.MpregRequestException;
+import io.mpreg.api.queue.QueueBinding;
+import io.mpreg.api.queue.QueueSettings;
+import io.mpreg.api.queue.QueueSpec;
+import io.mpreg.engine.queue.binding.QueueBindings;
+import io.mpreg.engine.queue.consumer.ClientConsumers;
+import io.mpreg.engine.queue.host.QueueEditor;
+import io.mpreg.engine.queue.live.QueueArguments;
+import io.mpreg.engine.queue.spi.QueueEngineSettings;
+import io.mpreg.engine.queue.spi.ReplicaSettings;
+import io.mpreg.engine.queue.spi.StoredQueue;
+import io.mpreg.engine.topic.TopicName;
+import java.util.Collection;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * The definitions of the clients' queues, and the checks of a change without making it. Its callers
+ * check permissions.
+ *
+ * <p><b>Threads.</b> Thread-safe. Methods may block until the node is current.
+ */
+public final class QueueCatalog {
+
+    private final QueuePlacement placement;
+
+    QueueCatalog(QueuePlacement placement) {
+        this.placement = placement;
+    }
+
+    /** Throws if a name or setting is wrong, whatever the defaults of a node are. */
+    public static void check(QueueSpec spec) {
+        QueueArguments.check(spec.name());
+        QueueArguments.settings(spec, QueueEngineSettings.defaults().queue());
+        spec.replicas().ifPresent(ReplicaSettings::check);
+    }
+
+    /** Returns bindings as a queue stores them, or throws if it cannot have them all. */
+    public static List<QueueBinding> checkBindings(String queue, List<QueueBinding> bindings) {
+        return QueueBindings.of(queue, bindings).all();
+    }
+
+    /** Throws if a queue cannot have these consumer groups. */
+    public static void checkGroups(Collection<String> groups) {
+        groups.forEach(ClientConsumers::checkGroup);
+        if (groups.size() > Long.SIZE) {
+            throw MpregRequestException.field(
+                    "groups",
+                    "the queue would have " + groups.size() + "; the limit is " + Long.SIZE);
+        }
+    }
+
+    /** Returns the settings that a change would give a queue, or throws its refusal. */
+    public static QueueSettings changed(QueueSpec change, QueueSettings present) {
+        return QueueArguments.changed(change, present);
+    }
+
+    /** Returns the queues of all nodes outside {@code mpreg.}, also those whose owner is away. */
+    public SortedMap<String, StoredQueue> all() {
+        SortedMap<String, StoredQueue> all = new TreeMap<>();
+        placement
+                .names()
+                .filter(name -> !name.startsWith(TopicName.CONTROL_PREFIX))
+                .flatMap(name -> placement.editor(name).stream())
+                .map(QueueEditor::definition)
+                .map(this::withWantedReplicas)
+                .forEach(queue -> all.put(queue.name(), queue));
+        return all;
+    }
+
+    /* A change of replicas takes time, and must not be asked for again meanwhile. */
+    private StoredQueue withWantedReplicas(StoredQueue queue) {
+        return placement
+                .replicaChange(queue.name())
+                .map(change -> queue.withReplicas(change.wanted()))
+                .orElse(queue);
+    }
+
+    /** Returns a specification with the defaults of this node filled in. */
+    public QueueSettings settings(QueueSpec spec) {
+        return placement.served().withDefaults(spec);
+    }
+
+    /** Gives a queue a consumer group, which gets the messages from now on. */
+    public void addGroup(String queue, String group) {
+        placement
+                .editor(queue)
+                .orElseThrow(() -> MpregRequestException.notFound("queue", queue))
+                .addGroup(group);
+    }
+}
