@@ -1370,6 +1370,17 @@ export class Mpreg {
     return (await this.request("queue.deleteGroup", { queue, group: named(group) })).deleted;
   }
 
+  /**
+   * Removes waiting messages from a queue, which cancels a delayed one.
+   *
+   * @param {string} queue
+   * @param {string[]} messageIds
+   * @returns {Promise<string[]>} the ids of the messages that were waiting
+   */
+  async removeMessages(queue, messageIds) {
+    return (await this.request("queue.remove", { queue, messageIds })).removed;
+  }
+
   // ---- cache
 
   /**

@@ -4,13 +4,13 @@ import { count, duration, list, percent, time, words } from "../format.js";
 import { html } from "../preact.js";
 import { href, setQuery } from "../route.js";
 import { show } from "../ui/dialog.js";
-import { button, code, facts, idLink, onSubmit, Resource } from "../ui/parts.js";
+import { button, code, facts, idLink, link, onSubmit, Resource } from "../ui/parts.js";
 import { actions, derived, List, numeric, Table, text } from "../ui/table.js";
 
 const SYSTEMS = ["", "pubsub", "queue", "rpc", "cache", "federation", "transport"];
 const TYPE = text("Event", "type", (type, { success }) => (success ? type : html`<span class="bad">✕ ${type}</span>`));
 const DETAILS = [
-  text("Topic or name", "topic", code),
+  text("Topic or name", "topic", (topic, { details }) => html`${code(topic)} ${link("queues", details?.queue)}`),
   text("Node", "node", (node, { cluster }) => html`${node} <small>${cluster}</small>`),
   numeric("Took", "latencyNs", (took) => took > 0 && duration(took / 1e6)),
   actions(({ details, latencyNs, ...event }) => button("Details", () => show(event.type, facts({ ...event, ...details })))),

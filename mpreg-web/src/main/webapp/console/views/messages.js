@@ -1,11 +1,11 @@
-// Browses waiting messages or dead letters. A payload is fetched only when asked for.
-import { request, withQuery } from "../api.js";
-import { bytes } from "../format.js";
+// Browses messages in any state. A payload is fetched only when asked for.
+import { path, request, withQuery } from "../api.js";
+import { bytes, shortened, time } from "../format.js";
 import { html } from "../preact.js";
 import { show } from "../ui/dialog.js";
 import { button, facts, idLink, link } from "../ui/parts.js";
 import { Payload } from "../ui/payload.js";
-import { actions, List, numeric, text } from "../ui/table.js";
+import { actions, List, numeric, prose, text } from "../ui/table.js";
 
 /** Browsing reads the disk, so it is repeated less often than counters. */
 export const BROWSE_MS = 8000;
@@ -23,16 +23,20 @@ export async function showPayload(address, messageId) {
 }
 
 export function Messages({ when, moreActions, ...list }) {
+  const addressOf = ({ queue, state, messageId }) =>
+    withQuery(queue ? path`queues/${queue}/messages` : list.from, { ...(queue ? { state } : list.query), messageId, payload: true });
   const columns = [
+    ...(list.from === "messages" ? [text("Queue", "queue", (queue) => link("queues", queue))] : []),
     text("Message", "messageId", (id) => idLink(id)),
+    text("State", "state", (state, { consumer, transaction }) => html`${state} <small>${consumer ?? transaction}</small>`),
     when,
+    text("Due", "dueAt", (due) => due && time(due)),
+    text("Key", "orderingKey"),
     text("Topic", "topic", (topic) => link("topics", topic)),
     numeric("Attempts", "attempts"),
+    prose("Last error", "lastError", (error) => error && shortened(error, 200)),
     numeric("Size", "bytes", bytes),
-    actions((row) => [
-      button("Payload", () => showPayload(withQuery(list.from, { messageId: row.messageId, payload: true }), row.messageId)),
-      moreActions?.(row),
-    ]),
+    actions((row) => [button("Payload", () => showPayload(addressOf(row), row.messageId)), moreActions?.(row)]),
   ];
-  return html`<${List} ...${list} ordered limit=${10} everyMs=${BROWSE_MS} columns=${columns} />`;
+  return html`<${List} everyMs=${BROWSE_MS} ...${list} ordered limit=${10} columns=${columns} />`;
 }

@@ -2,7 +2,7 @@
 import { path, request } from "../api.js";
 import { count, duration, list, number, time } from "../format.js";
 import { html } from "../preact.js";
-import { go } from "../route.js";
+import { go, setQuery } from "../route.js";
 import { action, confirmed } from "../ui/dialog.js";
 import { Card } from "../ui/figures.js";
 import { facts, idLink, Resource } from "../ui/parts.js";
@@ -11,6 +11,7 @@ import { actions, derived, List, numeric, text } from "../ui/table.js";
 import { DeadLetters } from "./dead-letters.js";
 import { Messages } from "./messages.js";
 import { definitionActions, pendingReplicas } from "./queue-settings.js";
+import { headersField, moveBacklog, parseHeaders, repairs, Why } from "./repairs.js";
 import { Groups, groupName, isStream, RetainedMessages, retained, StreamCards } from "./stream.js";
 
 /* A stream can get the kind of retention that it lacks. */
@@ -20,9 +21,13 @@ function toolbar(data, address) {
   const { queue, paused, may, ready, delayed, unacknowledged, dead, consumers } = data;
   const send = action("Send", {
     question: `Sends one message to ${queue}.`,
-    fields: payloadFields(),
+    fields: [payloadFields(), headersField()],
     run: async (values) => {
-      const { messageId, offset } = await request("POST", `${address}/messages`, messageBody(values));
+      const { messageId, offset } = await request(
+        "POST",
+        `${address}/messages`,
+        messageBody(values, { headers: parseHeaders(values.headers) }),
+      );
       return html`Sent as ${idLink(messageId)}${offset !== undefined && ` at offset ${offset}`}`;
     },
   });
@@ -86,12 +91,20 @@ const QueueCards = (data) => html`<div class="cards">
   <${Card} value=${number(data.dead)} unit="dead letters" level=${data.dead ? "bad" : ""} />
 </div>`;
 
-const WaitingMessages = ({ address }) =>
-  html`<${Messages} title="Waiting messages" from="${address}/messages" filter="Part of id, topic, header or payload" when=${text("Sent", "sentAt", time)} />`;
+function WaitingMessages({ address, query: { state }, data }) {
+  const stream = isStream(data);
+  const states = stream ? ["delayed", "unacked"] : ["", "ready", "delayed", "unacked", "dead"];
+  const shown = states.includes(state) ? state : states[0];
+  return html`<${Messages} title=${stream ? "Messages in progress" : "Waiting messages"} from="${address}/messages" query=${{ state: shown || undefined }}
+    filter="Part of id, topic, header, payload, key or error" when=${text("Sent", "sentAt", time)} moreActions=${(row) => repairs(data, row)}>
+    ${states.map((one) => html`<button aria-pressed=${one === shown} onClick=${() => setQuery({ state: one })}>${one || "waiting"}</button>`)}
+    ${!stream && data.ready > 0 && data.may.includes("administer") && data.may.includes("send") && moveBacklog(data)}
+  <//>`;
+}
 
 export function Queue({ name, query }) {
   const address = path`queues/${name}`;
-  const view = (data) => html`${toolbar(data, address)}
+  const view = (data) => html`<${Why} queue=${name} data=${data} />${toolbar(data, address)}
     <${isStream(data) ? StreamCards : QueueCards} ...${data} />
     <div class="cards">
       <${Card} value=${number(data.sentPerSecond)} unit="/s sent" curve=${{ curves: data.curves, figure: "sent", unit: "/s" }} />
@@ -100,7 +113,8 @@ export function Queue({ name, query }) {
     <div>${data.dead > 0 && data.may.includes("browse") && html`<${DeadLetters} ...${data} cause=${query.cause} causeId=${query.causeId} />`}</div>
     ${isStream(data) && html`<${Groups} ...${data} address=${address} />`}
     <${List} title="Consumers" from="${address}/consumers" columns=${consumerColumns(data, address)} />
-    ${data.may.includes("browse") && html`<${isStream(data) ? RetainedMessages : WaitingMessages} address=${address} nextOffset=${data.nextOffset} query=${query} />`}
+    ${data.may.includes("browse") && isStream(data) && html`<${RetainedMessages} address=${address} nextOffset=${data.nextOffset} query=${query} />`}
+    ${data.may.includes("browse") && (!isStream(data) || data.delayed + data.unacknowledged > 0) && html`<${WaitingMessages} address=${address} query=${query} data=${data} />`}
     <h2>Settings</h2>${pendingReplicas(data)}${facts(settingsOf(data))}`;
   return html`<h1>${name}</h1><${Resource} from=${address}>${view}<//>`;
 }

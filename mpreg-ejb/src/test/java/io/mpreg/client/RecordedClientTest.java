@@ -276,6 +276,7 @@ class RecordedClientTest {
         log.call("deadLetter", () -> queues.deadLetter("work", id(3)));
         log.call("redrive", () -> queues.redrive("work", some));
         log.call("redrive", () -> queues.redrive("work", RedriveSpec.all()));
+        log.call("remove", () -> queues.remove("work", List.of(new Ulid(1, 2))));
         log.call("purgeDeadLetters", () -> queues.purgeDeadLetters("work"));
         log.call("delete", () -> queues.delete("work"));
         log.call("purge", () -> queues.purge("work"));

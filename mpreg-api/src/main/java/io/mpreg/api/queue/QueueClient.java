@@ -108,6 +108,24 @@ public interface QueueClient {
      */
     long purge(String queue);
 
+    /**
+     * Removes waiting messages, ready or delayed, and returns when that has the queue's durability.
+     * This cancels a delayed message. A message that a consumer has, and a dead letter, stay. It
+     * needs the permission of {@link #purge}, and its time grows with the depth of the queue.
+     *
+     * @param messageIds at most 1000
+     * @return the ids of the messages that were waiting, for at least one group
+     * @throws io.mpreg.api.MpregRequestException {@link ErrorCode#BAD_REQUEST} for a stream
+     * @since 0.1
+     */
+    default List<Ulid> remove(String queue, List<Ulid> messageIds) {
+        throw MpregException.of(
+                ErrorCode.BAD_REQUEST,
+                "this client's node cannot remove messages from queue '"
+                        + queue
+                        + "'; upgrade the node");
+    }
+
     /** Pauses deliveries. The queue still accepts messages. */
     void pause(String queue);
 

@@ -132,6 +132,13 @@ public final class RemoteQueues implements QueueClient {
     }
 
     @Override
+    public List<Ulid> remove(String queue, List<Ulid> messageIds) {
+        return messageIds.isEmpty()
+                ? List.of()
+                : connection.call(MessageForms.REMOVE, new MessageForms.Named(queue, messageIds));
+    }
+
+    @Override
     public void pause(String queue) {
         connection.call(QueueForms.PAUSE, queue);
     }

@@ -10,6 +10,7 @@ import io.mpreg.api.queue.RoutedReceipt;
 import io.mpreg.api.queue.SendStrategy;
 import io.mpreg.api.queue.WaitingMessage;
 import io.mpreg.wire.form.FieldType;
+import io.mpreg.wire.form.FieldTypes;
 import io.mpreg.wire.form.Form;
 import io.mpreg.wire.form.FormBuilder;
 import io.mpreg.wire.form.Operation;
@@ -18,7 +19,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The operations that list and redrive the messages of a queue, and the receipt of a routed send.
+ * The operations that list, remove and redrive the messages of a queue, and the receipt of a routed
+ * send.
  */
 public final class MessageForms {
 
@@ -49,6 +51,9 @@ public final class MessageForms {
 
     /** A redrive of the dead letters of a queue. */
     public record Redrive(String queue, RedriveSpec spec) {}
+
+    /** Some messages of a queue. */
+    public record Named(String queue, List<Ulid> messageIds) {}
 
     /** The number of messages in a page whose request names no limit. */
     static final int DEFAULT_LIMIT = 100;
@@ -104,6 +109,14 @@ public final class MessageForms {
                     "queue.dlq.redrive",
                     Form.builder(Redrive.class).inline("spec", REDRIVE_SPEC).build(),
                     INTEGER.in("redriven"));
+
+    public static final Operation<Named, List<Ulid>> REMOVE =
+            Operation.of(
+                    "queue.remove",
+                    Form.builder(Named.class)
+                            .as("messageIds", FieldTypes.notEmpty(FieldTypes.ULID.list()))
+                            .build(),
+                    FieldTypes.ULID.list().in("removed"));
 
     private MessageForms() {}
 

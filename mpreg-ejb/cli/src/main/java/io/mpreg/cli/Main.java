@@ -31,6 +31,7 @@ import io.mpreg.cli.coordination.LockCommands;
 import io.mpreg.cli.coordination.ScheduleCommands;
 import io.mpreg.cli.definitions.DefinitionsCommands;
 import io.mpreg.cli.jms.JmsCommands;
+import io.mpreg.cli.message.RepairCommands;
 import io.mpreg.cli.terminal.CommandFailure;
 import io.mpreg.cli.terminal.PositionText;
 import io.mpreg.cli.terminal.Terminal;
@@ -166,6 +167,7 @@ public final class Main {
         new QueueMessageCommands(connector).all().forEach(queue::addSubcommand);
         new StreamCommands(connector).all().forEach(queue::addSubcommand);
         new DeadLetterCommands(connector).all().forEach(queue::addSubcommand);
+        new RepairCommands(connector).all().forEach(queue::addSubcommand);
         new TopicCommands(connector).all().forEach(root::addSubcommand);
         root.addSubcommand(new CallCommand(connector))
                 .addSubcommand(new WorkflowCommands(connector))

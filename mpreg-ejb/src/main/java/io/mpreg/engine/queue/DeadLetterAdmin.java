@@ -1,18 +1,17 @@
 package io.mpreg.engine.queue;
 
-import io.mpreg.api.MpregRequestException;
 import io.mpreg.api.Ulid;
 import io.mpreg.api.queue.DeadLetter;
 import io.mpreg.api.queue.RedriveSpec;
 import io.mpreg.engine.queue.live.LiveQueue;
 import io.mpreg.engine.queue.live.WriteResult;
+import io.mpreg.engine.queue.repair.ContentFilter;
+import io.mpreg.engine.queue.repair.PacedJob;
 import io.mpreg.engine.queue.spi.DeadLetterCause;
 import io.mpreg.engine.queue.spi.MessageContent;
 import io.mpreg.engine.queue.state.Copy;
 import io.mpreg.engine.queue.state.DeadLetters;
 import io.mpreg.engine.queue.state.QueueState;
-import io.mpreg.engine.topic.TopicName;
-import io.mpreg.engine.topic.TopicPattern;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -81,13 +80,7 @@ final class DeadLetterAdmin {
         if (!placement.exists(to)) {
             placement.served().get(to);
         }
-        double rate = spec.ratePerSecond().orElse(Redrive.UNLIMITED);
-        if (!(rate > 0)) {
-            throw MpregRequestException.field(
-                    "ratePerSecond", "it must be more than 0, was " + rate);
-        }
-        Optional<TopicPattern> pattern = spec.topic().map(TopicPattern::of);
-        boolean any = pattern.isEmpty() && spec.headers().isEmpty();
+        ContentFilter filter = ContentFilter.of(spec);
         List<DeadLetters.Dead> chosen = new ArrayList<>();
         for (DeadLetters.Dead dead : select(new HashSet<>(spec.messageIds()))) {
             DeadLetterCause cause = dead.cause();
@@ -97,21 +90,12 @@ final class DeadLetterAdmin {
                             .orElse(true);
             if (fits
                     && causes.test(cause)
-                    && (any || fits(queue.read(dead.copy().ref()), pattern, spec))) {
+                    && (filter.takesAll() || filter.takes(queue.read(dead.copy().ref())))) {
                 chosen.add(dead);
             }
         }
-        return new Redrive(placement, queue, to, chosen, rate);
-    }
-
-    private static boolean fits(
-            MessageContent content, Optional<TopicPattern> pattern, RedriveSpec spec) {
-        boolean topic =
-                pattern.isEmpty()
-                        || content.topic()
-                                .map(name -> pattern.get().matches(TopicName.of(name)))
-                                .orElse(false);
-        return topic && content.headers().contains(spec.headers());
+        return new Redrive(
+                placement, queue, to, chosen, spec.ratePerSecond().orElse(PacedJob.UNLIMITED));
     }
 
     /**

@@ -194,6 +194,11 @@ final class LocalQueues implements NodeQueueClient {
     }
 
     @Override
+    public List<Ulid> remove(String queue, List<Ulid> messageIds) {
+        return owner.run(OwnerOperation.REMOVE, queue, List.copyOf(messageIds));
+    }
+
+    @Override
     public void pause(String queue) {
         owner.run(OwnerOperation.PAUSE, queue, true);
     }

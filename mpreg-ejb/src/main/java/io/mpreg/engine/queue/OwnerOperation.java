@@ -64,6 +64,12 @@ final class OwnerOperation<A, R> {
                     question(FrameType.QUEUE_DROP_OLDEST, IDS, IDS),
                     Effect.ONCE,
                     OwnerOperation::dropOldest);
+    static final OwnerOperation<List<Ulid>, List<Ulid>> REMOVE =
+            new OwnerOperation<>(
+                    question(FrameType.QUEUE_REMOVE, IDS, IDS),
+                    Effect.ONCE,
+                    (at, queue, ids) -> at.messages().remove(queue, ids));
+
     static final OwnerOperation<Boolean, Nothing> PAUSE =
             of(
                     question(FrameType.QUEUE_PAUSE, FieldTypes.FLAG, Nothing.FORM),
@@ -187,6 +193,7 @@ final class OwnerOperation<A, R> {
                         PURGE,
                         PURGE_DEAD,
                         DROP_OLDEST,
+                        REMOVE,
                         PAUSE,
                         DELETE_TEMPORARY,
                         INFO,

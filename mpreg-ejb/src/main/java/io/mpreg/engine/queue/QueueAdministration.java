@@ -20,12 +20,12 @@ import io.mpreg.engine.queue.live.QueueArguments;
 import io.mpreg.engine.queue.spi.BrowsePosition;
 import io.mpreg.engine.queue.spi.ConsumerGauges;
 import io.mpreg.engine.queue.spi.DeadLetterCause;
-import io.mpreg.engine.queue.spi.DeadLetterJob;
 import io.mpreg.engine.queue.spi.QueueGauges;
 import io.mpreg.engine.queue.spi.client.QueuePage;
+import io.mpreg.engine.queue.spi.message.MessageJob;
+import io.mpreg.engine.queue.spi.message.MessageState;
 import io.mpreg.engine.queue.spi.subscription.QueueSubscription;
 import io.mpreg.engine.queue.state.QueueState;
-import io.mpreg.engine.selector.MessageSelector;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
@@ -33,6 +33,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -60,7 +61,8 @@ public final class QueueAdministration {
             ConsumerGauges gauges) {}
 
     /** A dead letter without its content. */
-    public record Letter(Ulid id, DeadLetterCause cause) {}
+    public record Letter(
+            Ulid id, DeadLetterCause cause, int priority, Optional<String> orderingKey) {}
 
     private final QueuePlacement placement;
     private final ServedQueues served;
@@ -103,14 +105,19 @@ public final class QueueAdministration {
 
     /** Lists a page of waiting messages and returns the next cursor. */
     Optional<String> browse(QueuePage page, Predicate<WaitingMessage> sink) {
-        return new QueueInspector(readable(page.queue()))
-                .browse(
-                        limit(page),
-                        BrowsePosition.of(page.after()),
-                        MessageSelector.parse("selector", page.selector()),
-                        page.delayed(),
-                        sink)
-                .map(BrowsePosition::cursor);
+        return messages()
+                .list(
+                        page,
+                        page.delayed()
+                                ? List.of(MessageState.READY, MessageState.DELAYED)
+                                : List.of(MessageState.READY),
+                        Set.of(),
+                        message -> sink.test(message.toWaiting()));
+    }
+
+    /** Returns the same caller's access to single messages. */
+    public MessageAdministration messages() {
+        return new MessageAdministration(placement, context, this);
     }
 
     /** Lists a page of dead letters and returns the next cursor. */
@@ -209,19 +216,23 @@ public final class QueueAdministration {
     /** Lists all dead letters without reading from the store. */
     public List<Letter> deadLetters(String queue) {
         return readable(queue).call(state -> state.deadLetters().all()).stream()
-                .map(dead -> new Letter(dead.copy().id(), dead.cause()))
+                .map(
+                        dead ->
+                                new Letter(
+                                        dead.copy().id(),
+                                        dead.cause(),
+                                        dead.copy().terms().priority(),
+                                        dead.copy().terms().orderingKey()))
                 .toList();
     }
 
     /** Selects dead letters for a redrive. */
-    public DeadLetterJob redrive(
-            String queue, RedriveSpec spec, Predicate<DeadLetterCause> causes) {
+    public MessageJob redrive(String queue, RedriveSpec spec, Predicate<DeadLetterCause> causes) {
         return redriving(queue, spec, causes);
     }
 
     /** Selects dead letters for removal. */
-    public DeadLetterJob discard(
-            String queue, RedriveSpec spec, Predicate<DeadLetterCause> causes) {
+    public MessageJob discard(String queue, RedriveSpec spec, Predicate<DeadLetterCause> causes) {
         return redriving(queue, spec, causes).discarding();
     }
 

@@ -19,6 +19,7 @@ import io.mpreg.engine.queue.host.TemporaryQueues;
 import io.mpreg.engine.queue.host.UnusedQueues;
 import io.mpreg.engine.queue.live.LiveQueue;
 import io.mpreg.engine.queue.live.QueueContext;
+import io.mpreg.engine.queue.repair.InterruptedMoves;
 import io.mpreg.engine.queue.spi.QueueEngineSettings;
 import io.mpreg.engine.queue.spi.QueueGauges;
 import io.mpreg.engine.queue.spi.QueueStore;
@@ -113,6 +114,9 @@ public final class QueueEngine implements AutoCloseable {
         UnusedQueues unused = new UnusedQueues(served.shared(), placement);
         placement.watch(unused::changed);
         served.all().map(LiveQueue::name).forEach(unused::changed);
+        InterruptedMoves moves = new InterruptedMoves(placement, placement::servedHere);
+        placement.watch(moves::changed);
+        served.all().map(LiveQueue::name).forEach(moves::changed);
     }
 
     private static QueuePlacement place(QueueContext shared, Optional<Membership> member) {

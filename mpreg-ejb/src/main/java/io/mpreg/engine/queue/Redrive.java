@@ -1,16 +1,14 @@
 package io.mpreg.engine.queue;
 
-import io.mpreg.api.ErrorCode;
 import io.mpreg.api.Guarantee;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.queue.SendReceipt;
 import io.mpreg.concurrent.Futures;
 import io.mpreg.engine.queue.cluster.send.SendOptions;
 import io.mpreg.engine.queue.live.LiveQueue;
-import io.mpreg.engine.queue.live.QueueContext;
 import io.mpreg.engine.queue.live.QueueSend;
 import io.mpreg.engine.queue.live.WriteResult;
-import io.mpreg.engine.queue.spi.DeadLetterJob;
+import io.mpreg.engine.queue.repair.PacedJob;
 import io.mpreg.engine.queue.spi.DeliveryTerms;
 import io.mpreg.engine.queue.spi.MessageContent;
 import io.mpreg.engine.queue.spi.StoredHead;
@@ -18,54 +16,24 @@ import io.mpreg.engine.queue.spi.StoredMessage;
 import io.mpreg.engine.queue.state.Copy;
 import io.mpreg.engine.queue.state.DeadLetters;
 import io.mpreg.engine.time.Deadlines;
-import io.mpreg.engine.time.Scheduler;
-import java.time.Duration;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.atomic.AtomicInteger;
-import org.jspecify.annotations.Nullable;
 
 /**
- * Resends dead letters in batches at a limited rate, until all are sent or the target is full. Any
- * other early end is a failure that says how far the redrive has come.
+ * Resends dead letters, or drops them.
  *
  * <p>Within one store a dead letter and its new message change places in one write. Otherwise the
  * letter is removed after the target has stored it, and has a key by which the target recognises it
  * if that removal gets lost.
- *
- * <p><b>Threads.</b> Used by one thread at a time: first the caller, then the node's workers.
  */
-final class Redrive implements Runnable, DeadLetterJob {
-
-    /** The rate of a redrive without a limit. */
-    static final double UNLIMITED = Double.POSITIVE_INFINITY;
-
-    private static final int WINDOW = 64;
-    private static final double NANOS = 1e9;
-    private static final long MIN_WAIT_NANOS = 5_000_000;
-
-    private final LiveQueue queue;
+final class Redrive extends PacedJob {
     private final QueuePlacement placement;
     private final String to;
-    private final QueueContext shared;
     private final List<DeadLetters.Dead> all;
-    private final double perSecond;
-    private final CompletableFuture<Integer> outcome = new CompletableFuture<>();
-    private final long began;
-    private int begun;
     private boolean discards;
-
-    /** True if a dead letter may have reached the target although it is not counted as done. */
-    private boolean uncertain;
-
-    private final AtomicInteger done = new AtomicInteger();
-    private volatile boolean cancelled;
-    private volatile @Nullable MpregException failure;
 
     Redrive(
             QueuePlacement placement,
@@ -73,13 +41,10 @@ final class Redrive implements Runnable, DeadLetterJob {
             String to,
             List<DeadLetters.Dead> all,
             double perSecond) {
-        this.queue = queue;
+        super(queue, all.size(), perSecond);
         this.placement = placement;
         this.to = to;
-        this.shared = queue.shared();
         this.all = all;
-        this.perSecond = perSecond;
-        this.began = shared.platform.clock().nanos();
     }
 
     /** Makes this job drop its dead letters instead of resending them. */
@@ -88,127 +53,29 @@ final class Redrive implements Runnable, DeadLetterJob {
         return this;
     }
 
-    @Override
-    public int total() {
-        return all.size();
-    }
-
-    @Override
-    public int done() {
-        return done.get();
-    }
-
-    @Override
-    public Optional<MpregException> failure() {
-        return Optional.ofNullable(failure);
-    }
-
-    @Override
-    public void cancel() {
-        cancelled = true;
-    }
-
-    @Override
-    public void awaitReplicas() {
-        shared.store.awaitReplicas();
-    }
-
-    @Override
-    public CompletableFuture<Integer> begin() {
-        run();
-        return outcome;
-    }
-
     long timeoutMs() {
-        return Deadlines.after(StoreWait.TIMEOUT_MS, (long) (all.size() / perSecond * 1_000));
+        return Deadlines.after(StoreWait.TIMEOUT_MS, pacedMs());
     }
 
     @Override
-    public void run() {
-        while (begun < all.size() && failure == null && !cancelled) {
-            if (queue.isClosed() || queue.isLeaving()) {
-                failure =
-                        MpregException.of(
-                                ErrorCode.UNAVAILABLE,
-                                "the queue was deleted or has left this node");
-                break;
-            }
-            int count = Math.min(allowed(), Math.min(WINDOW, all.size() - begun));
-            if (count <= 0) {
-                long passed = shared.platform.clock().nanos() - began;
-                long wait = Math.max(MIN_WAIT_NANOS, (long) (begun / perSecond * NANOS) - passed);
-                shared.workers.after(Duration.ofNanos(wait), this);
-                return;
-            }
-            // A dead letter that is under way is in no queue, so a move has to wait for it.
-            if (!queue.pins().beginJob()) {
-                shared.workers.after(Scheduler.POLL, this);
-                return;
-            }
-            List<Resend> moving = some(all.subList(begun, begun + count));
-            begun += count;
-            shared.store.drive();
-            CompletableFuture<Void> stored = Futures.forAll(moving, Resend::outcome);
-            if (!stored.isDone()) {
-                stored.whenComplete(
-                        (ok, failed) -> {
+    protected String title() {
+        return (discards ? "removal" : "redrive") + " of the dead letters";
+    }
+
+    @Override
+    protected String counter() {
+        return discards ? "discarded" : "redriven";
+    }
+
+    @Override
+    protected CompletableFuture<?> batch(int from, int count) {
+        List<Resend> moving = some(all.subList(from, from + count));
+        return Futures.forAll(moving, Resend::outcome)
+                .handle(
+                        (stored, failed) -> {
                             moving.forEach(this::finish);
-                            queue.pins().endJob();
-                            shared.workers.execute(this);
+                            return true;
                         });
-                return;
-            }
-            moving.forEach(this::finish);
-            queue.pins().endJob();
-        }
-        end(failure);
-    }
-
-    private void end(@Nullable MpregException why) {
-        if (why == null || (done() > 0 && isFull(why) && !uncertain)) {
-            outcome.complete(done());
-        } else if (done() == 0 && !uncertain) {
-            outcome.completeExceptionally(begun == 0 ? queue.moving() : why);
-        } else {
-            MpregException stop = stopped(why);
-            failure = stop;
-            outcome.completeExceptionally(stop);
-        }
-    }
-
-    private static boolean isFull(MpregException why) {
-        return why.code() == ErrorCode.LIMIT_REACHED || why.code() == ErrorCode.STORAGE_FULL;
-    }
-
-    private MpregException stopped(MpregException why) {
-        Map<String, Object> details = new LinkedHashMap<>(why.details());
-        details.putIfAbsent("queue", queue.name());
-        details.put(discards ? "discarded" : "redriven", done());
-        details.put("remaining", total() - done());
-        details.put("uncertain", uncertain);
-        return MpregException.of(
-                why.code(),
-                "the "
-                        + (discards ? "removal" : "redrive")
-                        + " of the dead letters of queue '"
-                        + queue.name()
-                        + "' has stopped after "
-                        + done()
-                        + " of "
-                        + total()
-                        + ": "
-                        + why.getMessage()
-                        + ". Repeat it for the rest",
-                details,
-                why);
-    }
-
-    private int allowed() {
-        if (perSecond == UNLIMITED) {
-            return WINDOW;
-        }
-        double passed = (shared.platform.clock().nanos() - began) / NANOS;
-        return (int) Math.min(WINDOW, Math.floor(passed * perSecond) + 1 - begun);
     }
 
     private List<Resend> some(List<DeadLetters.Dead> some) {
@@ -223,7 +90,7 @@ final class Redrive implements Runnable, DeadLetterJob {
                                 ? removing(dead, CompletableFuture.completedFuture(true))
                                 : send(dead));
             } catch (MpregException e) {
-                failure = e;
+                stop(e, false);
                 restore(dead);
                 break;
             }
@@ -344,15 +211,14 @@ final class Redrive implements Runnable, DeadLetterJob {
     private void finish(Resend one) {
         try {
             one.outcome.join();
-            done.incrementAndGet();
+            countDone();
         } catch (CompletionException e) {
             MpregException why = StoreWait.failure(e);
             boolean sent = !one.sent.isCompletedExceptionally();
             if (!sent) {
                 restore(one.dead);
             }
-            uncertain |= sent || Boolean.TRUE.equals(why.details().get("uncertain"));
-            failure = why;
+            stop(why, sent || Boolean.TRUE.equals(why.details().get("uncertain")));
         }
     }
 

@@ -60,6 +60,8 @@ class RecordedRestTest extends RestFixture {
             Set.of(
                     "Registry.obstacle",
                     "DeadLetter.topic",
+                    "DeadLetter.orderingKey",
+                    "Message.movingTo",
                     "Outcome.usage",
                     "Outcome.error.refusal",
                     "Sent.provisional",

@@ -92,6 +92,16 @@ final class QueueFixture {
                         callbacks));
     }
 
+    MessageAdministration messages() {
+        return engine.administration(
+                        new ClientContext(
+                                Caller.local("test"),
+                                new Texts(),
+                                new Gate(GateSettings.defaults()),
+                                tasks::add))
+                .messages();
+    }
+
     /** Wraps a listener so that its failures fail the test; the queue would only redeliver. */
     <T> DeliveryListener<T> checked(DeliveryListener<T> listener) {
         return delivery -> {

@@ -2,8 +2,10 @@ package io.mpreg.engine.queue;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.mpreg.api.ErrorCode;
 import io.mpreg.api.Guarantee;
 import io.mpreg.api.Headers;
+import io.mpreg.api.MpregException;
 import io.mpreg.api.MpregLimitException;
 import io.mpreg.api.Ulid;
 import io.mpreg.api.queue.Consumer;
@@ -13,8 +15,11 @@ import io.mpreg.api.queue.QueueMessage;
 import io.mpreg.api.queue.QueueSpec;
 import io.mpreg.api.queue.QueueStats;
 import io.mpreg.api.queue.QueueType;
+import io.mpreg.api.queue.RedriveSpec;
 import io.mpreg.api.queue.Refusal;
+import io.mpreg.api.queue.WaitingMessage;
 import io.mpreg.engine.queue.spi.QueueEngineSettings;
+import io.mpreg.engine.queue.spi.message.MessageState;
 import io.mpreg.engine.queue.state.QueueValidator;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -23,6 +28,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalDouble;
 import java.util.Random;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -100,7 +106,7 @@ class QueueModelTest {
         }
 
         private void step() {
-            switch (random.nextInt(14)) {
+            switch (random.nextInt(15)) {
                 case 0, 1, 2 -> send();
                 case 3 -> join();
                 case 4 -> leave();
@@ -114,6 +120,7 @@ class QueueModelTest {
                 case 10 -> world.step();
                 case 11 -> pauseOrPurge();
                 case 12 -> redrive();
+                case 13 -> repair();
                 default -> extend();
             }
         }
@@ -241,6 +248,63 @@ class QueueModelTest {
             }
         }
 
+        private void repair() {
+            List<WaitingMessage> waiting = world.client.browse(QUEUE, 100);
+            if (waiting.isEmpty()) {
+                return;
+            }
+            Ulid id = waiting.get(random.nextInt(waiting.size())).messageId();
+            MessageAdministration messages = world.messages();
+            int action = random.nextInt(4);
+            log.add("repair " + action + " " + id);
+            switch (action) {
+                case 0 -> {
+                    if (!world.client.remove(QUEUE, List.of(id)).isEmpty()) {
+                        assertThat(world.client.browse(QUEUE, 100))
+                                .noneMatch(one -> one.messageId().equals(id));
+                    }
+                }
+                case 1 -> messages.release(QUEUE, List.of(id));
+                case 2 -> edit(id);
+                default -> {
+                    world.client.create(QueueSpec.named("other"));
+                    long load = world.engine.served().get(QUEUE).load();
+                    int moved =
+                            messages.move(
+                                            QUEUE,
+                                            MessageState.READY,
+                                            new RedriveSpec(
+                                                    List.of(id),
+                                                    Optional.of("other"),
+                                                    Optional.empty(),
+                                                    Optional.empty(),
+                                                    Map.of(),
+                                                    OptionalDouble.empty()),
+                                            false)
+                                    .begin()
+                                    .join();
+                    assertThat(world.engine.served().get(QUEUE).load()).isEqualTo(load - moved);
+                    assertThat(world.client.purge("other")).isEqualTo(moved);
+                }
+            }
+        }
+
+        /* A selector that has matched or skipped the old colour must look again. */
+        private void edit(Ulid id) {
+            String colour = "c" + random.nextInt(3);
+            try {
+                world.messages()
+                        .edit(
+                                QUEUE,
+                                id,
+                                headers -> headers.with("colour", colour),
+                                Optional.empty());
+                sent.get(id).colour = colour;
+            } catch (MpregException e) {
+                assertThat(e.code()).isEqualTo(ErrorCode.CONFLICT);
+            }
+        }
+
         private void check() {
             QueueValidator.check(world.engine.served().get(QUEUE));
         }
@@ -307,6 +371,9 @@ class QueueModelTest {
                 assertThat(message).isNotNull();
                 assertThat(delivery.attempt()).isBetween(1, maxRetries + 1);
                 assertThat(delivery.headers().values().get("colour")).isNotEqualTo(skips);
+                if (message.colour != null) {
+                    assertThat(delivery.headers().values()).containsEntry("colour", message.colour);
+                }
                 open.add(delivery);
             }
         }
@@ -314,5 +381,8 @@ class QueueModelTest {
 
     private static final class Sent {
         int acks;
+
+        /** Null unless it was edited. */
+        String colour;
     }
 }

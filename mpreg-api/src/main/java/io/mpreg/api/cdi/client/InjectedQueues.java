@@ -83,6 +83,11 @@ final class InjectedQueues implements QueueClient {
     }
 
     @Override
+    public List<Ulid> remove(String queue, List<Ulid> messageIds) {
+        return queues(queue).remove(queue, messageIds);
+    }
+
+    @Override
     public void pause(String queue) {
         queues(queue).pause(queue);
     }

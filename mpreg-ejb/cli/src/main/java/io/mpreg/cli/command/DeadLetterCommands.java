@@ -17,7 +17,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** The verbs of {@code queue} for dead letters. */
+/** The verbs of {@code queue} for dead letters; {@code move} also takes waiting messages. */
 public final class DeadLetterCommands extends BaseCommand {
     private static final long POLL_MS = 250;
 
@@ -97,21 +97,33 @@ public final class DeadLetterCommands extends BaseCommand {
         }
     }
 
-    @Command(name = "move", description = "Moves dead letters to another queue.")
+    @Command(
+            name = "move",
+            description = "Moves dead letters, or waiting messages, to another queue.")
     final class Move implements Callable<Integer> {
         @Mixin Selection selection = new Selection();
 
         @Option(names = "--to", required = true, description = "The target queue.")
         String target = "";
 
+        @Option(
+                names = "--state",
+                description = "Moves the ready or the delayed messages. Default: dead.")
+        String state = "dead";
+
         @Mixin Confirmation confirmation = new Confirmation();
 
         @Override
         public Integer call() throws InterruptedException {
+            boolean dead = state.equalsIgnoreCase("dead");
+            if (!dead && selection.cause != null) {
+                throw CommandFailure.wrongUse("--cause is for dead letters");
+            }
+            Row body = selection.body().with("target", target);
             run(
                     "move",
                     selection.queue,
-                    selection.body().with("target", target),
+                    dead ? body : body.with("state", state),
                     messages ->
                             confirmation.require(
                                     terminal, messages + " will go to " + target + "."));
@@ -140,10 +152,21 @@ public final class DeadLetterCommands extends BaseCommand {
 
     private void run(String action, String queue, Row body, Consumer<String> confirm)
             throws InterruptedException {
-        String path = path("queues", queue, "dead-letters", action);
+        boolean dead = body.text("state").isEmpty();
+        String path = path("queues", queue, dead ? "dead-letters" : "messages", action);
         Row counted = rest().send("POST", path, body.with("dryRun", true));
         if (counted.number("total") == 0) {
-            terminal.result(counted, "No dead letter of " + queue + " matches.");
+            terminal.result(
+                    counted,
+                    "No "
+                            + (dead ? "dead letter" : body.text("state") + " message")
+                            + " of "
+                            + queue
+                            + " matches."
+                            + (action.equals("discard")
+                                            && !body.row("filter").text("messageIds").isEmpty()
+                                    ? " 'queue remove' takes waiting messages."
+                                    : ""));
             return;
         }
         confirm.accept(Formats.count((long) counted.number("total"), "message") + " of " + queue);
@@ -156,7 +179,12 @@ public final class DeadLetterCommands extends BaseCommand {
         if (task.text("state").equals("CANCELLED")) {
             throw CommandFailure.of(
                     ErrorCode.CANCELLED.id(),
-                    "somebody stopped the task; the rest are still dead letters");
+                    "somebody stopped the task; the rest "
+                            + (dead ? "are still dead letters" : "still wait"));
+        }
+        if (!dead && task.number("done") < task.number("total")) {
+            terminal.note(
+                    "The others were consumed meanwhile, are a BROADCAST or QUORUM, or are in flight or dead for another group.");
         }
     }
 

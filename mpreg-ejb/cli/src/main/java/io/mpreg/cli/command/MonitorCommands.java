@@ -31,6 +31,7 @@ public final class MonitorCommands extends BaseCommand {
                                     row.text("type")
                                             + (row.text("success").equals("true") ? "" : " FAILED"))
                     .texts("topic")
+                    .text("queue", row -> row.row("details").text("queue"))
                     .number("took", "latencyNs", nanos -> Formats.duration(nanos / 1e6))
                     .text("id", row -> row.text("trackingId"));
 

@@ -13,6 +13,7 @@ import io.mpreg.api.stream.StreamPosition;
 import io.mpreg.api.stream.StreamStart;
 import io.mpreg.cli.connection.Connector;
 import io.mpreg.cli.connection.RestClient;
+import io.mpreg.cli.terminal.CommandFailure;
 import io.mpreg.cli.terminal.Formats;
 import io.mpreg.cli.terminal.PositionText;
 import io.mpreg.cli.terminal.Row;
@@ -36,6 +37,19 @@ public final class QueueMessageCommands extends BaseCommand {
     /** Returns the commands. */
     public List<Object> all() {
         return List.of(new Send(), new Browse(), new Consume());
+    }
+
+    /** Adds the columns of a message in any state to a table. */
+    public static Table columns(Table table) {
+        return table.text("message", row -> row.text("messageId"))
+                .texts("state")
+                .time("sent", "sentAt")
+                .numbers("attempts")
+                .text("key", row -> row.text("orderingKey"))
+                .time("due", "dueAt")
+                .texts("topic")
+                .text("error", row -> row.text(row.text("cause").isEmpty() ? "lastError" : "cause"))
+                .text("payload", Payloads::textOf);
     }
 
     @Command(name = "send", description = "Sends a message.")
@@ -88,9 +102,12 @@ public final class QueueMessageCommands extends BaseCommand {
         @Option(names = "--dead", description = "Dead letters in place of waiting messages.")
         boolean dead;
 
+        @Option(names = "--state", description = "Only ready, delayed, unacked or dead messages.")
+        @Nullable String state;
+
         @Option(
                 names = "--filter",
-                description = "A part of the message; with --dead, of its cause.")
+                description = "A part of the message, its ordering key or its last error.")
         @Nullable String filter;
 
         @Option(
@@ -108,23 +125,22 @@ public final class QueueMessageCommands extends BaseCommand {
 
         @Override
         public void run() {
+            if (state != null && (dead || due)) {
+                throw CommandFailure.wrongUse("--state takes neither --dead nor --due");
+            }
             if (dead && (selector != null || due)) {
                 throw MpregRequestException.field(
                         due ? "--due" : "--selector",
                         "it is for waiting messages; with --dead, use --filter");
             }
-            Table table =
-                    new Table()
-                            .text("message", row -> row.text("messageId"))
-                            .time("sent", "sentAt")
-                            .numbers("attempts")
-                            .texts(dead ? "cause" : "topic")
-                            .text("payload", Payloads::textOf);
+            Table table = columns(new Table());
             terminal.table(
                     rest().list(
                                     RestClient.path(
                                             "queues", queue, dead ? "dead-letters" : "messages"),
                                     Row.of(
+                                            "state",
+                                            state,
                                             "filter",
                                             filter,
                                             "selector",

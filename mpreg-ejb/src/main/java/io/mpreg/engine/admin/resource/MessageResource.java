@@ -1,32 +1,43 @@
 package io.mpreg.engine.admin.resource;
 
+import io.mpreg.api.MpregRequestException;
 import io.mpreg.api.Ulid;
 import io.mpreg.api.queue.DeadLetter;
-import io.mpreg.api.queue.WaitingMessage;
 import io.mpreg.engine.admin.inquiry.Inquiry;
 import io.mpreg.engine.admin.inquiry.Paging;
 import io.mpreg.engine.admin.inquiry.Row;
+import io.mpreg.engine.admin.message.Causes;
+import io.mpreg.engine.admin.message.CopyRows;
 import io.mpreg.engine.queue.QueueAdministration;
 import io.mpreg.engine.queue.spi.DeadLetterCause;
+import io.mpreg.engine.queue.spi.MessageContent;
 import io.mpreg.engine.queue.spi.client.QueuePage;
+import io.mpreg.engine.queue.spi.message.ListedMessage;
+import io.mpreg.engine.queue.spi.message.MessageState;
 import io.mpreg.engine.transport.SizeEstimate;
 import io.mpreg.wire.queue.QueueForms;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
-import java.util.function.BiPredicate;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-/** The waiting messages and the dead letters of a queue. */
+/** The messages of a queue in each state, and the causes of its dead letters. */
 final class MessageResource {
     private static final Paging CAUSES = Paging.by("-messages", "cause").searching("reason");
     private static final int MAX_PAGE_BYTES = 1 << 20;
 
     /** The messages that one filtered request reads; its cursor continues the search. */
     private static final int MAX_SEARCHED = 100_000;
+
+    private static final long MAX_SEARCHED_BYTES = 256 << 20;
 
     private MessageResource() {}
 
@@ -70,83 +81,140 @@ final class MessageResource {
                 in.given().flag("delayed", true));
     }
 
-    private static boolean hasId(Inquiry in, Ulid id) {
-        return in.text("messageId").isEmpty()
-                || in.text("messageId").equalsIgnoreCase(id.toString());
+    /** Returns the id that a request names; one that no message has if it is malformed. */
+    private static Set<Ulid> ids(Inquiry in) {
+        String id = in.text("messageId").toUpperCase(Locale.ROOT);
+        return id.isEmpty() ? Set.of() : Set.of(Ulid.isValid(id) ? Ulid.parse(id) : new Ulid(0, 0));
+    }
+
+    /** The parameter {@code filter} on the contents of messages, and the bytes that it has read. */
+    private static final class Search {
+        private final Predicate<String> filter;
+        private final boolean takesAll;
+        private long bytes;
+
+        Search(Inquiry in) {
+            filter = Paging.filter(in);
+            takesAll = in.text("filter").isBlank();
+        }
+
+        boolean hasReadEnough() {
+            return bytes > MAX_SEARCHED_BYTES;
+        }
+
+        boolean finds(Ulid id, MessageContent content, String... notes) {
+            bytes += content.size();
+            return takesAll
+                    || filter.test(
+                            id
+                                    + " "
+                                    + content.topic().orElse("")
+                                    + " "
+                                    + content.headers().values())
+                    || Stream.of(notes).anyMatch(filter)
+                    || filter.test(content.payload().text());
+        }
+    }
+
+    static Row list(Inquiry in) {
+        QueuePage range = range(in);
+        List<MessageState> states =
+                range.delayed()
+                        ? List.of(MessageState.READY, MessageState.DELAYED)
+                        : List.of(MessageState.READY);
+        if (in.given().has("state")) {
+            if (in.given().has("delayed")) {
+                throw MpregRequestException.field("delayed", "leave it out if you give a state");
+            }
+            states = List.of(CopyRows.state(in.text("state"), List.of(MessageState.values())));
+        }
+        if (states.contains(MessageState.DEAD)) {
+            if (range.selector().isPresent()) {
+                throw MpregRequestException.field(
+                        "selector", "it is not for dead letters; use filter");
+            }
+            return dead(in);
+        }
+        Items items = new Items(in);
+        Search search = new Search(in);
+        Predicate<ListedMessage> found =
+                message ->
+                        search.finds(
+                                message.copy().id(),
+                                message.content(),
+                                message.copy().orderingKey().orElse(""),
+                                message.copy().lastError());
+        return items.page(
+                in.queues()
+                        .messages()
+                        .list(
+                                range,
+                                states,
+                                ids(in),
+                                message ->
+                                        !search.hasReadEnough()
+                                                && (!found.test(message)
+                                                        || items.add(row(in, message)))));
+    }
+
+    private static Row row(Inquiry in, ListedMessage message) {
+        Row row =
+                new Row()
+                        .with("messageId", message.copy().id().toString())
+                        .with("topic", message.content().topic())
+                        .with("headers", message.content().headers().values());
+        return PayloadView.addTo(
+                CopyRows.addTo(row, message.copy()), in, message.content().payload());
     }
 
     private static boolean hasCause(Inquiry in, String cause) {
-        return (in.text("cause").isEmpty() || in.text("cause").equals(cause))
+        return (in.text("cause").isEmpty() || Causes.fits(cause, in.text("cause")::equals))
                 && (in.text("causeId").isEmpty()
-                        || in.text("causeId").equals(Paging.digest(cause)));
-    }
-
-    static Row waiting(Inquiry in) {
-        Items items = new Items(in);
-        Predicate<String> filter = Paging.filter(in);
-        Predicate<WaitingMessage> wanted =
-                message ->
-                        hasId(in, message.messageId())
-                                && (filter.test(
-                                                message.messageId()
-                                                        + " "
-                                                        + message.topic().orElse("")
-                                                        + " "
-                                                        + message.headers().values())
-                                        || filter.test(message.payload().text()));
-        return items.page(
-                in.client()
-                        .queues()
-                        .browse(
-                                range(in),
-                                message -> !wanted.test(message) || items.add(row(in, message))));
-    }
-
-    private static Row row(Inquiry in, WaitingMessage message) {
-        return PayloadView.addTo(
-                new Row()
-                        .with("messageId", message.messageId().toString())
-                        .with("topic", message.topic())
-                        .with("headers", message.headers().values())
-                        .with("attempts", message.attempts())
-                        .with("sentAt", message.timestamp())
-                        .with("priority", message.priority()),
-                in,
-                message.payload());
+                        || Causes.fits(
+                                cause, text -> in.text("causeId").equals(Paging.digest(text))));
     }
 
     static Row dead(Inquiry in) {
         Items items = new Items(in);
-        Predicate<String> filter = Paging.filter(in);
-        BiPredicate<String, String> wanted =
-                (reason, error) ->
-                        (filter.test(reason) || filter.test(error))
-                                && hasCause(in, cause(reason, error));
+        Search search = new Search(in);
+        Set<Ulid> ids = ids(in);
         // Choosing the ids first spares reading the other dead letters from the store.
-        List<Ulid> ids =
-                in.queues().deadLetters(in.text("queue")).stream()
-                        .filter(
-                                letter ->
-                                        hasId(in, letter.id())
-                                                && wanted.test(
-                                                        letter.cause().reason(),
-                                                        letter.cause().lastError()))
-                        .map(QueueAdministration.Letter::id)
-                        .toList();
+        Map<Ulid, QueueAdministration.Letter> chosen = new HashMap<>();
+        for (QueueAdministration.Letter letter : in.queues().deadLetters(in.text("queue"))) {
+            if ((ids.isEmpty() || ids.contains(letter.id()))
+                    && hasCause(in, Causes.of(letter.cause()))) {
+                chosen.put(letter.id(), letter);
+            }
+        }
+        Predicate<DeadLetter> sink =
+                letter -> {
+                    QueueAdministration.Letter head =
+                            Objects.requireNonNull(chosen.get(letter.messageId()));
+                    boolean found =
+                            hasCause(in, Causes.of(letter.reason(), letter.lastError()))
+                                    && search.finds(
+                                            letter.messageId(),
+                                            new MessageContent(
+                                                    letter.topic(),
+                                                    letter.headers(),
+                                                    letter.payload()),
+                                            letter.reason(),
+                                            letter.lastError(),
+                                            head.orderingKey().orElse(""));
+                    return !found || items.add(row(in, letter, head));
+                };
         return items.page(
-                ids.isEmpty()
+                chosen.isEmpty()
                         ? Optional.empty()
                         : in.client()
                                 .queues()
                                 .deadLetters(
                                         range(in),
-                                        ids,
-                                        letter ->
-                                                !wanted.test(letter.reason(), letter.lastError())
-                                                        || items.add(row(in, letter))));
+                                        chosen.keySet(),
+                                        letter -> !search.hasReadEnough() && sink.test(letter)));
     }
 
-    private static Row row(Inquiry in, DeadLetter letter) {
+    private static Row row(Inquiry in, DeadLetter letter, QueueAdministration.Letter head) {
         return PayloadView.addTo(
                 new Row()
                         .with("messageId", letter.messageId().toString())
@@ -154,7 +222,10 @@ final class MessageResource {
                         .with("headers", letter.headers().values())
                         .with("attempts", letter.attempts())
                         .with("sentAt", letter.sentAt())
-                        .with("cause", cause(letter.reason(), letter.lastError()))
+                        .with("priority", head.priority())
+                        .with("state", MessageState.DEAD.word())
+                        .with("orderingKey", head.orderingKey())
+                        .with("cause", Causes.of(letter.reason(), letter.lastError()))
                         .with("reason", letter.reason())
                         .with("lastError", letter.lastError())
                         .with("diedAt", letter.diedAt()),
@@ -162,24 +233,21 @@ final class MessageResource {
                 letter.payload());
     }
 
-    /** Returns the text by which dead letters are grouped. */
-    static String cause(String reason, String lastError) {
-        return lastError.isEmpty() ? reason : lastError;
-    }
-
     static Row causes(Inquiry in) {
         Map<String, List<DeadLetterCause>> groups =
                 in.queues().deadLetters(in.text("queue")).stream()
                         .map(QueueAdministration.Letter::cause)
-                        .collect(
-                                Collectors.groupingBy(one -> cause(one.reason(), one.lastError())));
+                        .collect(Collectors.groupingBy(one -> Causes.pattern(Causes.of(one))));
         return CAUSES.page(
                 in,
                 groups.entrySet().stream().map(group -> group(group.getKey(), group.getValue())),
                 List.of());
     }
 
-    private static Row group(String cause, List<DeadLetterCause> letters) {
+    /* Dead letters that all have the same cause show it as it is. */
+    private static Row group(String pattern, List<DeadLetterCause> letters) {
+        String first = Causes.of(letters.get(0));
+        String cause = letters.stream().map(Causes::of).allMatch(first::equals) ? first : pattern;
         var times = letters.stream().mapToLong(DeadLetterCause::diedAt).summaryStatistics();
         return new Row()
                 .with("cause", cause)

@@ -8,6 +8,8 @@ import io.mpreg.engine.admin.inquiry.MemberSteps;
 import io.mpreg.engine.admin.inquiry.MetricHistory;
 import io.mpreg.engine.admin.inquiry.RouteTable;
 import io.mpreg.engine.admin.inquiry.Row;
+import io.mpreg.engine.admin.message.MessageSearch;
+import io.mpreg.engine.admin.message.RepairResource;
 import io.mpreg.engine.admin.node.DrainResource;
 import io.mpreg.engine.admin.node.JvmResource;
 import io.mpreg.engine.admin.spi.EffectiveSetting;
@@ -96,7 +98,17 @@ public final class Routes {
         TaskResource tasks = new TaskResource(platform);
         table.add("POST /queues/{queue}/messages", MessageResource::send);
         table.add("DELETE /queues/{queue}/messages", MessageResource::purge);
-        addAtQueue("GET /queues/{queue}/messages", MessageResource::waiting);
+        addAtQueue("GET /queues/{queue}/messages", MessageResource::list);
+        addAtQueue("POST /queues/{queue}/messages/move", tasks::move);
+        RepairResource.addTo(table, steps, QueueResource::holder);
+        table.add(
+                "GET /messages",
+                new MessageSearch(
+                                steps,
+                                QueueResource::holder,
+                                MessageResource::list,
+                                platform.clock())
+                        ::search);
         addAtQueue("GET /queues/{queue}/dead-letters", MessageResource::dead);
         addAtQueue("GET /queues/{queue}/dead-letters/causes", MessageResource::causes);
         addAtQueue("POST /queues/{queue}/dead-letters/redrive", in -> tasks.start(in, "redrive"));

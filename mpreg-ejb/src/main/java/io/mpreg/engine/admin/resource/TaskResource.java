@@ -6,6 +6,8 @@ import io.mpreg.api.MpregSystem;
 import io.mpreg.engine.admin.inquiry.Inquiry;
 import io.mpreg.engine.admin.inquiry.Paging;
 import io.mpreg.engine.admin.inquiry.Row;
+import io.mpreg.engine.admin.message.CopyRows;
+import io.mpreg.engine.queue.spi.message.MessageState;
 import io.mpreg.engine.time.Platform;
 import java.time.Duration;
 import java.util.Iterator;
@@ -17,7 +19,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
 /**
- * The actions on dead letters. A task lives in the memory of the queue's node, which its id names.
+ * The actions on dead letters, and the moves of waiting messages. A task lives in the memory of the
+ * queue's node, which its id names.
  */
 final class TaskResource {
     static final Paging TASKS =
@@ -30,7 +33,7 @@ final class TaskResource {
     private final Platform platform;
 
     /* Oldest first. Guarded by this. */
-    private final Map<String, DeadLetterTask> tasks = new LinkedHashMap<>();
+    private final Map<String, MessageTask> tasks = new LinkedHashMap<>();
 
     TaskResource(Platform platform) {
         this.platform = platform;
@@ -42,8 +45,21 @@ final class TaskResource {
     }
 
     Row start(Inquiry in, String action) {
+        return start(in, action, MessageState.DEAD);
+    }
+
+    Row move(Inquiry in) {
+        return start(
+                in,
+                "move",
+                CopyRows.state(
+                        in.given().text("state", "ready"),
+                        List.of(MessageState.READY, MessageState.DELAYED)));
+    }
+
+    private Row start(Inquiry in, String action, MessageState from) {
         String id = in.node().monitor().trackingId(MpregSystem.QUEUE) + "@" + in.nodeId();
-        DeadLetterTask task = new DeadLetterTask(in, action, id, platform.clock().instant());
+        MessageTask task = new MessageTask(in, action, from, id, platform.clock().instant());
         if (in.given().flag("dryRun")) {
             return task.row().with("state", "COUNTED");
         }
@@ -56,14 +72,14 @@ final class TaskResource {
         return task.row();
     }
 
-    private synchronized void admit(String id, DeadLetterTask task) {
-        if (tasks.values().stream().filter(DeadLetterTask::isRunning).count() >= MAX_RUNNING) {
+    private synchronized void admit(String id, MessageTask task) {
+        if (tasks.values().stream().filter(MessageTask::isRunning).count() >= MAX_RUNNING) {
             throw MpregLimitException.of(
                     MAX_RUNNING + " tasks are running on this node; wait, or cancel one of /tasks",
                     MAX_RUNNING);
         }
         tasks.put(id, task);
-        Iterator<DeadLetterTask> oldest = tasks.values().iterator();
+        Iterator<MessageTask> oldest = tasks.values().iterator();
         while (tasks.size() > MAX_KEPT) {
             if (!oldest.next().isRunning()) {
                 oldest.remove();
@@ -74,10 +90,10 @@ final class TaskResource {
     synchronized Stream<Row> own(Inquiry in) {
         return List.copyOf(tasks.values()).stream()
                 .filter(task -> task.isVisibleTo(in.permissions()))
-                .map(DeadLetterTask::row);
+                .map(MessageTask::row);
     }
 
-    private synchronized DeadLetterTask find(Inquiry in) {
+    private synchronized MessageTask find(Inquiry in) {
         return Optional.ofNullable(tasks.get(in.text("task")))
                 .filter(task -> task.isVisibleTo(in.permissions()))
                 .orElseThrow(() -> MpregRequestException.notFound("task", in.text("task")));
@@ -88,7 +104,7 @@ final class TaskResource {
     }
 
     Row cancel(Inquiry in) {
-        DeadLetterTask task = find(in);
+        MessageTask task = find(in);
         task.cancel(in.permissions());
         return task.row();
     }

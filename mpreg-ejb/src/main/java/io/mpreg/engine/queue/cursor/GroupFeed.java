@@ -118,9 +118,14 @@ public final class GroupFeed {
                 || rest + cursor.open.writtenBytes() < CURSOR_BYTES;
     }
 
+    /** Returns whether messages wait for room in the window. */
+    public boolean isFull() {
+        return nextToLoad() < end && !hasRoom();
+    }
+
     /** Returns true once each time that the group begins to wait for room in its window. */
     public boolean beginsToWait() {
-        boolean begins = !full && nextToLoad() < end && !hasRoom();
+        boolean begins = !full && isFull();
         full |= begins;
         return begins;
     }

@@ -2,9 +2,11 @@ package io.mpreg.engine.queue.dispatch;
 
 import io.mpreg.engine.queue.dispatch.Candidate.Verdict;
 import java.util.EnumMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
@@ -39,6 +41,9 @@ public final class Choice {
     private final Map<Source, Selection> selections = new EnumMap<>(Source.class);
 
     private Source scanned = Source.GROUP;
+
+    /** The copies of the scan that is under way, unless their messages have changed since. */
+    private final Set<CopyPosition> scanning = new HashSet<>(0);
 
     /**
      * Creates the choice of a consumer that has seen nothing.
@@ -97,7 +102,16 @@ public final class Choice {
     /** Begins a scan of a line, and returns the copies to examine. Nothing is taken meanwhile. */
     public List<Candidate> beginScan(Source source) {
         scanned = source;
-        return Objects.requireNonNull(selections.get(source)).scan();
+        List<Candidate> batch = Objects.requireNonNull(selections.get(source)).scan();
+        batch.forEach(candidate -> scanning.add(candidate.position()));
+        return batch;
+    }
+
+    /** Forgets the verdict on a copy whose message has changed, before it enters a line again. */
+    public void forget(CopyPosition position) {
+        selections.values().forEach(selection -> selection.forget(position));
+        scanning.remove(position);
+        outdateScans();
     }
 
     /**
@@ -117,6 +131,9 @@ public final class Choice {
         for (int i = 0; i < batch.size(); i++) {
             CopyPosition position = batch.get(i).position();
             Verdict verdict = verdicts.get(i);
+            if (!scanning.remove(position)) {
+                continue;
+            }
             if (verdict == Verdict.SKIPPED) {
                 if (scanned != Source.GROUP && line.has(position)) {
                     skipped.accept(scanned, position);

@@ -139,7 +139,7 @@ public final class CopyLine<C> implements Line {
         return first == null ? null : order.positionOf(first);
     }
 
-    /** Returns the copy at a position, which must have one of a kind that is never packed. */
+    /** Returns the copy at a position, which must have one; a stand-in if it is packed. */
     public C at(CopyPosition position) {
         return Objects.requireNonNull(firstCopy(position, position.next()));
     }

@@ -53,6 +53,11 @@ final class Selection {
         }
     }
 
+    /** Forgets the verdict on a copy whose message has changed. */
+    void forget(CopyPosition position) {
+        matches.remove(position);
+    }
+
     /**
      * Returns the first position that matches or is unseen; null if there is none.
      *

@@ -8,10 +8,12 @@ import io.mpreg.engine.consensus.spi.Attachment;
 import io.mpreg.engine.consensus.spi.Leadership;
 import io.mpreg.engine.consensus.spi.MachineFiles;
 import io.mpreg.engine.consensus.spi.ReplicaIdentity;
+import io.mpreg.engine.journal.recovery.Recovery;
 import io.mpreg.engine.queue.live.QueueContext;
 import io.mpreg.engine.queue.live.WriteResult;
 import io.mpreg.engine.queue.spi.DeadLetterCause;
 import io.mpreg.engine.queue.spi.MessageContent;
+import io.mpreg.engine.queue.spi.MessageEdit;
 import io.mpreg.engine.queue.spi.QueueStore;
 import io.mpreg.engine.queue.spi.QueueStore.Progress;
 import io.mpreg.engine.queue.spi.StoredCopies;
@@ -19,6 +21,7 @@ import io.mpreg.engine.queue.spi.StoredMark;
 import io.mpreg.engine.queue.spi.StoredMessage;
 import io.mpreg.engine.queue.spi.StoredQueue;
 import io.mpreg.engine.queue.spi.StreamStore;
+import io.mpreg.engine.queue.spi.message.EditedContents;
 import io.mpreg.engine.queue.store.RecordFormats;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -43,6 +46,7 @@ final class ReplicatedStore implements QueueStore {
     private final PendingEntries entries;
     private final ReplicaStreamLogs logs;
     private final long offset;
+    private final EditedContents edits = new EditedContents();
     private final Map<Integer, ReplicatedStream> streams = new ConcurrentHashMap<>();
     private ReplicatedState.@Nullable Contents contents;
 
@@ -75,6 +79,7 @@ final class ReplicatedStore implements QueueStore {
     public void recover(Recovery recovery) {
         ReplicatedState.Contents all = Objects.requireNonNull(contents);
         contents = null;
+        all.copies().forEach(edits::found);
         all.queues().forEach(queue -> recovery.queue(numbered(queue, queue.number())));
         all.cursors().forEach(one -> recovery.cursor(one.queue(), one.bit(), one.state()));
         all.marks().stream()
@@ -117,6 +122,7 @@ final class ReplicatedStore implements QueueStore {
         WriteResult outcome = new WriteResult();
         entries.write(false, outcome, batch -> batch.drop(queue));
         groups.await(outcome);
+        Arrays.stream(refs).forEach(edits::forget);
         Optional.ofNullable(streams.remove(queue)).ifPresent(ReplicatedStream::dropped);
     }
 
@@ -153,16 +159,18 @@ final class ReplicatedStore implements QueueStore {
 
     @Override
     public MessageContent read(long ref) {
-        Attachment found = attachment(ref);
-        return RecordFormats.content(found.header(), found.body());
+        return content(ref, attachment(ref));
+    }
+
+    private MessageContent content(long ref, Attachment found) {
+        return edits.apply(ref, RecordFormats.content(found.header(), found.body()));
     }
 
     @Override
     public StoredMessage readWhole(long ref) {
         Attachment found = attachment(ref);
         return new StoredMessage(
-                RecordFormats.head(found.header(), offset).head(),
-                RecordFormats.content(found.header(), found.body()));
+                RecordFormats.head(found.header(), offset).head(), content(ref, found));
     }
 
     private Attachment attachment(long ref) {
@@ -190,17 +198,21 @@ final class ReplicatedStore implements QueueStore {
         @Nullable Attachment[] found = leadership.read(Arrays.copyOf(refs, count));
         for (int i = 0; i < count; i++) {
             Attachment one = found[i];
-            into[i] = one == null ? null : RecordFormats.content(one.header(), one.body());
+            into[i] = one == null ? null : content(refs[i], one);
         }
     }
 
     @Override
     public void finish(long ref, int group, Durability level, Progress progress) {
+        if (group == ALL) {
+            edits.forget(ref);
+        }
         entries.write(false, progress, batch -> batch.finish(ref, group));
     }
 
     @Override
     public void finish(long ref, List<StoredMark> marks, Durability level, Progress progress) {
+        edits.forget(ref);
         entries.write(
                 false,
                 progress,
@@ -237,6 +249,16 @@ final class ReplicatedStore implements QueueStore {
         }
         byte[] bytes = RecordFormats.bytes(added);
         entries.write(false, progress, batch -> batch.progress(ref, bytes));
+    }
+
+    @Override
+    public void edit(long ref, MessageEdit edit, Durability level, Progress progress) {
+        // A character may take three bytes.
+        change(
+                ref,
+                states -> states.edited(edit),
+                level,
+                edits.begin(ref, edit, entries.commandBytes / 3, progress));
     }
 
     /* Two texts of three bytes a character must fit into an entry. */

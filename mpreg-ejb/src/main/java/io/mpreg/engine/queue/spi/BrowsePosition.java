@@ -19,6 +19,9 @@ public record BrowsePosition(boolean delayed, long rank, long order)
     /** The position before the first message. */
     public static final BrowsePosition START = new BrowsePosition(false, Long.MAX_VALUE, -1);
 
+    /** The position between the ready and the delayed messages. */
+    public static final BrowsePosition DELAYED = new BrowsePosition(true, Long.MIN_VALUE, -1);
+
     private static final Comparator<BrowsePosition> ORDER =
             Comparator.comparing(BrowsePosition::delayed)
                     .thenComparingLong(place -> place.delayed ? place.rank : -place.rank)

@@ -1,13 +1,35 @@
 package io.mpreg.engine.queue.spi;
 
+import io.mpreg.api.Ulid;
+import java.util.Optional;
+
 /**
- * The failed deliveries of a copy.
+ * The failed deliveries of a copy, and the pause before its next one.
  *
  * @param count their number
  * @param retryAge the age of the message, in milliseconds, at which the pause after the last one
- *     ends; 0 for no pause. An age needs no conversion between the clocks of two nodes.
+ *     ends; 0 for no pause. An age needs no conversion between the clocks of two nodes. A pause
+ *     takes the place of the delay that the message was sent with.
+ * @param error the beginning of the last one's text
+ * @param move present if another queue may have the message too; the pause has no end then
  */
-public record Failures(int count, long retryAge) {
+public record Failures(int count, long retryAge, String error, Optional<Move> move) {
     /** The failures of a copy that has not failed. */
     public static final Failures NONE = new Failures(0, 0);
+
+    /** The age at which the pause of a released copy has ended. */
+    public static final long RELEASED = 1;
+
+    /** A move to another queue, whose outcome is not known. Its id tells when it began. */
+    public record Move(String target, Ulid id) {}
+
+    /** Creates failures without a text. */
+    public Failures(int count, long retryAge) {
+        this(count, retryAge, "", Optional.empty());
+    }
+
+    /** Returns whether the delay that the message was sent with no longer applies. */
+    public boolean endsDelay() {
+        return count > 0 || retryAge > 0;
+    }
 }

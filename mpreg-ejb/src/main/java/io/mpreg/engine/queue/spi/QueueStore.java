@@ -165,6 +165,15 @@ public interface QueueStore extends AutoCloseable {
     void change(long ref, UnaryOperator<StoredCopies> change, Durability level, Progress progress);
 
     /**
+     * Changes the content of an unfinished message in one write. All later reads have the edit.
+     *
+     * @throws MpregException if the store refuses the edit; {@code progress} is not called then
+     */
+    default void edit(long ref, MessageEdit edit, Durability level, Progress progress) {
+        throw MpregException.of(ErrorCode.BAD_REQUEST, "this store cannot edit a message");
+    }
+
+    /**
      * Appends notes without waiting, and returns their references. They are durable once a later
      * write is. Until then a restart may find only the first ones.
      */

@@ -17,6 +17,7 @@ import java.util.stream.Stream;
  * @param left the consumers that are no longer its addressees
  * @param failedAt its failed deliveries by consumer
  * @param held the holds by group; an empty one has been rolled back, and overrides earlier progress
+ * @param edit the content that an operator has given the message
  */
 public record StoredCopies(
         long finished,
@@ -25,11 +26,20 @@ public record StoredCopies(
         List<ConsumerName> acknowledged,
         List<ConsumerName> left,
         Map<ConsumerName, Failures> failedAt,
-        Map<Integer, Optional<StoredHold>> held) {
+        Map<Integer, Optional<StoredHold>> held,
+        Optional<MessageEdit> edit) {
 
     /** The progress of a new message. */
     public static final StoredCopies FRESH =
-            new StoredCopies(0, Map.of(), Map.of(), List.of(), List.of(), Map.of(), Map.of());
+            new StoredCopies(
+                    0,
+                    Map.of(),
+                    Map.of(),
+                    List.of(),
+                    List.of(),
+                    Map.of(),
+                    Map.of(),
+                    Optional.empty());
 
     public StoredCopies {
         failed = Map.copyOf(failed);
@@ -51,7 +61,8 @@ public record StoredCopies(
                 acknowledged,
                 left,
                 failedAt,
-                without(held, 1L << group));
+                without(held, 1L << group),
+                edit);
     }
 
     /** Sets a group's failed deliveries. */
@@ -63,7 +74,8 @@ public record StoredCopies(
                 acknowledged,
                 left,
                 failedAt,
-                held);
+                held,
+                edit);
     }
 
     /** Sets the failed deliveries of a BROADCAST or QUORUM to one consumer. */
@@ -75,7 +87,8 @@ public record StoredCopies(
                 acknowledged,
                 left,
                 with(failedAt, Map.of(receiver, failures)),
-                held);
+                held,
+                edit);
     }
 
     /** Marks a group's copy as a dead letter. */
@@ -87,7 +100,8 @@ public record StoredCopies(
                 acknowledged,
                 left,
                 failedAt,
-                held);
+                held,
+                edit);
     }
 
     /** Adds an acknowledgement. */
@@ -99,7 +113,8 @@ public record StoredCopies(
                 with(acknowledged, List.of(receiver)),
                 left,
                 failedAt,
-                held);
+                held,
+                edit);
     }
 
     /** Marks an addressee as having left. */
@@ -111,7 +126,25 @@ public record StoredCopies(
                 acknowledged,
                 with(left, List.of(receiver)),
                 failedAt,
-                held);
+                held,
+                edit);
+    }
+
+    /** Adds an edit. */
+    public StoredCopies edited(MessageEdit later) {
+        return new StoredCopies(
+                finished,
+                failed,
+                dead,
+                acknowledged,
+                left,
+                failedAt,
+                held,
+                Optional.of(editWith(later)));
+    }
+
+    private MessageEdit editWith(MessageEdit later) {
+        return edit.map(earlier -> earlier.and(later)).orElse(later);
     }
 
     /** Sets the hold of a group's copy. */
@@ -132,7 +165,8 @@ public record StoredCopies(
                 acknowledged,
                 left,
                 failedAt,
-                with(held, Map.of(group, hold)));
+                with(held, Map.of(group, hold)),
+                edit);
     }
 
     /** Returns the hold of a group's copy. */
@@ -185,6 +219,7 @@ public record StoredCopies(
                 with(acknowledged, later.acknowledged),
                 with(left, later.left),
                 with(failedAt, later.failedAt),
-                without(later.held.isEmpty() ? held : with(held, later.held), later.finished));
+                without(later.held.isEmpty() ? held : with(held, later.held), later.finished),
+                later.edit.map(this::editWith).or(() -> edit));
     }
 }

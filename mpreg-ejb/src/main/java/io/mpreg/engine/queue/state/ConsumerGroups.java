@@ -6,6 +6,7 @@ import io.mpreg.api.MpregLimitException;
 import io.mpreg.api.queue.QueueType;
 import io.mpreg.engine.queue.cursor.GroupFeed;
 import io.mpreg.engine.queue.dispatch.ConsumerRanks;
+import io.mpreg.engine.queue.spi.BrowsePosition;
 import io.mpreg.engine.queue.spi.StoredQueue;
 import io.mpreg.engine.queue.state.ConsumerState.Seat;
 import io.mpreg.engine.time.Deadlines;
@@ -461,6 +462,11 @@ public final class ConsumerGroups {
         List<ConsumerState> consumers = new ArrayList<>();
         all.forEach(group -> consumers.addAll(group.consumers));
         return consumers;
+    }
+
+    /** Returns the place in the order of browsing of a copy that is not delayed. */
+    BrowsePosition positionOf(Copy copy) {
+        return new BrowsePosition(false, byPriority ? copy.terms.priority() : 0, copy.order);
     }
 
     void forEachReady(Consumer<ReadyCopies> sink) {

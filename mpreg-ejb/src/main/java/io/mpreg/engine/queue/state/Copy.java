@@ -8,6 +8,8 @@ import io.mpreg.engine.queue.spi.DeliveryTerms;
 import io.mpreg.engine.queue.spi.MessageContent;
 import io.mpreg.engine.queue.spi.QueueStore;
 import io.mpreg.engine.queue.spi.StoredHead;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -34,6 +36,8 @@ public sealed class Copy {
         HELD,
         /** Waits for its redelivery after a failure, and keeps its ordering key. */
         BACKOFF,
+        /** Waited, and keeps its place while an operator moves or edits it; see {@link Repairs}. */
+        WITHDRAWN,
         /** Waits for its addressee to come back. */
         AWAY,
         /** An original that waits for a consumer to fan out to. */
@@ -68,7 +72,10 @@ public sealed class Copy {
         DELIVER,
         /** A consumer has taken the copy, but it had expired. */
         SKIP,
-        /** The consumer has acknowledged; for an original, enough consumers have. */
+        /**
+         * The consumer has acknowledged, or the copy has moved to another queue; for an original,
+         * enough consumers have acknowledged.
+         */
         ACK,
         /** A transaction holds the acknowledgement. */
         HOLD,
@@ -82,6 +89,8 @@ public sealed class Copy {
         RETRY,
         /** The delivery has failed, and the next one follows after a pause. */
         BACK_OFF,
+        /** An operator begins to move, edit or remove the copy. */
+        WITHDRAW,
         /** No suitable consumer is attached. */
         NO_CONSUMER,
         /** The addressee is away. */
@@ -271,6 +280,11 @@ public sealed class Copy {
         return state.isWaiting();
     }
 
+    /** Returns whether a scheduled expiry still concerns this copy. */
+    boolean mayExpire() {
+        return !state.hasEnded() && state != State.FANNED_OUT;
+    }
+
     boolean expires() {
         return terms.expiresAt() != DeliveryTerms.NEVER;
     }
@@ -295,11 +309,21 @@ public sealed class Copy {
         throw new IllegalStateException("message " + id() + " is not a BROADCAST or QUORUM");
     }
 
-    /** The number of copies of one message in each kind of state. */
+    /** The copies of one message, and their number in each kind of state. */
     static class Siblings {
+        /** The copies of the groups, unless they are done; none for a BROADCAST or QUORUM. */
+        final List<Copy> copies;
+
         int waiting;
+
+        /** Includes the held and the withdrawn copies. */
         int inFlight;
+
         int dead;
+
+        Siblings(int groups) {
+            copies = groups == 0 ? List.of() : new ArrayList<>(groups);
+        }
 
         int active() {
             return waiting + inFlight;

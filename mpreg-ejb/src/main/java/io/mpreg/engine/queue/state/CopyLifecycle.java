@@ -21,6 +21,7 @@ import static io.mpreg.engine.queue.state.Copy.Event.REMOVED;
 import static io.mpreg.engine.queue.state.Copy.Event.RETRY;
 import static io.mpreg.engine.queue.state.Copy.Event.RETURN;
 import static io.mpreg.engine.queue.state.Copy.Event.SKIP;
+import static io.mpreg.engine.queue.state.Copy.Event.WITHDRAW;
 import static io.mpreg.engine.queue.state.Copy.State.AWAY;
 import static io.mpreg.engine.queue.state.Copy.State.BACKOFF;
 import static io.mpreg.engine.queue.state.Copy.State.DEAD;
@@ -32,6 +33,7 @@ import static io.mpreg.engine.queue.state.Copy.State.NEW;
 import static io.mpreg.engine.queue.state.Copy.State.READY;
 import static io.mpreg.engine.queue.state.Copy.State.SCHEDULED;
 import static io.mpreg.engine.queue.state.Copy.State.UNCLAIMED;
+import static io.mpreg.engine.queue.state.Copy.State.WITHDRAWN;
 import static io.mpreg.engine.queue.state.CopyLifecycle.Action.CANCEL_TIMER;
 import static io.mpreg.engine.queue.state.CopyLifecycle.Action.CLAIM_KEY;
 import static io.mpreg.engine.queue.state.CopyLifecycle.Action.DEQUEUE;
@@ -56,6 +58,8 @@ import io.mpreg.concurrent.TransitionTable.Transition;
 import io.mpreg.engine.queue.capacity.QueueCapacity;
 import io.mpreg.engine.queue.counters.QueueCounters;
 import io.mpreg.engine.queue.dedupe.Deduplication;
+import io.mpreg.engine.queue.retry.FailureNotes;
+import io.mpreg.engine.queue.spi.BrowsePosition;
 import io.mpreg.engine.queue.spi.ConsumerName;
 import io.mpreg.engine.queue.spi.DeadLetterCause;
 import io.mpreg.engine.queue.spi.Failures;
@@ -63,13 +67,16 @@ import io.mpreg.engine.queue.spi.MessageContent;
 import io.mpreg.engine.queue.spi.StoredMark;
 import io.mpreg.engine.queue.state.Copy.Event;
 import io.mpreg.engine.queue.state.Copy.State;
+import io.mpreg.engine.queue.timeout.CopySchedule;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -132,6 +139,15 @@ final class CopyLifecycle {
                                     KEEP_DEAD),
                             on(BACKOFF, DISCARD, DONE, CANCEL_TIMER, FREE_KEY, RELEASE, STORE_DONE),
                             on(DEAD, DISCARD, DONE, STORE_DONE),
+                            // Operators only.
+                            on(READY, WITHDRAW, WITHDRAWN),
+                            on(SCHEDULED, WITHDRAW, WITHDRAWN, CANCEL_TIMER),
+                            on(BACKOFF, WITHDRAW, WITHDRAWN, CANCEL_TIMER),
+                            on(WITHDRAWN, RETURN, READY, REQUEUE),
+                            on(WITHDRAWN, DELAY, SCHEDULED, SET_TIMER),
+                            on(WITHDRAWN, POSTPONE, BACKOFF, SET_TIMER),
+                            on(WITHDRAWN, ACK, DONE, FREE_KEY, RELEASE, STORE_DONE),
+                            on(WITHDRAWN, DISCARD, DONE, FREE_KEY, RELEASE, STORE_DONE),
                             // A stream's copies only.
                             on(SCHEDULED, DROP, DONE, CANCEL_TIMER, RELEASE),
                             on(READY, DROP, DONE, DEQUEUE, RELEASE),
@@ -191,9 +207,14 @@ final class CopyLifecycle {
         STORE_DONE
     }
 
-    final CopySchedule schedule = new CopySchedule();
+    final CopySchedule<Copy> schedule = new CopySchedule<>(Copy::mayExpire);
+    final FailureNotes<Copy> notes = new FailureNotes<>();
     final Set<Copy> unclaimed = new LinkedHashSet<>(0);
     final AwayCopies away = new AwayCopies();
+
+    /** The originals that are unclaimed or have a copy that is away, in the order of browsing. */
+    final NavigableMap<BrowsePosition, Copy> parked = new TreeMap<>();
+
     final DeadLetters dead;
     final Deduplication deduplication;
 
@@ -300,7 +321,7 @@ final class CopyLifecycle {
                     schedule.delay(copy, due);
                     step.tickBy(due);
                 }
-                case CANCEL_TIMER -> schedule.delayCancelled();
+                case CANCEL_TIMER -> schedule.cancel(copy);
                 case WATCH_EXPIRY -> watchExpiry(copy);
                 case PARK -> park(copy);
                 case UNPARK -> unpark(copy);
@@ -316,6 +337,9 @@ final class CopyLifecycle {
                 case STORE_DONE -> storeDone(copy);
             }
         }
+        if (copy.state == DONE && copy.siblings != null && !copy.terms.isDirected()) {
+            copy.siblings.copies.remove(copy);
+        }
     }
 
     /** Prepares a new copy: caches its content if there is space, and schedules its expiry. */
@@ -328,7 +352,11 @@ final class CopyLifecycle {
 
     /** Makes a new copy ready, or lets it wait for the rest of the pause after its last failure. */
     void offer(Copy copy, Failures failures) {
-        long due = failures.retryAge() == 0 ? step.now() : step.timeAt(copy, failures.retryAge());
+        notes.found(copy, failures);
+        long due =
+                failures.retryAge() <= Failures.RELEASED
+                        ? step.now()
+                        : step.timeAt(copy, failures.retryAge());
         if (due > step.now()) {
             fire(copy, FOUND_BACKING_OFF, due);
         } else {
@@ -392,7 +420,7 @@ final class CopyLifecycle {
         } else if (copy.isWaiting()) {
             depth += Integer.signum(all.waiting + change) - Integer.signum(all.waiting);
             all.waiting += change;
-        } else if (copy.state == DELIVERED || copy.state == HELD) {
+        } else if (copy.state == DELIVERED || copy.state == HELD || copy.state == WITHDRAWN) {
             all.inFlight += change;
         } else if (copy.state == DEAD) {
             all.dead += change;
@@ -428,6 +456,7 @@ final class CopyLifecycle {
         } else {
             unclaimed.add(copy);
         }
+        parked.put(groups.positionOf(copy), copy.fanOut().original);
     }
 
     private void unpark(Copy copy) {
@@ -437,13 +466,21 @@ final class CopyLifecycle {
         } else {
             unclaimed.remove(copy);
         }
+        FanOutState message = copy.fanOut();
+        if (message.awaited.isEmpty() && !unclaimed.contains(message.original)) {
+            parked.remove(groups.positionOf(copy));
+        }
     }
 
-    private void unload(Copy copy) {
+    void uncache(Copy copy) {
         if (copy.cached != null) {
             copy.cached = null;
             capacity.uncache(copy.size);
         }
+    }
+
+    private void unload(Copy copy) {
+        uncache(copy);
         if (copy.expires() || copy instanceof Copy.Awaited) {
             schedule.stale();
         }
@@ -451,6 +488,7 @@ final class CopyLifecycle {
 
     private void release(Copy copy, boolean acknowledged) {
         unload(copy);
+        notes.forget(copy);
         if (copy instanceof Copy.Directed directed) {
             copy.fanOut().remove(directed);
             directed.target.copies.remove(directed);
@@ -476,8 +514,8 @@ final class CopyLifecycle {
         }
     }
 
-    private void storeFailures(Copy copy, long retryAge) {
-        Failures failures = new Failures(copy.failed, retryAge);
+    void storeFailures(Copy copy, long retryAge) {
+        Failures failures = notes.stored(copy, copy.failed, retryAge);
         if (copy instanceof Copy.Streamed streamed) {
             streamed.feed.failed(copy.offset(), failures);
             step.effects().storeCursors();

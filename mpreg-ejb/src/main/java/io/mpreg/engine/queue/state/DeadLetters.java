@@ -5,6 +5,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -36,7 +37,12 @@ public final class DeadLetters {
         return letters.remove(Key.of(dead.copy), dead);
     }
 
-    /** Puts a dead letter back after a failed redrive. */
+    /** Returns the dead letter of a copy; empty while a redrive or an edit has it. */
+    Optional<Dead> of(Copy copy) {
+        return Optional.ofNullable(letters.get(Key.of(copy)));
+    }
+
+    /** Puts a dead letter back after a failed redrive, or an edit. */
     public void restore(Dead dead) {
         letters.put(Key.of(dead.copy), dead);
     }

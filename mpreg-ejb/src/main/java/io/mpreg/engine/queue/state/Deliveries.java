@@ -156,6 +156,7 @@ public final class Deliveries {
         if (copy.failed < Short.MAX_VALUE) {
             copy.failed++;
         }
+        copies.notes.failed(copy, error);
         if (deadReason != null || redelivery.isExhausted(copy.failed)) {
             String reason = deadReason != null ? deadReason : redelivery.exhausted(error);
             DeadLetterCause cause = new DeadLetterCause(reason, copy.failed, error, step.millis());

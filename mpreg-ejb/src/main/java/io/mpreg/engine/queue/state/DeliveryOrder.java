@@ -4,7 +4,6 @@ import io.mpreg.engine.queue.dispatch.Candidate;
 import io.mpreg.engine.queue.dispatch.CopyLine;
 import io.mpreg.engine.queue.dispatch.CopyPosition;
 import io.mpreg.engine.queue.dispatch.OrderedRing;
-import io.mpreg.engine.queue.spi.BrowsePosition;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -42,9 +41,6 @@ abstract sealed class DeliveryOrder implements CopyLine.Order<Copy> {
 
     /** Visits the copies in order, including ended ones, until the sink returns false. */
     abstract boolean forEach(Predicate<Copy> sink);
-
-    /** Visits the copies after a position until the sink returns false. */
-    abstract void after(BrowsePosition place, Predicate<Copy> sink);
 
     /**
      * First in, first out. The first copies lie in a ring, and the rest of a deep queue in blocks.
@@ -160,11 +156,6 @@ abstract sealed class DeliveryOrder implements CopyLine.Order<Copy> {
         @Override
         boolean forEach(Predicate<Copy> sink) {
             return after(-1, true, sink);
-        }
-
-        @Override
-        void after(BrowsePosition place, Predicate<Copy> sink) {
-            after(place.order(), true, sink);
         }
 
         @Override
@@ -388,11 +379,6 @@ abstract sealed class DeliveryOrder implements CopyLine.Order<Copy> {
         @Override
         boolean forEach(Predicate<Copy> sink) {
             return show(CopyPosition.START, sink);
-        }
-
-        @Override
-        void after(BrowsePosition place, Predicate<Copy> sink) {
-            after(levels, place.rank(), place.order(), sink);
         }
 
         @Override

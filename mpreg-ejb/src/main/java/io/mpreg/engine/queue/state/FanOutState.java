@@ -54,6 +54,7 @@ final class FanOutState extends Copy.Siblings {
     short inherited;
 
     FanOutState(Copy original, List<Addressee> addressees, StoredCopies stored) {
+        super(0);
         this.original = original;
         this.addressed = !addressees.isEmpty();
         failures.putAll(stored.failedAt());

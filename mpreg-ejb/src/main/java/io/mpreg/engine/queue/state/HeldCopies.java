@@ -72,7 +72,7 @@ public final class HeldCopies {
             } else if (outcome == HoldOutcome.COMMIT) {
                 store.finish(ref, group, level, progress);
             } else {
-                Failures failed = new Failures(failures, 0);
+                Failures failed = new Failures(failures, 0, ROLLED_BACK, Optional.empty());
                 store.change(ref, all -> all.unheld(group).failed(group, failed), level, progress);
             }
         }
@@ -236,6 +236,7 @@ public final class HeldCopies {
     private void rollBack(Entry entry) {
         Copy copy = entry.copy;
         state.counters.failed++;
+        state.copies.notes.failed(copy, ROLLED_BACK);
         Optional<DeadLetterCause> cause = state.deliveries().exhaustion(copy.failed, ROLLED_BACK);
         if (entry.delivery != null) {
             state.step.effects().report(entry.delivery, Optional.of(ROLLED_BACK), cause);

@@ -130,7 +130,10 @@ public final class MessageIntake {
             original.siblings = new FanOutState(original, head.addressees(), stored);
             DeadLetterCause cause = stored.dead().get(QueueStore.ALL);
             if (cause == null) {
-                start(original, content, Failures.NONE);
+                start(
+                        original,
+                        content,
+                        stored.failed().getOrDefault(QueueStore.ALL, Failures.NONE));
             } else {
                 copies.releaseMessage(original, false);
                 copies.fire(original, Event.FOUND_DEAD, cause);
@@ -141,12 +144,16 @@ public final class MessageIntake {
         // A group that has inherited the message keeps its hold, whichever groups there are now.
         long held = stored.heldGroups() & groups.mask();
         long alive = (groups.receivers(head.groups(), stored.finished()) | held) & ~dead;
-        Copy.Siblings siblings = Long.bitCount(alive | dead) > 1 ? new Copy.Siblings() : null;
+        int count = Long.bitCount(alive | dead);
+        Copy.Siblings siblings = count > 1 ? new Copy.Siblings(count) : null;
         for (long rest = alive | dead; rest != 0; rest &= rest - 1) {
             int group = Long.numberOfTrailingZeros(rest);
             Copy copy = new Copy(ref, head, size, since, group);
             copy.order = order;
             copy.siblings = siblings;
+            if (siblings != null) {
+                siblings.copies.add(copy);
+            }
             DeadLetterCause cause = stored.dead().get(group);
             Failures failures = stored.failed().getOrDefault(group, Failures.NONE);
             if (cause == null && (held & 1L << group) != 0) {
@@ -175,12 +182,12 @@ public final class MessageIntake {
 
     private void start(Copy copy, @Nullable MessageContent content, Failures failures) {
         copies.load(copy, content);
-        if (failures.count() > 0) {
+        if (failures.endsDelay() && !copy.terms.isDirected()) {
             copy.failed = (short) failures.count();
             copies.offer(copy, failures);
             return;
         }
-        boolean delayed = copy.terms.notBefore() != 0;
+        boolean delayed = copy.terms.notBefore() != 0 && !failures.endsDelay();
         long due = delayed ? step.toMonotonic(copy, copy.terms.notBefore()) : step.now();
         if (due > step.now()) {
             copy.seen = false;

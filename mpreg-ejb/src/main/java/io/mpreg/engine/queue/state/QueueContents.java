@@ -51,7 +51,7 @@ public record QueueContents(List<Held> messages, List<StoredMark> marks) {
     public static List<Held> list(QueueState state, int queue, Predicate<Copy> wanted) {
         Map<Copy, DeadLetterCause> causes = new HashMap<>();
         state.deadLetters().all().forEach(dead -> causes.put(dead.copy(), dead.cause()));
-        Map<Copy, Long> retryAges = retryAges(state);
+
         Map<Long, List<Copy>> byMessage =
                 all(state)
                         .filter(wanted)
@@ -60,7 +60,7 @@ public record QueueContents(List<Held> messages, List<StoredMark> marks) {
                                 Collectors.groupingBy(
                                         Copy::ref, LinkedHashMap::new, Collectors.toList()));
         return byMessage.values().stream()
-                .map(copies -> describe(state, queue, copies, causes, retryAges))
+                .map(copies -> describe(state, queue, copies, causes))
                 .toList();
     }
 
@@ -74,24 +74,8 @@ public record QueueContents(List<Held> messages, List<StoredMark> marks) {
                 .toList();
     }
 
-    /** Returns the age of its message at which each copy's backoff ends. */
-    private static Map<Copy, Long> retryAges(QueueState state) {
-        Map<Copy, Long> ages = new HashMap<>();
-        state.copies.schedule.forEachDelay(
-                due -> {
-                    if (due.copy.state == Copy.State.BACKOFF) {
-                        ages.put(due.copy, state.step.ageAt(due.copy, due.at));
-                    }
-                });
-        return ages;
-    }
-
     private static Held describe(
-            QueueState state,
-            int queue,
-            List<Copy> copies,
-            Map<Copy, DeadLetterCause> causes,
-            Map<Copy, Long> retryAges) {
+            QueueState state, int queue, List<Copy> copies, Map<Copy, DeadLetterCause> causes) {
         Copy first = copies.get(0);
         long groups = first.terms.isDirected() ? state.groups.mask() : 0;
         StoredCopies progress = StoredCopies.FRESH;
@@ -99,11 +83,9 @@ public record QueueContents(List<Held> messages, List<StoredMark> marks) {
             DeadLetterCause cause = causes.get(copy);
             if (cause != null) {
                 progress = progress.dead(copy.group, cause);
-            } else if (copy.failed > 0 && copy.group >= 0) {
-                progress =
-                        progress.failed(
-                                copy.group,
-                                new Failures(copy.failed, retryAges.getOrDefault(copy, 0L)));
+            } else if (!(copy instanceof Copy.Personal)) {
+                Failures failures = state.repairs().failures(copy);
+                progress = failures.endsDelay() ? progress.failed(copy.group, failures) : progress;
             }
             groups |= copy.group >= 0 ? 1L << copy.group : 0;
         }
@@ -134,7 +116,9 @@ public record QueueContents(List<Held> messages, List<StoredMark> marks) {
 
     private static Stream<Copy> active(QueueState state) {
         return Stream.concat(
-                        state.copies.waiting().stream(),
+                        Stream.concat(
+                                state.copies.waiting().stream(),
+                                state.repairs().withdrawn().stream()),
                         Stream.concat(
                                 state.deliveries().inFlight.select(any -> true).stream()
                                         .map(DeliveryState::copy),

@@ -3,41 +3,321 @@ package io.mpreg.engine.queue.state;
 import io.mpreg.api.queue.QueueStats;
 import io.mpreg.api.stream.StreamInfo;
 import io.mpreg.engine.queue.cursor.GroupFeed;
+import io.mpreg.engine.queue.dispatch.CopyPosition;
+import io.mpreg.engine.queue.inspect.CopyChunk;
+import io.mpreg.engine.queue.inspect.FlowReading;
 import io.mpreg.engine.queue.spi.BrowsePosition;
+import io.mpreg.engine.queue.spi.ConsumerName;
+import io.mpreg.engine.queue.spi.Failures;
 import io.mpreg.engine.queue.spi.QueueGauges;
 import io.mpreg.engine.queue.spi.StreamStore;
+import io.mpreg.engine.queue.spi.message.CopyView;
+import io.mpreg.engine.queue.spi.message.MessageState;
+import io.mpreg.engine.queue.timeout.CopySchedule;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /**
- * The figures and the waiting messages of a queue, as operators see them. Its methods change
- * nothing, and run within a step.
+ * The figures and the messages of a queue, as operators see them. Its methods change nothing, and
+ * run within a step.
  */
 public final class QueueReadings {
 
+    /** A delay that counts as endless: a thousand years. */
+    private static final long ENDLESS_MS = Duration.ofDays(365_000).toMillis();
+
     private QueueReadings() {}
 
-    /** Selects the waiting messages that follow a position, apart from those of a stream. */
-    public static Selection browse(QueueState state, int limit, BrowsePosition after) {
-        Selection next = new Selection(limit, after, state.groups.byPriority);
-        if (!after.delayed()) {
-            state.groups.forEachReady(ready -> ready.after(after, next::offer, next::offer));
-            state.copies.unclaimed.forEach(next::offer);
-            state.copies.away.all().forEach(next::offer);
+    /** A listed copy, or a stand-in for a packed one, with its view at that moment. */
+    public record Listed(Copy copy, CopyView view) {}
+
+    /**
+     * Lists the next ready copies, or the next delayed ones if the position is among these. A
+     * position has one copy: that with the most failures.
+     */
+    public static CopyChunk<Listed> waiting(
+            QueueState state, BrowsePosition after, Predicate<Copy> wanted) {
+        CopyChunk<Listed> chunk = newChunk();
+        BiConsumer<BrowsePosition, Copy> sink =
+                (position, copy) -> {
+                    if (wanted.test(copy)) {
+                        chunk.add(position, new Listed(copy, view(state, copy)));
+                    }
+                };
+        if (after.delayed()) {
+            delayed(state, after, chunk.run(), sink);
+        } else {
+            ready(state, after, chunk, sink);
         }
-        if (next.isComplete()) {
-            state.copies.schedule.forEachDelay(
-                    due -> next.offer(new BrowsePosition(true, due.at, due.number), due.copy));
+        return chunk;
+    }
+
+    private static CopyChunk<Listed> newChunk() {
+        return new CopyChunk<>((one, other) -> other.copy.failed > one.copy.failed ? other : one);
+    }
+
+    private static void ready(
+            QueueState state,
+            BrowsePosition after,
+            CopyChunk<Listed> chunk,
+            BiConsumer<BrowsePosition, Copy> sink) {
+        Supplier<Predicate<Copy>> runs =
+                () -> {
+                    Predicate<BrowsePosition> run = chunk.run();
+                    return copy -> {
+                        BrowsePosition position = state.groups.positionOf(copy);
+                        boolean within = run.test(position);
+                        if (within && copy.isWaiting() && !isDelayed(copy)) {
+                            sink.accept(position, copy);
+                        }
+                        return within;
+                    };
+                };
+        CopyPosition from =
+                new CopyPosition(
+                        (int) Math.min(Integer.MAX_VALUE, after.rank()), after.order() + 1);
+        state.groups.forEachReady(ready -> ready.show(from, runs));
+        Predicate<Copy> parked = runs.get();
+        for (Copy original : state.copies.parked.tailMap(after, false).values()) {
+            if (!parked.test(parked(original))) {
+                break;
+            }
         }
-        return next;
+    }
+
+    private static Copy parked(Copy original) {
+        Set<Copy.Awaited> awaited = original.fanOut().awaited;
+        return awaited.isEmpty() ? original : awaited.iterator().next();
+    }
+
+    private static boolean isDelayed(Copy copy) {
+        return copy.state == Copy.State.SCHEDULED || copy.state == Copy.State.BACKOFF;
+    }
+
+    private static void delayed(
+            QueueState state,
+            BrowsePosition after,
+            Predicate<BrowsePosition> run,
+            BiConsumer<BrowsePosition, Copy> sink) {
+        for (CopySchedule.Due<Copy> due :
+                state.copies.schedule.after(after.rank(), after.order())) {
+            BrowsePosition position = new BrowsePosition(true, due.at(), due.number());
+            if (!run.test(position)) {
+                return;
+            }
+            sink.accept(position, due.copy());
+        }
+    }
+
+    /** Lists the next copies that are in flight or held, in the order of their deliveries. */
+    public static CopyChunk<Listed> unacknowledged(
+            QueueState state, BrowsePosition after, Predicate<Copy> wanted) {
+        // The credit of the consumers bounds these, not the depth of the queue.
+        TreeMap<BrowsePosition, Supplier<Listed>> next = new TreeMap<>();
+        BiConsumer<BrowsePosition, Supplier<Listed>> sink =
+                (position, copy) -> {
+                    if (position.compareTo(after) > 0
+                            && (next.size() <= CopyChunk.POSITIONS
+                                    || position.compareTo(next.lastKey()) < 0)) {
+                        next.put(position, copy);
+                        if (next.size() > CopyChunk.POSITIONS + 1) {
+                            next.pollLastEntry();
+                        }
+                    }
+                };
+        for (DeliveryState delivery :
+                state.deliveries().inFlight.select(one -> wanted.test(one.copy()))) {
+            sink.accept(
+                    new BrowsePosition(false, 0, delivery.number),
+                    () -> new Listed(delivery.copy(), view(state, delivery)));
+        }
+        for (HeldCopies.Entry held : state.holds().all()) {
+            if (wanted.test(held.copy())) {
+                sink.accept(
+                        new BrowsePosition(false, 0, held.hold().delivery()),
+                        () -> new Listed(held.copy(), view(state, held)));
+            }
+        }
+        CopyChunk<Listed> chunk = newChunk();
+        Predicate<BrowsePosition> run = chunk.run();
+        next.forEach(
+                (position, copy) -> {
+                    if (run.test(position)) {
+                        chunk.add(position, copy.get());
+                    }
+                });
+        return chunk;
+    }
+
+    private static CopyView view(QueueState state, Copy waiting) {
+        return view(
+                state,
+                waiting,
+                isDelayed(waiting) ? MessageState.DELAYED : MessageState.READY,
+                Optional.empty());
+    }
+
+    private static CopyView view(QueueState state, DeliveryState delivery) {
+        long handed = delivery.handedAt();
+        long age = handed < 0 ? 0 : state.now() - handed / QueueStep.NANOS_PER_MILLI;
+        ConsumerName consumer = delivery.consumer().name;
+        return view(
+                state,
+                delivery.copy(),
+                MessageState.UNACKED,
+                Optional.of(
+                        new CopyView.Unsettled(
+                                consumer.group(),
+                                Optional.of(consumer.plainId()),
+                                Optional.empty(),
+                                Math.max(0, age))));
+    }
+
+    private static CopyView view(QueueState state, HeldCopies.Entry held) {
+        return view(
+                state,
+                held.copy(),
+                MessageState.UNACKED,
+                Optional.of(
+                        new CopyView.Unsettled(
+                                Objects.requireNonNullElse(
+                                        state.groups.at(held.copy().group).name, ""),
+                                Optional.empty(),
+                                Optional.of(held.hold().id().transaction()),
+                                Math.max(0, state.step.millis() - held.hold().since()))));
+    }
+
+    private static CopyView view(
+            QueueState state,
+            Copy copy,
+            MessageState shown,
+            Optional<CopyView.Unsettled> unsettled) {
+        long wait = isDelayed(copy) ? state.copies.schedule.dueOf(copy) - state.now() : ENDLESS_MS;
+        return new CopyView(
+                copy.id(),
+                shown,
+                copy.sentAt,
+                copy.terms.priority(),
+                copy.terms.orderingKey(),
+                copy.failed,
+                state.copies.notes.error(copy),
+                wait >= ENDLESS_MS ? Optional.empty() : Optional.of(state.step.millis() + wait),
+                state.copies.notes.move(copy).map(Failures.Move::target),
+                unsettled);
+    }
+
+    /** Returns the facts that decide whether the queue delivers. It looks at no deep line. */
+    public static FlowReading flow(QueueState state) {
+        List<DeliveryState> inFlight = state.deliveries().inFlight.select(any -> true);
+        List<HeldCopies.Entry> held = state.holds().all();
+        Set<Copy> interrupted = state.repairs().interrupted().keySet();
+        Iterator<CopySchedule.Due<Copy>> delays =
+                state.copies.schedule.after(Long.MIN_VALUE, 0).iterator();
+        return new FlowReading(
+                state.groups.isPaused(),
+                state.groups.ranks.isCallingRoll(),
+                new FlowReading.Some(
+                        interrupted.stream().map(Copy::ref).distinct().count(),
+                        interrupted.stream().findFirst().map(copy -> view(state, copy))),
+                new FlowReading.Some(
+                        state.copies.parked.size(),
+                        Optional.ofNullable(state.copies.parked.firstEntry())
+                                .map(first -> view(state, parked(first.getValue())))),
+                new FlowReading.Some(
+                        state.copies.schedule.delayed(),
+                        delays.hasNext()
+                                ? Optional.of(view(state, delays.next().copy()))
+                                : Optional.empty()),
+                new FlowReading.Some(
+                        held.size(),
+                        held.stream()
+                                .min(Comparator.comparingLong(one -> one.hold().since()))
+                                .map(one -> view(state, one))),
+                withOldest(state, inFlight),
+                state.copies.dead.size(),
+                state.groups.all().stream()
+                        .map(group -> flow(state, group, inFlight, held))
+                        .toList());
+    }
+
+    private static FlowReading.Some withOldest(QueueState state, List<DeliveryState> deliveries) {
+        return new FlowReading.Some(
+                deliveries.size(),
+                deliveries.stream()
+                        .min(Comparator.comparingLong(DeliveryState::number))
+                        .map(one -> view(state, one)));
+    }
+
+    private static FlowReading.Group flow(
+            QueueState state,
+            ConsumerGroup group,
+            List<DeliveryState> all,
+            List<HeldCopies.Entry> held) {
+        List<ReadyCopies> lines = new ArrayList<>(List.of(group.ready));
+        group.consumers.forEach(consumer -> lines.add(consumer.ready));
+        List<DeliveryState> inFlight =
+                all.stream().filter(one -> one.consumer().group == group).toList();
+        Map<Copy, CopyView> holders = new LinkedHashMap<>();
+        lines.forEach(
+                line -> line.keyHolders().forEach(copy -> holders.put(copy, view(state, copy))));
+        inFlight.forEach(
+                one -> holders.computeIfPresent(one.copy(), (copy, plain) -> view(state, one)));
+        held.forEach(
+                one -> holders.computeIfPresent(one.copy(), (copy, plain) -> view(state, one)));
+        holders.keySet().removeIf(copy -> copy.state == Copy.State.WITHDRAWN);
+        GroupFeed feed = group.name == null ? null : group.feed;
+        long unloaded =
+                feed == null || state.feeds == null
+                        ? 0
+                        : feed.unloaded(state.feeds.store.first(), state.feeds.store.next());
+        return new FlowReading.Group(
+                Objects.requireNonNullElse(group.name, ""),
+                new FlowReading.Some(
+                        unloaded + lines.stream().mapToLong(ReadyCopies::size).sum(),
+                        lines.stream()
+                                .map(ReadyCopies::first)
+                                .flatMap(Optional::stream)
+                                .findFirst()
+                                .map(copy -> view(state, copy))),
+                group.hasWork(),
+                feed != null && feed.isFull(),
+                List.copyOf(holders.values()),
+                withOldest(state, inFlight),
+                group.consumers.stream()
+                        .map(
+                                one ->
+                                        new FlowReading.Taker(
+                                                one.name.plainId(),
+                                                state.groups.isActive(one),
+                                                one.hasOwnWork(),
+                                                waitOf(one)))
+                        .toList());
+    }
+
+    private static FlowReading.Wait waitOf(ConsumerState consumer) {
+        if (consumer.credit() <= 0) {
+            return consumer.grant == null ? FlowReading.Wait.CREDIT : FlowReading.Wait.TAKE;
+        }
+        return switch (consumer.activity) {
+            case HELD -> FlowReading.Wait.TURN;
+            case REFUSED -> FlowReading.Wait.THREAD;
+            case IDLE ->
+                    consumer.options.selects() ? FlowReading.Wait.MATCH : FlowReading.Wait.NOTHING;
+            case BUSY, STALLED -> FlowReading.Wait.NOTHING;
+        };
     }
 
     /** Returns the gauges of a queue, whose records count as some more ready messages. */
@@ -158,66 +438,5 @@ public final class QueueReadings {
                 state.deliveries().unsettled(),
                 oldest[0],
                 state.holds().size());
-    }
-
-    /**
-     * Collects the first copies after a browse position, one per message. Filled under the queue's
-     * lock and read after it.
-     */
-    public static final class Selection {
-
-        private final int limit;
-        private final BrowsePosition after;
-        private final boolean byPriority;
-        private final TreeMap<BrowsePosition, Copy> entries = new TreeMap<>();
-        private final Map<Long, BrowsePosition> places = new HashMap<>();
-        private boolean all = true;
-
-        Selection(int limit, BrowsePosition after, boolean byPriority) {
-            this.limit = limit;
-            this.after = after;
-            this.byPriority = byPriority;
-        }
-
-        /** Returns the copies in browse order. */
-        public Map<BrowsePosition, Copy> entries() {
-            return entries;
-        }
-
-        /** Returns whether no further message follows. */
-        public boolean isComplete() {
-            return all;
-        }
-
-        /** Offers a copy that is not delayed; returns false if later ones cannot fit either. */
-        boolean offer(Copy copy) {
-            return offer(
-                    new BrowsePosition(false, byPriority ? copy.terms.priority() : 0, copy.order),
-                    copy);
-        }
-
-        boolean offer(BrowsePosition place, Copy copy) {
-            if (copy.isStreamed() || place.compareTo(after) <= 0) {
-                return true;
-            }
-            if (entries.size() >= limit && place.compareTo(entries.lastKey()) > 0) {
-                all = false;
-                return false;
-            }
-            BrowsePosition known = places.get(copy.ref);
-            if (known != null && known.compareTo(place) <= 0) {
-                return true;
-            }
-            if (known != null) {
-                entries.remove(known);
-            }
-            entries.put(place, copy);
-            places.put(copy.ref, place);
-            if (entries.size() > limit) {
-                places.remove(entries.pollLastEntry().getValue().ref);
-                all = false;
-            }
-            return true;
-        }
     }
 }

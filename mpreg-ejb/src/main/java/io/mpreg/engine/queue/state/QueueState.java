@@ -16,6 +16,7 @@ import io.mpreg.engine.queue.spi.client.ConsumerEnd;
 import io.mpreg.engine.queue.state.ConsumerState.Seat;
 import io.mpreg.engine.queue.state.Copy.Event;
 import io.mpreg.engine.queue.state.Copy.State;
+import io.mpreg.engine.queue.timeout.CopySchedule;
 import io.mpreg.engine.time.Deadlines;
 import java.time.Duration;
 import java.util.List;
@@ -61,6 +62,7 @@ public final class QueueState {
     private final Deliveries deliveries;
     private final HeldCopies holds;
     private final Dispatcher dispatcher;
+    private final Repairs repairs;
 
     /**
      * Creates a queue without messages.
@@ -105,6 +107,7 @@ public final class QueueState {
                         new RedeliveryPolicy(settings, limits.maxBackoff()),
                         seed);
         this.dispatcher = new Dispatcher(deliveries, groups, fanOut, step, counters);
+        this.repairs = new Repairs(this, fanOut);
         copies.subscription =
                 queue.subscription()
                         .map(terms -> new SubscriptionRules(name, terms, this, capacity))
@@ -150,6 +153,10 @@ public final class QueueState {
 
     public Dispatcher dispatcher() {
         return dispatcher;
+    }
+
+    public Repairs repairs() {
+        return repairs;
     }
 
     public ConsumerGroups groups() {
@@ -309,21 +316,28 @@ public final class QueueState {
     /** Handles everything that is due, and requests the next tick. */
     public void tick() {
         step.ticked();
-        CopySchedule.Due due;
+        CopySchedule.Due<Copy> due;
         // One at a time, because the end of one copy may end another one that is due.
         while ((due = copies.schedule.poll(step.now())) != null) {
-            if (due.end) {
-                waitEnded(due.copy);
-            } else if (due.copy.state == State.BACKOFF) {
-                deliveries.requeue(due.copy, Event.OFFER);
+            if (due.end()) {
+                waitEnded(due.copy());
             } else {
-                intake.due(due.copy);
+                delayEnded(due.copy());
             }
         }
         deliveries.timeOutDue();
         groups.abandoned(step.now(), groupTimeout).forEach(this::removeGroup);
         step.tickBy(Math.min(copies.schedule.next(), deliveries.inFlight.next()));
         step.tickBy(groups.nextEnd(groupTimeout));
+    }
+
+    /** Offers a copy whose delay has left the schedule. */
+    void delayEnded(Copy copy) {
+        if (copy.state == State.BACKOFF) {
+            deliveries.requeue(copy, Event.OFFER);
+        } else {
+            intake.due(copy);
+        }
     }
 
     private void waitEnded(Copy copy) {
@@ -336,8 +350,9 @@ public final class QueueState {
     }
 
     private void removeGroup(ConsumerGroup group) {
-        if (!deliveries.of(group).isEmpty() || holds.hasAny(group)) {
-            // A closed consumer or a transaction is still working on one of the group's copies.
+        if (!deliveries.of(group).isEmpty() || holds.hasAny(group) || repairs.hasAny(group)) {
+            // A closed consumer, a transaction or an operator is still working on one of the
+            // group's copies.
             group.emptySince = step.now();
             return;
         }
@@ -404,6 +419,7 @@ public final class QueueState {
         List<Copy> all = copies.waiting();
         copies.dead.all().forEach(dead -> all.add(dead.copy()));
         holds.all().forEach(held -> all.add(held.copy()));
+        all.addAll(repairs.withdrawn());
         return all.stream()
                 .filter(copy -> !copy.isStreamed())
                 .mapToLong(Copy::ref)

@@ -1,8 +1,8 @@
 package io.mpreg.engine.queue.state;
 
 import io.mpreg.engine.queue.dispatch.CopyLine;
+import io.mpreg.engine.queue.dispatch.CopyPosition;
 import io.mpreg.engine.queue.dispatch.RestingKeys;
-import io.mpreg.engine.queue.spi.BrowsePosition;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -11,10 +11,11 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,6 +27,8 @@ import org.jspecify.annotations.Nullable;
  * in flight.
  */
 final class ReadyCopies {
+    /** The number of obsolete entries that are never worth a pass over them. */
+    private static final int FEW = 1024;
 
     /** The deliverable copies. */
     final CopyLine<Copy> line;
@@ -35,6 +38,15 @@ final class ReadyCopies {
 
     /** The number of ready copies that wait for their key, or are listed in an owner's line. */
     private int behind;
+
+    /**
+     * The copies that count as {@link #behind} in the order of delivery, for operators; null until
+     * the first. It may keep those that have gone on.
+     */
+    private @Nullable DeliveryOrder blocked;
+
+    /** At least the number of entries of {@link #blocked}. */
+    private int listed;
 
     /** False in a subscription queue, where a key replaces messages instead. */
     private final boolean ordersByKey;
@@ -65,7 +77,30 @@ final class ReadyCopies {
         if (claimKey(copy)) {
             line.add(copy, true);
         } else {
-            behind++;
+            block(copy, false);
+        }
+    }
+
+    private void block(Copy copy, boolean returned) {
+        behind++;
+        if (blocked == null) {
+            blocked = DeliveryOrder.of(byPriority);
+        } else if (listed > 2 * size() + FEW) {
+            blocked.removeEnded();
+            listed = size();
+        }
+        if (!returned || blocked.remove(blocked.positionOf(copy)) == null) {
+            listed++;
+        }
+        blocked.insert(copy);
+    }
+
+    /** Frees the heap of the first entries of {@link #blocked} that are no longer ready. */
+    private void trimBlocked() {
+        Copy first;
+        while (blocked != null && (first = blocked.peek()) != null && !blocked.isReady(first)) {
+            blocked.poll();
+            listed--;
         }
     }
 
@@ -103,9 +138,31 @@ final class ReadyCopies {
         if (sameKey == null || sameKey.current == copy) {
             line.add(copy, false);
         } else {
-            behind++;
+            block(copy, true);
             recall(copy);
         }
+    }
+
+    /** Returns whether a copy is here that may be a stand-in for a packed one. */
+    boolean hasPackable(Copy seen) {
+        CopyPosition position = ready.positionOf(seen);
+        return line.has(position) && line.at(position).ref == seen.ref;
+    }
+
+    /**
+     * Removes a ready copy, which keeps its turn for its ordering key until it is put back or
+     * leaves. Returns the copy itself, also for a stand-in.
+     */
+    Copy withdraw(Copy seen) {
+        KeyQueue sameKey = seen.terms.orderingKey().map(byKey::get).orElse(null);
+        if (sameKey == null || sameKey.current == seen) {
+            return line.take(ready.positionOf(seen));
+        }
+        behind--;
+        if (sameKey.loan != null && sameKey.loan.listed == seen) {
+            sameKey.loan.list(null);
+        }
+        return seen;
     }
 
     /** Removes and returns the next deliverable copy, which keeps its ordering key. */
@@ -127,8 +184,12 @@ final class ReadyCopies {
         }
         String key = copy.terms.orderingKey().get();
         KeyQueue sameKey = byKey.get(key);
+        trimBlocked();
         if (sameKey == null || sameKey.current != copy) {
             behind -= waited ? 1 : 0;
+            if (sameKey != null) {
+                sameKey.trim();
+            }
             if (sameKey != null && sameKey.loan != null) {
                 sameKey.loan.forget(copy);
                 advance(sameKey.loan);
@@ -174,20 +235,57 @@ final class ReadyCopies {
     }
 
     /**
-     * Visits the copies after a position.
-     *
-     * @param sink gets the deliverable copies in order until it returns false
-     * @param behind gets all copies that wait for their ordering key, unsorted
+     * Shows the copies from a position on, in two sorted runs that may overlap. The sinks get
+     * copies that are not ready too, and stand-ins for packed ones. Each run ends when its sink
+     * returns false.
      */
-    void after(BrowsePosition place, Predicate<Copy> sink, Consumer<Copy> behind) {
-        ready.after(place, e -> e.state != Copy.State.READY || sink.test(e));
-        for (KeyQueue sameKey : byKey.values()) {
-            for (Copy copy : sameKey.all()) {
-                if (copy.state == Copy.State.READY) {
-                    behind.accept(copy);
-                }
-            }
+    void show(CopyPosition from, Supplier<Predicate<Copy>> sinks) {
+        if (line.size() > 0) {
+            ready.show(from, sinks.get());
         }
+        if (behind > 0) {
+            Objects.requireNonNull(blocked).show(from, sinks.get());
+        }
+    }
+
+    /**
+     * Returns the first ready copy, or a stand-in for it; one that is deliverable if there is one.
+     */
+    Optional<Copy> first() {
+        CopyPosition first = line.first(CopyPosition.START, CopyPosition.END);
+        if (first != null) {
+            return Optional.of(line.at(first));
+        }
+        trimBlocked();
+        return Optional.ofNullable(behind == 0 || blocked == null ? null : blocked.peek());
+    }
+
+    /** Returns the copies that are not ready, and hold the keys for which the first copies wait. */
+    List<Copy> keyHolders() {
+        Set<Copy> holders = new LinkedHashSet<>();
+        int[] seen = {0};
+        trimBlocked();
+        if (behind > 0) {
+            Objects.requireNonNull(blocked)
+                    .show(
+                            CopyPosition.START,
+                            copy -> {
+                                if (copy.state == Copy.State.READY) {
+                                    Copy holder =
+                                            Objects.requireNonNull(
+                                                            byKey.get(
+                                                                    copy.terms
+                                                                            .orderingKey()
+                                                                            .orElseThrow()))
+                                                    .holder();
+                                    if (holder != null && holder.state != Copy.State.READY) {
+                                        holders.add(holder);
+                                    }
+                                }
+                                return ++seen[0] < FEW;
+                            });
+        }
+        return List.copyOf(holders);
     }
 
     /** Returns a new list of the copies, deliverable ones first. */
@@ -288,6 +386,24 @@ final class ReadyCopies {
             current = first;
         }
 
+        /** Frees the heap of the first waiting copies that have ended. */
+        void trim() {
+            while (!waiting.isEmpty() && waiting.getFirst().state.hasEnded()) {
+                waiting.removeFirst();
+            }
+        }
+
+        /** Returns the copy whose turn it is, or else the first that is lent. */
+        @Nullable Copy holder() {
+            if (loan == null) {
+                return current;
+            }
+            Copy next = loan.next();
+            boolean waitsForLent =
+                    next != null && next.state == Copy.State.READY && loan.listed == null;
+            return waitsForLent && !loan.lent.isEmpty() ? loan.lent.first() : next;
+        }
+
         /** Returns the copies that wait for their turn. */
         Iterable<Copy> all() {
             if (loan == null || loan.returned.isEmpty()) {
@@ -339,11 +455,8 @@ final class ReadyCopies {
 
         /** Returns the first copy that is not lent. */
         @Nullable Copy next() {
-            ArrayDeque<Copy> waiting = sameKey.waiting;
-            while (!waiting.isEmpty() && waiting.getFirst().state.hasEnded()) {
-                waiting.removeFirst();
-            }
-            return returned.isEmpty() ? waiting.peekFirst() : returned.first();
+            sameKey.trim();
+            return returned.isEmpty() ? sameKey.waiting.peekFirst() : returned.first();
         }
 
         void list(@Nullable Copy copy) {

@@ -4,6 +4,7 @@ import io.mpreg.api.MpregStorageException;
 import io.mpreg.api.queue.Durability;
 import io.mpreg.api.queue.QueueSettings;
 import io.mpreg.engine.journal.Journal;
+import io.mpreg.engine.journal.recovery.Recovery;
 import io.mpreg.engine.journal.spi.AppendListener;
 import io.mpreg.engine.journal.spi.JournalRecord;
 import io.mpreg.engine.journal.spi.JournalSettings;
@@ -14,6 +15,7 @@ import io.mpreg.engine.journal.spi.ReplayListener;
 import io.mpreg.engine.journal.spi.SyncLevel;
 import io.mpreg.engine.journal.stream.StreamLogs;
 import io.mpreg.engine.queue.spi.MessageContent;
+import io.mpreg.engine.queue.spi.MessageEdit;
 import io.mpreg.engine.queue.spi.QueueStore;
 import io.mpreg.engine.queue.spi.QueueStore.Progress;
 import io.mpreg.engine.queue.spi.StoredCopies;
@@ -21,6 +23,7 @@ import io.mpreg.engine.queue.spi.StoredMark;
 import io.mpreg.engine.queue.spi.StoredMessage;
 import io.mpreg.engine.queue.spi.StoredQueue;
 import io.mpreg.engine.queue.spi.StreamStore;
+import io.mpreg.engine.queue.spi.message.EditedContents;
 import io.mpreg.engine.time.Platform;
 import io.mpreg.engine.time.UlidSource;
 import java.nio.file.Files;
@@ -65,6 +68,7 @@ public final class JournalStore implements QueueStore {
     private final Platform platform;
     private final LongConsumer latest;
     private final MovedRecords moves = new MovedRecords();
+    private final EditedContents edits = new EditedContents();
     private final Map<Integer, Long> definitions = new HashMap<>();
     private @Nullable OpenJournal work;
     private Consumer<Runnable> callbackWrapper = Runnable::run;
@@ -152,7 +156,7 @@ public final class JournalStore implements QueueStore {
         long before = replayed.latest(journal.latest());
         latest.accept(before);
         ClockCorrection elapsed = new ClockCorrection(before, platform.clock().millis());
-        replayed.present(recovery, work, definitions, elapsed);
+        replayed.present(recovery, work, definitions, edits, elapsed);
     }
 
     @Override
@@ -223,7 +227,7 @@ public final class JournalStore implements QueueStore {
 
     @Override
     public void finishInOrder(long ref, Durability level, Progress progress) {
-        work().releaseInOrder(ref, work().states.forget(ref), level, progress);
+        work().releaseInOrder(ref, forget(ref), level, progress);
     }
 
     @Override
@@ -281,9 +285,16 @@ public final class JournalStore implements QueueStore {
     }
 
     private byte[] header(StoredMessage message) {
-        long replaced =
-                message.replaced().map(copy -> work().states.sequence(copy.ref())).orElse(0L);
+        long replaced = message.replaced().map(copy -> sequence(copy.ref())).orElse(0L);
         return MessageRecord.header(message, replaced);
+    }
+
+    /* A waiting message that is moved need not have a state record. */
+    private long sequence(long ref) {
+        long known = work().states.sequence(ref);
+        return known != 0
+                ? known
+                : work().journal.read(moves.resolve(ref)).map(JournalRecord::sequence).orElse(0L);
     }
 
     static SyncLevel safe(Durability level) {
@@ -293,7 +304,7 @@ public final class JournalStore implements QueueStore {
     @Override
     public MessageContent read(long ref) {
         JournalRecord entry = work().read(ref);
-        return MessageRecord.content(entry.header(), entry.body());
+        return edits.apply(ref, MessageRecord.content(entry.header(), entry.body()));
     }
 
     @Override
@@ -301,7 +312,7 @@ public final class JournalStore implements QueueStore {
         JournalRecord entry = work().read(ref);
         return new StoredMessage(
                 MessageRecord.head(entry.header().duplicate()).head(),
-                MessageRecord.content(entry.header(), entry.body()));
+                edits.apply(ref, MessageRecord.content(entry.header(), entry.body())));
     }
 
     @Override
@@ -310,15 +321,17 @@ public final class JournalStore implements QueueStore {
         for (int i = 0; i < count; i++) {
             positions[i] = moves.resolve(refs[i]);
         }
-        work().journal.readTogether(positions, count, (i, entry) -> into[i] = contentOrNull(entry));
+        work().journal
+                .readTogether(
+                        positions, count, (i, entry) -> into[i] = contentOrNull(refs[i], entry));
     }
 
     /*
      * A malformed record is reported when it is read alone.
      */
-    private static @Nullable MessageContent contentOrNull(JournalRecord entry) {
+    private @Nullable MessageContent contentOrNull(long ref, JournalRecord entry) {
         try {
-            return MessageRecord.content(entry.header(), entry.body());
+            return edits.apply(ref, MessageRecord.content(entry.header(), entry.body()));
         } catch (RuntimeException e) {
             return null;
         }
@@ -327,8 +340,7 @@ public final class JournalStore implements QueueStore {
     @Override
     public void finish(long ref, int group, Durability level, Progress progress) {
         if (group == ALL) {
-            long state = work().states.forget(ref);
-            work().release(ref, state, level, progress);
+            work().release(ref, forget(ref), level, progress);
         } else {
             work().states.change(ref, states -> states.finished(group), level, progress);
         }
@@ -336,8 +348,13 @@ public final class JournalStore implements QueueStore {
 
     @Override
     public void finish(long ref, List<StoredMark> marks, Durability level, Progress progress) {
-        long state = work().states.forget(ref);
-        work().release(ref, state, marks, level, progress);
+        work().release(ref, forget(ref), marks, level, progress);
+    }
+
+    /** Forgets the state of a message, and returns the position of its record; 0 for none. */
+    private long forget(long ref) {
+        edits.forget(ref);
+        return work().states.forget(ref);
     }
 
     @Override
@@ -349,6 +366,17 @@ public final class JournalStore implements QueueStore {
     public void change(
             long ref, UnaryOperator<StoredCopies> change, Durability level, Progress progress) {
         work().states.change(ref, change, level, progress);
+    }
+
+    @Override
+    public void edit(long ref, MessageEdit edit, Durability level, Progress progress) {
+        // The record must also hold the causes of dead letters, and a character may take three
+        // bytes.
+        change(
+                ref,
+                states -> states.edited(edit),
+                level,
+                edits.begin(ref, edit, maxMessageBytes() / 4, progress));
     }
 
     @Override

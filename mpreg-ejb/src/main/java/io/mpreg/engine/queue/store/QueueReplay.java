@@ -14,6 +14,7 @@ import io.mpreg.engine.queue.spi.StoredHead;
 import io.mpreg.engine.queue.spi.StoredMark;
 import io.mpreg.engine.queue.spi.StoredNote;
 import io.mpreg.engine.queue.spi.StoredQueue;
+import io.mpreg.engine.queue.spi.message.EditedContents;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -133,6 +134,7 @@ final class QueueReplay implements ReplayListener {
             Recovery recovery,
             OpenJournal work,
             Map<Integer, Long> definitions,
+            EditedContents edits,
             ClockCorrection elapsed) {
         restoreStreams(work);
         for (Latest<StoredQueue> definition : queues.values()) {
@@ -173,6 +175,7 @@ final class QueueReplay implements ReplayListener {
                             of = of.finished(group);
                         }
                         work.states.known(position, sequence, known.position, of);
+                        edits.found(position, of);
                     }
                     recovery.message(position, elapsed.seenNow(head), size, of);
                 });

@@ -1,9 +1,12 @@
 package io.mpreg.engine.queue.store;
 
+import io.mpreg.api.Headers;
+import io.mpreg.api.Payload;
 import io.mpreg.api.Ulid;
 import io.mpreg.engine.queue.spi.ConsumerName;
 import io.mpreg.engine.queue.spi.DeadLetterCause;
 import io.mpreg.engine.queue.spi.Failures;
+import io.mpreg.engine.queue.spi.MessageEdit;
 import io.mpreg.engine.queue.spi.StoredCopies;
 import io.mpreg.engine.queue.spi.hold.HoldId;
 import io.mpreg.engine.queue.spi.hold.StoredHold;
@@ -23,6 +26,7 @@ final class StateRecord {
     private static final int WITH_DEPARTURES = 3;
     private static final int WITH_PAUSES = 4;
     private static final int WITH_HOLDS = 5;
+    private static final int WITH_EDIT = 6;
 
     private StateRecord() {}
 
@@ -61,7 +65,58 @@ final class StateRecord {
             out.number(states.held().size());
             states.held().forEach((group, hold) -> hold(out.number(group), hold));
         }
+        states.edit().ifPresent(edit -> edit(out, edit));
+        notes(out, states.failed());
         return out.toBytes();
+    }
+
+    /* Earlier versions read no further than this, so the notes need no version of their own. */
+    private static void notes(FieldWriter out, Map<Integer, Failures> failed) {
+        failed.forEach(
+                (group, failures) -> {
+                    if (!failures.error().isEmpty() || failures.move().isPresent()) {
+                        out.number(group)
+                                .text(failures.error())
+                                .text(failures.move().map(Failures.Move::target));
+                        failures.move()
+                                .ifPresent(
+                                        move ->
+                                                out.bits64(move.id().high())
+                                                        .bits64(move.id().low()));
+                    }
+                });
+    }
+
+    private static void notes(FieldReader in, Map<Integer, Failures> failed) {
+        while (in.hasMore()) {
+            int group = (int) in.number();
+            String error = in.text();
+            Optional<Failures.Move> move =
+                    in.optionalText()
+                            .map(
+                                    target ->
+                                            new Failures.Move(
+                                                    target, new Ulid(in.bits64(), in.bits64())));
+            failed.computeIfPresent(
+                    group,
+                    (same, bare) -> new Failures(bare.count(), bare.retryAge(), error, move));
+        }
+    }
+
+    private static void edit(FieldWriter out, MessageEdit edit) {
+        out.number(edit.headers().values().size());
+        edit.headers().values().forEach((name, value) -> out.text(name).text(value));
+        out.text(edit.payload().map(Payload::contentType));
+        edit.payload().ifPresent(payload -> out.sized(payload.bytes()));
+    }
+
+    private static MessageEdit edit(FieldReader in) {
+        Map<String, String> headers = new HashMap<>();
+        for (long i = in.number(); i > 0; i--) {
+            headers.put(in.text(), in.text());
+        }
+        return new MessageEdit(
+                new Headers(headers), in.optionalText().map(type -> new Payload(type, in.sized())));
     }
 
     private static void hold(FieldWriter out, Optional<StoredHold> hold) {
@@ -84,6 +139,9 @@ final class StateRecord {
     }
 
     private static int version(StoredCopies states) {
+        if (states.edit().isPresent()) {
+            return WITH_EDIT;
+        }
         if (!states.held().isEmpty()) {
             return WITH_HOLDS;
         }
@@ -113,8 +171,8 @@ final class StateRecord {
     static Parsed read(ByteBuffer record) {
         FieldReader in = new FieldReader(record);
         int version = in.bits8();
-        if (version < FIRST || version > WITH_HOLDS) {
-            FieldReader.checkVersion("message's state", version, WITH_HOLDS);
+        if (version < FIRST || version > WITH_EDIT) {
+            FieldReader.checkVersion("message's state", version, WITH_EDIT);
         }
         long sequence = in.bits64();
         long finished = in.bits64();
@@ -142,9 +200,13 @@ final class StateRecord {
         for (long i = version >= WITH_HOLDS ? in.number() : 0; i > 0; i--) {
             held.put((int) in.number(), hold(in));
         }
+        Optional<MessageEdit> edit =
+                version >= WITH_EDIT ? Optional.of(edit(in)) : Optional.empty();
+        notes(in, failed);
         return new Parsed(
                 sequence,
-                new StoredCopies(finished, failed, buried, acknowledged, left, failedAt, held));
+                new StoredCopies(
+                        finished, failed, buried, acknowledged, left, failedAt, held, edit));
     }
 
     private static List<ConsumerName> receivers(FieldReader in) {

@@ -1,6 +1,6 @@
 /**
- * The deadlines of the deliveries in flight, which a queue's state machine keeps. Start at {@link
- * io.mpreg.engine.queue.timeout.AckTimeouts}.
+ * The deadlines of the deliveries in flight, and the delays and expiries of the waiting copies. A
+ * queue's state machine keeps them. Start at {@link io.mpreg.engine.queue.timeout.AckTimeouts}.
  */
 @NullMarked
 package io.mpreg.engine.queue.timeout;

@@ -19,7 +19,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
-/** The operations that list and redrive the messages of a queue. */
+/** The operations that list, remove and redrive the messages of a queue. */
 public final class MessageOperations {
 
     private MessageOperations() {}
@@ -27,6 +27,11 @@ public final class MessageOperations {
     public static void operations(OperationRows<OperationContext> rows) {
         rows.add(MessageForms.BROWSE, BROWSE, WORKER, MessageOperations::browse);
         rows.add(MessageForms.LIST_DEAD, BROWSE, WORKER, MessageOperations::deadLetters);
+        rows.add(
+                MessageForms.REMOVE,
+                ADMINISTER,
+                WORKER,
+                (on, q) -> on.client().queues().remove(q.queue(), q.messageIds()));
         rows.addAsync(
                 MessageForms.REDRIVE,
                 ADMINISTER,

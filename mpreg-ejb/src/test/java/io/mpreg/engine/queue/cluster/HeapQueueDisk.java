@@ -7,6 +7,7 @@ import io.mpreg.api.queue.QueueSettings;
 import io.mpreg.engine.journal.recovery.Recovery;
 import io.mpreg.engine.queue.HeapStreams;
 import io.mpreg.engine.queue.spi.MessageContent;
+import io.mpreg.engine.queue.spi.MessageEdit;
 import io.mpreg.engine.queue.spi.QueueStore;
 import io.mpreg.engine.queue.spi.QueueStore.Progress;
 import io.mpreg.engine.queue.spi.StoredCopies;
@@ -190,7 +191,19 @@ public final class HeapQueueDisk {
 
         @Override
         public StoredMessage readWhole(long ref) {
-            return messages.get(ref);
+            StoredMessage sent = messages.get(ref);
+            if (sent == null) {
+                throw MpregException.of(ErrorCode.STORAGE, "message " + ref + " is gone");
+            }
+            return copies.getOrDefault(ref, StoredCopies.FRESH)
+                    .edit()
+                    .map(edit -> new StoredMessage(sent.head(), edit.applyTo(sent.content())))
+                    .orElse(sent);
+        }
+
+        @Override
+        public void edit(long ref, MessageEdit edit, Durability level, Progress progress) {
+            change(ref, progress, StoredCopies.FRESH.edited(edit));
         }
 
         @Override

@@ -55,13 +55,19 @@ class CopyLifecycleTest {
             expect(
                     row,
                     ends
-                            && EnumSet.of(State.READY, State.DELIVERED, State.HELD, State.BACKOFF)
+                            && EnumSet.of(
+                                            State.READY,
+                                            State.DELIVERED,
+                                            State.HELD,
+                                            State.BACKOFF,
+                                            State.WITHDRAWN)
                                     .contains(from),
                     Action.DEQUEUE,
                     Action.FREE_KEY);
             expect(
                     row,
-                    ends && (from == State.SCHEDULED || from == State.BACKOFF),
+                    (ends || to == State.WITHDRAWN)
+                            && (from == State.SCHEDULED || from == State.BACKOFF),
                     Action.CANCEL_TIMER);
             expect(row, to == State.SCHEDULED || to == State.BACKOFF, Action.SET_TIMER);
             expect(row, to == State.READY, Action.ENQUEUE, Action.REQUEUE);

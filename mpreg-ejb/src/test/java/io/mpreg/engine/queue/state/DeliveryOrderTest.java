@@ -7,7 +7,6 @@ import io.mpreg.api.Headers;
 import io.mpreg.api.Payload;
 import io.mpreg.api.Ulid;
 import io.mpreg.engine.queue.dispatch.CopyPosition;
-import io.mpreg.engine.queue.spi.BrowsePosition;
 import io.mpreg.engine.queue.spi.DeliveryTerms;
 import io.mpreg.engine.queue.spi.MessageContent;
 import io.mpreg.engine.queue.spi.StoredHead;
@@ -92,7 +91,7 @@ class DeliveryOrderTest {
         List<Consumer<Copy>> changes =
                 List.of(
                         copy -> copy.failed = 1,
-                        copy -> copy.siblings = new Copy.Siblings(),
+                        copy -> copy.siblings = new Copy.Siblings(2),
                         copy -> copy.state = Copy.State.DONE,
                         copy ->
                                 copy.cached =
@@ -152,8 +151,8 @@ class DeliveryOrderTest {
             outside.add(copy(next++));
             long from = next - random.nextInt(DEPTH);
             List<Long> page = new ArrayList<>();
-            queue.after(
-                    new BrowsePosition(false, 0, from),
+            queue.show(
+                    new CopyPosition(0, from + 1),
                     copy -> page.add(copy.order) && page.size() < 300);
             assertThat(page).isEqualTo(model.tailSet(from, false).stream().limit(300).toList());
             for (int i = Math.min(model.size(), random.nextInt(DEPTH)); i > 0; i--) {

@@ -4,12 +4,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.mpreg.engine.queue.cursor.GroupFeed;
 import io.mpreg.engine.queue.dispatch.CopyPosition;
+import io.mpreg.engine.queue.inspect.CopyChunk;
+import io.mpreg.engine.queue.inspect.Diagnosis;
 import io.mpreg.engine.queue.live.LiveQueue;
+import io.mpreg.engine.queue.spi.BrowsePosition;
 import io.mpreg.engine.queue.spi.ConsumerName;
+import io.mpreg.engine.queue.spi.QueueEngineSettings;
+import io.mpreg.engine.queue.spi.message.Standstill;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
 
@@ -45,6 +52,15 @@ public final class QueueValidator {
         state.copies.unclaimed.forEach(copy -> place(copy, "set of unclaimed originals"));
         absent(state);
         waiting.addAll(held);
+        listing(state);
+        for (Copy copy : state.repairs().withdrawn()) {
+            assertThat(copy.state).isEqualTo(Copy.State.WITHDRAWN);
+            assertThat(places.put(copy, "withdrawn")).isNull();
+            hold(copy);
+        }
+        assertThat(state.copies.notes.failing()).noneMatch(copy -> copy.state.hasEnded());
+        assertThat(state.copies.notes.moving())
+                .noneMatch(copy -> copy.state.hasEnded() || copy.state == Copy.State.READY);
         int[] inFlight = {0};
         state.deliveries()
                 .inFlight
@@ -181,6 +197,30 @@ public final class QueueValidator {
                                 .containsExactlyInAnyOrderElementsOf(share.expected.keySet());
                     }
                 });
+    }
+
+    /* An operator's walk meets every waiting message, and the diagnosis knows whether any waits. */
+    private void listing(QueueState state) {
+        Set<Long> listed = new HashSet<>();
+        for (BrowsePosition start : List.of(BrowsePosition.START, BrowsePosition.DELAYED)) {
+            for (Optional<BrowsePosition> at = Optional.of(start); at.isPresent(); ) {
+                CopyChunk<QueueReadings.Listed> chunk =
+                        QueueReadings.waiting(state, at.get(), copy -> !copy.isStreamed());
+                chunk.copies().values().forEach(one -> listed.add(one.copy().ref));
+                at = chunk.end();
+            }
+        }
+        assertThat(listed.equals(waiting))
+                .as("the listed messages %s are %s", listed, waiting)
+                .isTrue();
+        Standstill why =
+                new Diagnosis(
+                                QueueReadings.flow(state),
+                                QueueEngineSettings.defaults().queue(),
+                                true,
+                                Instant.EPOCH)
+                        .standstill();
+        assertThat(why.reason() == Standstill.Reason.EMPTY && !waiting.isEmpty()).isFalse();
     }
 
     private void place(Copy copy, String where) {

@@ -17,9 +17,11 @@ import io.mpreg.engine.queue.capacity.QueueMemory;
 import io.mpreg.engine.queue.dispatch.Candidate;
 import io.mpreg.engine.queue.dispatch.Candidate.Verdict;
 import io.mpreg.engine.queue.dispatch.DispatchOptions;
+import io.mpreg.engine.queue.spi.BrowsePosition;
 import io.mpreg.engine.queue.spi.ConsumerIdKind;
 import io.mpreg.engine.queue.spi.ConsumerName;
 import io.mpreg.engine.queue.spi.DeliveryTerms;
+import io.mpreg.engine.queue.spi.Failures;
 import io.mpreg.engine.queue.spi.MessageContent;
 import io.mpreg.engine.queue.spi.QueueStore;
 import io.mpreg.engine.queue.spi.StoredCopies;
@@ -73,6 +75,9 @@ final class RandomHistory {
     private final List<Member> members = new ArrayList<>();
     private final List<Member> awake = new ArrayList<>();
     private final List<DeliveryState> open = new ArrayList<>();
+    private final List<Copy> listed = new ArrayList<>();
+    private final List<Repairs.Withdrawal> moving = new ArrayList<>();
+    private final List<Repairs.Editing> editing = new ArrayList<>();
     private final QueueStore store =
             (QueueStore)
                     Proxy.newProxyInstance(
@@ -140,6 +145,9 @@ final class RandomHistory {
             step(this::command);
             if (random.nextInt(6) == 0) {
                 step(this::holdOrSettle);
+            }
+            if (random.nextInt(4) == 0) {
+                step(this::repair);
             }
         }
         outputs.add(QueueReadings.stats(state, 0).toString());
@@ -226,6 +234,46 @@ final class RandomHistory {
                                                 new HeldCopies.Claim(
                                                         delivery.number, delivery.copy().id())),
                                         any -> true));
+    }
+
+    /* An operator acts on what an earlier step has listed, and ends a move or an edit in a later one. */
+    private void repair() {
+        Repairs repairs = state.repairs();
+        switch (random.nextInt(10)) {
+            case 0 ->
+                    removeAny(listed)
+                            .ifPresent(copy -> outputs.add("removed " + repairs.remove(copy)));
+            case 1 ->
+                    removeAny(listed)
+                            .ifPresent(copy -> outputs.add("released " + repairs.release(copy)));
+            case 2, 3 -> removeAny(listed).flatMap(repairs::withdraw).ifPresent(moving::add);
+            case 4 -> removeAny(listed).flatMap(repairs::beginEdit).ifPresent(editing::add);
+            case 5 -> removeAny(editing).ifPresent(repairs::endEdit);
+            case 6, 7 -> removeAny(moving).ifPresent(this::endMove);
+            default -> {
+                listed.clear();
+                for (BrowsePosition start : List.of(BrowsePosition.START, BrowsePosition.DELAYED)) {
+                    QueueReadings.waiting(state, start, any -> true)
+                            .copies()
+                            .values()
+                            .forEach(one -> listed.add(one.copy()));
+                }
+                state.deadLetters().all().forEach(dead -> listed.add(dead.copy()));
+            }
+        }
+    }
+
+    private void endMove(Repairs.Withdrawal message) {
+        int outcome = random.nextInt(4);
+        if (outcome == 0) {
+            state.repairs().moved(message);
+            return;
+        }
+        if (outcome == 1) {
+            state.repairs()
+                    .note(message, Optional.of(new Failures.Move("other", new Ulid(3, now))));
+        }
+        state.repairs().restore(message);
     }
 
     private void rollCall() {

@@ -3,12 +3,15 @@ package io.mpreg.engine.queue;
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.queue.Durability;
+import io.mpreg.engine.journal.recovery.Recovery;
 import io.mpreg.engine.queue.spi.MessageContent;
+import io.mpreg.engine.queue.spi.MessageEdit;
 import io.mpreg.engine.queue.spi.QueueStore;
 import io.mpreg.engine.queue.spi.StoredCopies;
 import io.mpreg.engine.queue.spi.StoredMessage;
 import io.mpreg.engine.queue.spi.StoredQueue;
 import io.mpreg.engine.queue.spi.StreamStore;
+import io.mpreg.engine.queue.spi.message.EditedContents;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
@@ -19,6 +22,7 @@ public final class MemoryStore implements QueueStore {
 
     private final AtomicLong refs = new AtomicLong();
     private final Map<Long, StoredMessage> messages = new ConcurrentHashMap<>();
+    private final EditedContents edits = new EditedContents();
     private final HeapStreams streams = new HeapStreams(Durability.MEMORY);
 
     @Override
@@ -39,6 +43,7 @@ public final class MemoryStore implements QueueStore {
         streams.drop(queue);
         for (long ref : gone) {
             messages.remove(ref);
+            edits.forget(ref);
         }
     }
 
@@ -61,13 +66,18 @@ public final class MemoryStore implements QueueStore {
             throw MpregException.of(
                     ErrorCode.STORAGE, "message " + ref + " is not in memory any more");
         }
-        return message;
+        return new StoredMessage(
+                message.head(),
+                edits.apply(ref, message.content()),
+                message.replaced(),
+                message.origin());
     }
 
     @Override
     public void finish(long ref, int group, Durability level, Progress progress) {
         if (group == ALL) {
             messages.remove(ref);
+            edits.forget(ref);
         }
         progress.reached(ref, Durability.MEMORY);
     }
@@ -76,6 +86,11 @@ public final class MemoryStore implements QueueStore {
     public void change(
             long ref, UnaryOperator<StoredCopies> change, Durability level, Progress progress) {
         progress.reached(ref, Durability.MEMORY);
+    }
+
+    @Override
+    public void edit(long ref, MessageEdit edit, Durability level, Progress progress) {
+        edits.begin(ref, edit, Integer.MAX_VALUE, progress).reached(ref, Durability.MEMORY);
     }
 
     @Override

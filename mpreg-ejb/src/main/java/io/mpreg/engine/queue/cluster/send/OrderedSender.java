@@ -138,7 +138,15 @@ public final class OrderedSender implements OrderedSends {
     }
 
     private static QueueSend plain(Send send) {
-        return new QueueSend(send.id(), send.content(), send.terms(), send.ownLife());
+        return new QueueSend(
+                send.id(),
+                send.content(),
+                send.terms(),
+                send.ownLife(),
+                !send.moveKey().isEmpty(),
+                "",
+                send.moveKey(),
+                false);
     }
 
     @Override

@@ -33,6 +33,8 @@ public interface OrderedSends {
      * @param ownLife true if the sender has set a time to live, even an endless one
      * @param creator the maker of the queue if it is missing; null if it must exist
      * @param repeat true if an earlier attempt may have stored it
+     * @param moveKey if not empty, it comes from another queue, and is a duplicate only of a send
+     *     with this key
      */
     record Send(
             String queue,
@@ -41,11 +43,23 @@ public interface OrderedSends {
             DeliveryTerms terms,
             boolean ownLife,
             @Nullable Permissions creator,
-            boolean repeat) {
+            boolean repeat,
+            String moveKey) {
+        /** Creates a send that comes from no other queue. */
+        public Send(
+                String queue,
+                Ulid id,
+                MessageContent content,
+                DeliveryTerms terms,
+                boolean ownLife,
+                @Nullable Permissions creator,
+                boolean repeat) {
+            this(queue, id, content, terms, ownLife, creator, repeat, "");
+        }
 
         /** Returns this send after an attempt that may have stored it. */
         public Send repeated() {
-            return new Send(queue, id, content, terms, ownLife, creator, true);
+            return new Send(queue, id, content, terms, ownLife, creator, true, moveKey);
         }
     }
 

@@ -1,18 +1,18 @@
-package io.mpreg.engine.queue.spi;
+package io.mpreg.engine.queue.spi.message;
 
 import io.mpreg.api.MpregException;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
-/** The redrive or removal of selected dead letters. Thread-safe. */
-public interface DeadLetterJob {
-    /** Starts on the caller's thread. The result is the number of handled dead letters. */
+/** The redrive, move or removal of selected messages. Thread-safe. */
+public interface MessageJob {
+    /** Starts on the caller's thread. The result is the number of handled messages. */
     CompletableFuture<Integer> begin();
 
-    /** Returns the number of selected dead letters. */
+    /** Returns the number of selected messages. */
     int total();
 
-    /** Returns the number of dead letters handled so far. */
+    /** Returns the number of messages handled so far. */
     int done();
 
     /** Returns the reason for which the job has ended early, such as a full target. */

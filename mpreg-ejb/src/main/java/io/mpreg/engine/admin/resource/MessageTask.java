@@ -9,12 +9,14 @@ import io.mpreg.concurrent.Futures;
 import io.mpreg.engine.admin.inquiry.AuditLog;
 import io.mpreg.engine.admin.inquiry.Inquiry;
 import io.mpreg.engine.admin.inquiry.Row;
+import io.mpreg.engine.admin.message.Causes;
 import io.mpreg.engine.admin.spi.RestResponse;
 import io.mpreg.engine.gate.Action;
 import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.gate.Permissions;
 import io.mpreg.engine.queue.spi.DeadLetterCause;
-import io.mpreg.engine.queue.spi.DeadLetterJob;
+import io.mpreg.engine.queue.spi.message.MessageJob;
+import io.mpreg.engine.queue.spi.message.MessageState;
 import io.mpreg.wire.Fields;
 import io.mpreg.wire.text.LogText;
 import java.lang.System.Logger;
@@ -28,25 +30,30 @@ import java.util.concurrent.Executor;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** A redrive, move or removal of dead letters, with its progress. Thread-safe. */
-final class DeadLetterTask {
-    private static final Logger LOG = System.getLogger(DeadLetterTask.class.getName());
+/**
+ * A redrive, move or removal of dead letters, or a move of waiting messages, with its progress.
+ * Thread-safe.
+ */
+final class MessageTask {
+    private static final Logger LOG = System.getLogger(MessageTask.class.getName());
 
     private final Caller caller;
     private final String id;
     private final String action;
     private final String queue;
+    private final MessageState from;
     private final Row subject;
-    private final DeadLetterJob job;
+    private final MessageJob job;
     private final CompletableFuture<Boolean> ended = new CompletableFuture<>();
     private volatile boolean cancelled;
     private volatile @Nullable MpregException crash;
 
-    /** Selects the dead letters, which checks the caller's permissions. */
-    DeadLetterTask(Inquiry in, String action, String id, Instant now) {
+    /** Selects the messages in a state, which checks the caller's permissions. */
+    MessageTask(Inquiry in, String action, MessageState from, String id, Instant now) {
         caller = in.caller();
         this.id = id;
         this.action = action;
+        this.from = from;
         queue = in.text("queue");
         subject =
                 new Row()
@@ -54,6 +61,7 @@ final class DeadLetterTask {
                         .with("node", in.nodeId())
                         .with("action", action)
                         .withFrom(in.given().fields(), "queue", "target")
+                        .with("from", from == MessageState.DEAD ? null : from.word())
                         .with("user", caller.principal())
                         .with("startedAt", now);
         Object given = in.given().fields().get("filter");
@@ -72,17 +80,38 @@ final class DeadLetterTask {
         // An empty list of ids selects nothing, while an absent one selects all.
         boolean none = filter.containsKey("messageIds") && spec.messageIds().isEmpty();
         Optional<String> cause = Fields.of(filter).optionalText("cause");
+        if (from != MessageState.DEAD) {
+            if (cause.isPresent() || spec.reason().isPresent()) {
+                throw MpregRequestException.field("filter", "only dead letters have a cause");
+            }
+            job = in.queues().messages().move(queue, from, spec, none);
+            return;
+        }
         Predicate<DeadLetterCause> causes =
                 one ->
                         !none
-                                && cause.map(
-                                                MessageResource.cause(one.reason(), one.lastError())
-                                                        ::equals)
-                                        .orElse(true);
+                                && cause.map(whole -> Causes.fits(Causes.of(one), whole::equals))
+                                        .orElse(true)
+                                && spec.reason().map(part -> hasReason(one, part)).orElse(true);
+        RedriveSpec others =
+                new RedriveSpec(
+                        spec.messageIds(),
+                        spec.to(),
+                        Optional.empty(),
+                        spec.topic(),
+                        spec.headers(),
+                        spec.ratePerSecond());
         job =
                 action.equals("discard")
-                        ? in.queues().discard(queue, spec, causes)
-                        : in.queues().redrive(queue, spec, causes);
+                        ? in.queues().discard(queue, others, causes)
+                        : in.queues().redrive(queue, others, causes);
+    }
+
+    /* A pattern from the list of causes is taken too. */
+    private static boolean hasReason(DeadLetterCause one, String part) {
+        return one.reason().contains(part)
+                || one.lastError().contains(part)
+                || Causes.pattern(Causes.of(one)).equals(part);
     }
 
     private static RedriveSpec spec(Fields given, Fields filter) {
@@ -107,7 +136,7 @@ final class DeadLetterTask {
     CompletableFuture<Boolean> start(Executor workers) {
         var unused =
                 CompletableFuture.completedFuture(job)
-                        .thenComposeAsync(DeadLetterJob::begin, workers)
+                        .thenComposeAsync(MessageJob::begin, workers)
                         .thenRunAsync(job::awaitReplicas, workers)
                         .whenComplete((none, failure) -> end(failure));
         return ended.copy();
@@ -124,7 +153,11 @@ final class DeadLetterTask {
                 caller,
                 action,
                 new Row().withFrom(subject, "task", "queue", "target"),
-                "ended after " + job.done() + " of " + job.total() + " dead letters");
+                "ended after "
+                        + job.done()
+                        + " of "
+                        + job.total()
+                        + (from == MessageState.DEAD ? " dead letters" : " messages"));
         ended.complete(true);
     }
 

@@ -1,0 +1,388 @@
+package io.mpreg.engine.queue.repair;
+
+import io.mpreg.api.ErrorCode;
+import io.mpreg.api.MpregException;
+import io.mpreg.api.MpregRequestException;
+import io.mpreg.api.queue.RedriveSpec;
+import io.mpreg.concurrent.Futures;
+import io.mpreg.engine.cluster.spi.ErrorCodec;
+import io.mpreg.engine.memory.RecentMap;
+import io.mpreg.engine.queue.cluster.send.OrderedSender;
+import io.mpreg.engine.queue.inspect.CopyChunk;
+import io.mpreg.engine.queue.live.LiveQueue;
+import io.mpreg.engine.queue.live.QueueSend;
+import io.mpreg.engine.queue.live.WriteResult;
+import io.mpreg.engine.queue.spi.BrowsePosition;
+import io.mpreg.engine.queue.spi.DeliveryTerms;
+import io.mpreg.engine.queue.spi.Failures;
+import io.mpreg.engine.queue.spi.QueueStore;
+import io.mpreg.engine.queue.spi.SendOrigin;
+import io.mpreg.engine.queue.spi.StoredMessage;
+import io.mpreg.engine.queue.spi.client.OrderedSends;
+import io.mpreg.engine.queue.spi.client.OrderedSends.Send;
+import io.mpreg.engine.queue.spi.client.OrderedSends.Taken;
+import io.mpreg.engine.queue.spi.message.MessageState;
+import io.mpreg.engine.queue.state.Copy;
+import io.mpreg.engine.queue.state.Repairs;
+import io.mpreg.engine.queue.state.Repairs.Withdrawal;
+import io.mpreg.engine.time.Scheduler;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Moves waiting messages to another queue, in their order. The messages of a batch are withdrawn,
+ * so no consumer of their queue gets them meanwhile.
+ *
+ * <p>Within one store a message and its successor change places in one write. Otherwise a message
+ * gets a stored note of the move first, is then sent with a key by which the target recognises it,
+ * and is removed last. After a crash in between, the note keeps it from being delivered, and {@link
+ * InterruptedMoves} sends it again.
+ */
+public final class BacklogMove extends PacedJob {
+    private final OrderedSender.Destinations queues;
+    private final String to;
+    private final Supplier<Optional<Copy>> source;
+
+    /** A withdrawn message. It is a {@code repeat} if an earlier move may have sent it. */
+    private record Leaving(
+            Withdrawal message, Failures.Move move, boolean repeat, boolean delayed) {}
+
+    BacklogMove(
+            OrderedSender.Destinations queues,
+            LiveQueue queue,
+            String to,
+            int total,
+            double perSecond,
+            Supplier<Optional<Copy>> source) {
+        super(queue, total, perSecond);
+        this.queues = queues;
+        this.to = to;
+        this.source = source;
+    }
+
+    /**
+     * Counts the messages in a state that a request selects, and returns their move. It passes over
+     * those that are gone by their turn, and those that cannot be {@linkplain Repairs#withdraw
+     * withdrawn}.
+     */
+    public static BacklogMove of(
+            OrderedSender.Destinations queues,
+            LiveQueue queue,
+            MessageState state,
+            RedriveSpec spec,
+            boolean none) {
+        String to = spec.to().orElseThrow();
+        if (queue.stream().isPresent()) {
+            throw MessageRepair.ofStream(queue, "moved");
+        }
+        if (to.equals(queue.name())) {
+            throw MpregRequestException.field("target", "it is the queue that the messages are in");
+        }
+        Selected counted = new Selected(queue, state, spec);
+        int total = 0;
+        while (!none && counted.get().isPresent()) {
+            total++;
+        }
+        return new BacklogMove(
+                queues,
+                queue,
+                to,
+                total,
+                spec.ratePerSecond().orElse(UNLIMITED),
+                new Selected(queue, state, spec));
+    }
+
+    @Override
+    protected String title() {
+        return "move of the messages";
+    }
+
+    @Override
+    protected String counter() {
+        return "moved";
+    }
+
+    @Override
+    protected CompletableFuture<?> batch(int from, int count) {
+        List<Copy> chosen = Stream.generate(source).limit(count).flatMap(Optional::stream).toList();
+        Failures.Move move = new Failures.Move(to, shared.ulids.next());
+        List<Leaving> leaving =
+                queue.call(
+                        at ->
+                                chosen.stream()
+                                        .flatMap(copy -> at.repairs().withdraw(copy).stream())
+                                        .map(message -> leaving(at.repairs(), message, move))
+                                        .toList());
+        LiveQueue own = queues.pinOwn(to);
+        if (own == null) {
+            return sendAcross(leaving);
+        }
+        // An append to a stream cannot take the place of a message in the same write.
+        boolean atomic =
+                own.shared().store == shared.store
+                        && own.stream().isEmpty()
+                        && leaving.stream().noneMatch(Leaving::repeat);
+        return own.pins()
+                .unpinAfter(
+                        () ->
+                                CompletableFuture.allOf(
+                                        atomic ? replace(leaving, own) : sendAcross(leaving)));
+    }
+
+    private Leaving leaving(Repairs repairs, Withdrawal message, Failures.Move move) {
+        Optional<Failures.Move> earlier = repairs.moveOf(message);
+        return new Leaving(
+                message,
+                earlier.filter(one -> one.target().equals(to)).orElse(move),
+                earlier.isPresent(),
+                repairs.keepsDelay(message));
+    }
+
+    /* It keeps its delay and its expiry. A due time keeps the target's delay from applying. */
+    private QueueSend sendOf(Leaving one) {
+        Copy copy = one.message.first();
+        DeliveryTerms own = copy.terms();
+        long now = shared.millis();
+        DeliveryTerms terms =
+                new DeliveryTerms(
+                        own.guarantee(),
+                        own.priority(),
+                        one.delayed ? own.notBefore() : hasDelay() ? now : 0,
+                        own.expiresAt(),
+                        own.orderingKey(),
+                        own.dedupeId(),
+                        own.requiredAcks());
+        // Every leader finds the same key. Its first character sets it apart from the ids of
+        // senders.
+        String key = "\0" + one.move.id() + '/' + copy.id();
+        return new QueueSend(
+                copy.id(),
+                Objects.requireNonNullElseGet(copy.cached(), () -> queue.read(copy.ref())),
+                terms.canonical(),
+                own.expiresAt() != DeliveryTerms.NEVER,
+                true,
+                "",
+                key,
+                false);
+    }
+
+    private boolean hasDelay() {
+        return queues.settings(to).filter(settings -> !settings.delay().isZero()).isPresent();
+    }
+
+    // Within one store
+
+    private CompletableFuture<?> replace(List<Leaving> leaving, LiveQueue target) {
+        List<CompletableFuture<?>> writes = new ArrayList<>();
+        for (Leaving one : leaving) {
+            try {
+                writes.add(replace(one, target));
+            } catch (MpregException refused) {
+                stop(refused, false);
+                leaving.subList(writes.size(), leaving.size()).forEach(this::restore);
+                break;
+            }
+        }
+        return Futures.allOf(writes);
+    }
+
+    private CompletableFuture<?> replace(Leaving one, LiveQueue target) {
+        StoredMessage next = sendOf(one).stamped(target, SendOrigin.HERE);
+        StoredMessage.Replaced replaced =
+                new StoredMessage.Replaced(one.message.first().ref(), QueueStore.ALL);
+        WriteResult removed = new WriteResult();
+        return target.writer()
+                // The removal must precede any acknowledgement, or the message could come back.
+                .resend(
+                        new StoredMessage(next.head(), next.content(), Optional.of(replaced)),
+                        () -> remove(one, removed))
+                .whenComplete(
+                        (receipt, failure) -> {
+                            if (failure != null) {
+                                restore(one);
+                            }
+                        })
+                .thenCompose(receipt -> removed)
+                .handle(this::count);
+    }
+
+    private void remove(Leaving one, WriteResult removed) {
+        queue.call(
+                removed,
+                at -> {
+                    at.repairs().moved(one.message);
+                    return true;
+                });
+    }
+
+    private boolean count(@Nullable Object removed, @Nullable Throwable failure) {
+        if (failure == null) {
+            countDone();
+        } else {
+            stop(ErrorCodec.typed(failure), true);
+        }
+        return failure == null;
+    }
+
+    private void restore(Leaving one) {
+        queue.run(at -> at.repairs().restore(one.message));
+    }
+
+    // To another store
+
+    private CompletableFuture<?> sendAcross(List<Leaving> leaving) {
+        return Futures.forAll(leaving, one -> note(one, Optional.of(one.move)))
+                .handleAsync(
+                        (noted, failure) ->
+                                failure == null
+                                        ? offer(leaving, 0, shared.now())
+                                        : giveUp(leaving, 0, ErrorCodec.typed(failure)),
+                        shared.workers)
+                .thenCompose(next -> next);
+    }
+
+    private WriteResult note(Leaving one, Optional<Failures.Move> note) {
+        WriteResult stored = new WriteResult();
+        queue.call(
+                stored,
+                at -> {
+                    at.repairs().note(one.message, note);
+                    return true;
+                });
+        return stored;
+    }
+
+    /**
+     * Offers messages until the target has all of them, has refused one or has had no owner for too
+     * long.
+     *
+     * @param doubtful the number of leading ones that an earlier offer may have stored
+     * @param since the monotonic time of the last progress
+     */
+    private CompletableFuture<?> offer(List<Leaving> rest, int doubtful, long since) {
+        if (rest.isEmpty()) {
+            return CompletableFuture.completedFuture(true);
+        }
+        List<Send> sends = new ArrayList<>();
+        try {
+            for (long bytes = 0; sends.size() < rest.size() && bytes < OrderedSends.BATCH_BYTES; ) {
+                Leaving one = rest.get(sends.size());
+                QueueSend send = sendOf(one);
+                bytes += send.content().size();
+                sends.add(
+                        new Send(
+                                to,
+                                send.id(),
+                                send.content(),
+                                send.terms(),
+                                send.ownLife(),
+                                null,
+                                one.repeat || sends.size() < doubtful,
+                                send.redriveKey()));
+            }
+        } catch (MpregException unreadable) {
+            return giveUp(rest, doubtful, unreadable);
+        }
+        return new OrderedSender(
+                        queues, name -> CompletableFuture.completedFuture(Optional.empty()))
+                .offer(sends)
+                .thenComposeAsync(taken -> settle(rest, doubtful, since, taken), shared.workers);
+    }
+
+    private CompletableFuture<?> settle(
+            List<Leaving> offered, int doubtful, long since, Taken taken) {
+        int stored = taken.stored().size();
+        List<CompletableFuture<?>> work = new ArrayList<>();
+        for (Leaving one : offered.subList(0, stored)) {
+            WriteResult removed = new WriteResult();
+            remove(one, removed);
+            work.add(removed.handle(this::count));
+        }
+        List<Leaving> rest = offered.subList(stored, offered.size());
+        int uncertain = Math.max(doubtful - stored, taken.uncertain());
+        Optional<MpregException> refusal =
+                taken.refusal().filter(why -> why.code() != ErrorCode.UNAVAILABLE);
+        boolean overdue = shared.now() - since >= shared.settings.owners().ownerWait().toMillis();
+        if (refusal.isPresent()) {
+            work.add(giveUp(rest, uncertain, refusal.get()));
+        } else if (stored > 0) {
+            work.add(offer(rest, uncertain, shared.now()));
+        } else if (overdue || queue.isClosed() || queue.isLeaving()) {
+            work.add(giveUp(rest, uncertain, taken.refusal().orElseGet(this::noOwner)));
+        } else {
+            work.add(
+                    shared.workers
+                            .pause(Scheduler.POLL)
+                            .thenCompose(over -> offer(rest, uncertain, since)));
+        }
+        return Futures.allOf(work);
+    }
+
+    private MpregException noOwner() {
+        return MpregException.of(
+                ErrorCode.UNAVAILABLE,
+                "queue '" + to + "' takes no messages now",
+                Map.of("queue", to));
+    }
+
+    /* A message that the target may have keeps its note, and so stays set aside. */
+    private CompletableFuture<?> giveUp(List<Leaving> rest, int doubtful, MpregException why) {
+        stop(why, doubtful > 0);
+        List<CompletableFuture<?>> writes = new ArrayList<>();
+        for (int i = 0; i < rest.size(); i++) {
+            Leaving one = rest.get(i);
+            if (i >= doubtful && !one.repeat) {
+                writes.add(note(one, Optional.empty()));
+            }
+            restore(one);
+        }
+        if (doubtful > 0) {
+            shared.definitionChanged(queue.name());
+        }
+        return Futures.allOf(writes);
+    }
+
+    /** The selected messages of a queue, one after the other. */
+    private static final class Selected implements Supplier<Optional<Copy>> {
+        private final LiveQueue queue;
+        private final CopyCursor cursor;
+        private final ContentFilter filter;
+
+        /** The last messages, since one may have a place for each group. */
+        private final Map<Long, Boolean> recent = RecentMap.lastAdded(CopyChunk.POSITIONS);
+
+        Selected(LiveQueue queue, MessageState state, RedriveSpec spec) {
+            this.queue = queue;
+            this.filter = ContentFilter.of(spec);
+            this.cursor =
+                    new CopyCursor(
+                            queue,
+                            state,
+                            BrowsePosition.START,
+                            CopyCursor.among(Set.copyOf(spec.messageIds())));
+        }
+
+        @Override
+        public Optional<Copy> get() {
+            for (var found = cursor.next(); found != null; found = cursor.next()) {
+                Copy copy = found.getValue().copy();
+                if (recent.put(copy.ref(), true) == null
+                        && (filter.takesAll()
+                                || CopyCursor.content(queue, copy)
+                                        .filter(filter::takes)
+                                        .isPresent())) {
+                    return Optional.of(copy);
+                }
+            }
+            return Optional.empty();
+        }
+    }
+}

@@ -1,0 +1,256 @@
+package io.mpreg.engine.queue.state;
+
+import io.mpreg.engine.queue.dispatch.CopyPosition;
+import io.mpreg.engine.queue.spi.Failures;
+import io.mpreg.engine.queue.state.Copy.Event;
+import io.mpreg.engine.queue.state.Copy.State;
+import io.mpreg.engine.time.Deadlines;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+
+/**
+ * The commands of operators on single messages. Guarded by the queue's lock.
+ *
+ * <p>Each takes a copy that an earlier step has {@linkplain QueueReadings#waiting listed}, and acts
+ * on the copies that its message has now. A move or an edit <i>withdraws</i> these for the time of
+ * its writes: they keep their places and ordering keys, and no consumer gets them.
+ */
+public final class Repairs {
+    /** The withdrawn copies of one message. */
+    public record Withdrawal(List<Copy> copies) {
+        /** Returns a copy that stands for the message. */
+        public Copy first() {
+            return copies.get(0);
+        }
+    }
+
+    /** The waiting copies and the dead letters of a message, withdrawn for an edit. */
+    public record Editing(Withdrawal waiting, List<DeadLetters.Dead> dead) {}
+
+    /** The state of a copy before its withdrawal, with the end of its delay. */
+    private record Former(State state, long due) {}
+
+    private final QueueState state;
+    private final CopyLifecycle copies;
+    private final QueueStep step;
+    private final FanOutRules fanOut;
+    private final Map<Copy, Former> withdrawn = new LinkedHashMap<>(0);
+
+    Repairs(QueueState state, FanOutRules fanOut) {
+        this.state = state;
+        this.copies = state.copies;
+        this.step = state.step;
+        this.fanOut = fanOut;
+    }
+
+    /** Returns whether a listed copy is still in the queue; false if a packed one was delivered. */
+    public boolean has(Copy seen) {
+        return seen.isPackable()
+                ? (state.groups.mask() & 1L << seen.group) != 0
+                        && state.groups.at(seen.group).ready.hasPackable(seen)
+                : seen.state != State.DONE;
+    }
+
+    /* Of a BROADCAST or QUORUM that has fanned out, only the waiting copies. */
+    private List<Copy> copiesOf(Copy seen) {
+        if (seen.siblings instanceof FanOutState message) {
+            return message.original.state == State.FANNED_OUT
+                    ? List.copyOf(message.waitingCopies())
+                    : List.of(message.original);
+        }
+        if (seen.siblings != null) {
+            return List.copyOf(seen.siblings.copies);
+        }
+        return has(seen) ? List.of(seen) : List.of();
+    }
+
+    /**
+     * Discards the waiting copies of a message, and returns whether it had any. A BROADCAST or
+     * QUORUM stays while one of its copies is in flight, because it would fan out again.
+     */
+    public boolean remove(Copy seen) {
+        List<Copy> waiting = copiesOf(seen).stream().filter(Copy::isWaiting).toList();
+        if (!seen.terms.isDirected()) {
+            waiting.forEach(copy -> end(withdrawOne(copy), Event.DISCARD));
+        } else if (seen.fanOut().inFlight == 0) {
+            waiting.forEach(copy -> fanOut.discard(copy, Event.DISCARD));
+        } else {
+            return false;
+        }
+        return !waiting.isEmpty();
+    }
+
+    /** Ends the delays and pauses of a message now, and returns whether it had any. */
+    public boolean release(Copy seen) {
+        boolean released = false;
+        for (Copy copy : copiesOf(seen)) {
+            if (copy.state == State.SCHEDULED || copy.state == State.BACKOFF) {
+                copies.schedule.cancel(copy);
+                copies.notes.moving(copy, Optional.empty());
+                copies.storeFailures(copy, copy.failed > 0 ? 0 : Failures.RELEASED);
+                state.delayEnded(copy);
+                released = true;
+            }
+        }
+        return released;
+    }
+
+    /**
+     * Withdraws a message for a move. It is empty unless all copies of the message wait, and for a
+     * BROADCAST or QUORUM.
+     */
+    public Optional<Withdrawal> withdraw(Copy seen) {
+        List<Copy> all = copiesOf(seen);
+        return all.isEmpty() || seen.terms.isDirected() || !all.stream().allMatch(Copy::isWaiting)
+                ? Optional.empty()
+                : Optional.of(withdrawAll(all));
+    }
+
+    private Withdrawal withdrawAll(List<Copy> waiting) {
+        return new Withdrawal(waiting.stream().map(this::withdrawOne).toList());
+    }
+
+    private Copy withdrawOne(Copy seen) {
+        boolean ready = seen.state == State.READY;
+        Copy copy = ready ? state.groups.at(seen.group).ready.withdraw(seen) : seen;
+        withdrawn.put(copy, new Former(copy.state, ready ? 0 : copies.schedule.dueOf(copy)));
+        copies.fire(copy, Event.WITHDRAW);
+        return copy;
+    }
+
+    private void end(Copy copy, Event event) {
+        withdrawn.remove(copy);
+        copies.fire(copy, event);
+    }
+
+    /**
+     * Ends a message that another queue has. Its deduplication keys stay, as if it were consumed.
+     */
+    public void moved(Withdrawal message) {
+        message.copies.forEach(copy -> end(copy, Event.ACK));
+    }
+
+    /** Returns a message to its former state and place. */
+    public void restore(Withdrawal message) {
+        for (Copy copy : message.copies) {
+            Former former = Objects.requireNonNull(withdrawn.remove(copy));
+            if (state.intake().isClosed()) {
+                copies.fire(copy, Event.DISCARD);
+            } else if (step.hasExpired(copy)) {
+                state.deliveries().expire(copy, Event.DISCARD);
+            } else if (former.state == State.READY && copies.notes.move(copy).isEmpty()) {
+                copies.fire(copy, Event.RETURN);
+            } else {
+                copies.fire(
+                        copy,
+                        former.state == State.SCHEDULED ? Event.DELAY : Event.POSTPONE,
+                        copies.notes.move(copy).isEmpty() ? former.due : Deadlines.NEVER);
+            }
+        }
+    }
+
+    /**
+     * Stores that a withdrawn message is on its way to another queue, or no longer is. With such a
+     * note it is not delivered, also after {@link #restore} or a restart.
+     */
+    public void note(Withdrawal message, Optional<Failures.Move> move) {
+        for (Copy copy : message.copies) {
+            copies.notes.moving(copy, move);
+            step.effects().failed(copy.ref, copy.group, failures(copy));
+        }
+    }
+
+    /** Returns the move that a message has a note of. */
+    public Optional<Failures.Move> moveOf(Withdrawal message) {
+        return message.copies.stream()
+                .flatMap(copy -> copies.notes.move(copy).stream())
+                .findFirst();
+    }
+
+    /** Returns the copies that wait for the outcome of a move that nobody works on. */
+    public Map<Copy, Failures.Move> interrupted() {
+        Map<Copy, Failures.Move> all = new LinkedHashMap<>();
+        for (Copy copy : copies.notes.moving()) {
+            if (copy.isWaiting()) {
+                all.put(copy, copies.notes.move(copy).orElseThrow());
+            }
+        }
+        return all;
+    }
+
+    /**
+     * Withdraws a message for an edit. It is empty unless each copy waits or is a dead letter, and
+     * for a BROADCAST or QUORUM that is not dead.
+     */
+    public Optional<Editing> beginEdit(Copy seen) {
+        List<Copy> all = copiesOf(seen);
+        List<Copy> waiting = all.stream().filter(Copy::isWaiting).toList();
+        List<DeadLetters.Dead> dead =
+                all.stream().flatMap(copy -> copies.dead.of(copy).stream()).toList();
+        if (all.isEmpty()
+                || waiting.size() + dead.size() < all.size()
+                || (seen.terms.isDirected() && !waiting.isEmpty())) {
+            return Optional.empty();
+        }
+        dead.forEach(copies.dead::remove);
+        return Optional.of(new Editing(withdrawAll(waiting), dead));
+    }
+
+    /** Returns a message to its place, without the cached content and the verdicts of selectors. */
+    public void endEdit(Editing message) {
+        for (Copy copy : message.waiting.copies) {
+            copies.uncache(copy);
+            ConsumerGroup group = state.groups.at(copy.group);
+            CopyPosition position =
+                    new CopyPosition(group.byPriority ? copy.terms.priority() : 0, copy.order);
+            for (ConsumerState consumer : group.consumers) {
+                if (consumer.choice != null) {
+                    consumer.choice.forget(position);
+                }
+            }
+        }
+        restore(message.waiting);
+        message.dead.forEach(
+                state.intake().isClosed()
+                        ? dead -> state.discardDead(dead.copy())
+                        : copies.dead::restore);
+    }
+
+    /** Returns the failures of an active copy as a store has to have them now. */
+    Failures failures(Copy copy) {
+        Former former = withdrawn.get(copy);
+        State waits = former == null ? copy.state : former.state;
+        long retryAge = 0;
+        if (waits == State.BACKOFF && copy.failed > 0) {
+            retryAge = step.ageAt(copy, former == null ? copies.schedule.dueOf(copy) : former.due);
+        } else if (waits != State.SCHEDULED && copy.failed == 0 && isBeforeItsTime(copy)) {
+            retryAge = Failures.RELEASED;
+        }
+        return copies.notes.stored(copy, copy.failed, retryAge);
+    }
+
+    /** Returns whether a withdrawn message still waits for the delay that it was sent with. */
+    public boolean keepsDelay(Withdrawal message) {
+        Copy copy = message.first();
+        return isBeforeItsTime(copy)
+                && (Objects.requireNonNull(withdrawn.get(copy)).state == State.SCHEDULED
+                        || (copy.failed == 0 && copies.notes.move(copy).isPresent()));
+    }
+
+    private boolean isBeforeItsTime(Copy copy) {
+        return copy.terms.notBefore() != 0
+                && step.toMonotonic(copy, copy.terms.notBefore()) > step.now();
+    }
+
+    /** Returns a new list of the withdrawn copies. */
+    List<Copy> withdrawn() {
+        return List.copyOf(withdrawn.keySet());
+    }
+
+    boolean hasAny(ConsumerGroup group) {
+        return withdrawn.keySet().stream().anyMatch(copy -> copy.group == group.bit);
+    }
+}
