@@ -7,6 +7,7 @@ import io.mpreg.engine.queue.live.LiveQueue;
 import io.mpreg.engine.queue.live.WriteResult;
 import io.mpreg.engine.queue.repair.ContentFilter;
 import io.mpreg.engine.queue.repair.PacedJob;
+import io.mpreg.engine.queue.repair.Redrive;
 import io.mpreg.engine.queue.spi.DeadLetterCause;
 import io.mpreg.engine.queue.spi.MessageContent;
 import io.mpreg.engine.queue.state.Copy;

@@ -7,7 +7,9 @@ import io.mpreg.api.queue.WaitingMessage;
 import io.mpreg.engine.gate.Action;
 import io.mpreg.engine.gate.Permissions;
 import io.mpreg.engine.queue.cluster.OwnerRequests;
+import io.mpreg.engine.queue.repair.Redrive;
 import io.mpreg.engine.queue.spi.client.QueuePage;
+import io.mpreg.engine.time.Deadlines;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -38,7 +40,7 @@ record OwnerCalls(QueuePlacement placement, Permissions permissions, QueueAdmini
             return run(OwnerOperation.REDRIVE, queue, spec);
         }
         Redrive job = here.redriving(queue, spec, any -> true);
-        return placement.await(job.begin(), job.timeoutMs());
+        return placement.await(job.begin(), Deadlines.after(StoreWait.TIMEOUT_MS, job.pacedMs()));
     }
 
     Optional<String> browse(QueuePage page, Predicate<WaitingMessage> sink) {

@@ -1,14 +1,15 @@
-package io.mpreg.engine.queue;
+package io.mpreg.engine.queue.repair;
 
 import io.mpreg.api.Guarantee;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.queue.SendReceipt;
 import io.mpreg.concurrent.Futures;
+import io.mpreg.engine.cluster.spi.ErrorCodec;
+import io.mpreg.engine.queue.cluster.send.OrderedSender;
 import io.mpreg.engine.queue.cluster.send.SendOptions;
 import io.mpreg.engine.queue.live.LiveQueue;
 import io.mpreg.engine.queue.live.QueueSend;
 import io.mpreg.engine.queue.live.WriteResult;
-import io.mpreg.engine.queue.repair.PacedJob;
 import io.mpreg.engine.queue.spi.DeliveryTerms;
 import io.mpreg.engine.queue.spi.MessageContent;
 import io.mpreg.engine.queue.spi.StoredHead;
@@ -29,14 +30,14 @@ import java.util.concurrent.CompletionException;
  * letter is removed after the target has stored it, and has a key by which the target recognises it
  * if that removal gets lost.
  */
-final class Redrive extends PacedJob {
-    private final QueuePlacement placement;
+public final class Redrive extends PacedJob {
+    private final OrderedSender.Destinations placement;
     private final String to;
     private final List<DeadLetters.Dead> all;
     private boolean discards;
 
-    Redrive(
-            QueuePlacement placement,
+    public Redrive(
+            OrderedSender.Destinations placement,
             LiveQueue queue,
             String to,
             List<DeadLetters.Dead> all,
@@ -48,13 +49,9 @@ final class Redrive extends PacedJob {
     }
 
     /** Makes this job drop its dead letters instead of resending them. */
-    Redrive discarding() {
+    public Redrive discarding() {
         discards = true;
         return this;
-    }
-
-    long timeoutMs() {
-        return Deadlines.after(StoreWait.TIMEOUT_MS, pacedMs());
     }
 
     @Override
@@ -213,7 +210,7 @@ final class Redrive extends PacedJob {
             one.outcome.join();
             countDone();
         } catch (CompletionException e) {
-            MpregException why = StoreWait.failure(e);
+            MpregException why = ErrorCodec.typed(e);
             boolean sent = !one.sent.isCompletedExceptionally();
             if (!sent) {
                 restore(one.dead);
