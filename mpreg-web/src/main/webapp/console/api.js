@@ -50,6 +50,24 @@ export async function request(method, address, body, headers) {
   return { ...reply, etag: response.headers.get("ETag") };
 }
 
+/** The URL of a resource, for a download. */
+export const address = (resource) => base + resource;
+
+/** Posts a file, and resolves to the reply. `onProgress` gets the share that is sent. */
+export const upload = (resource, file, onProgress) =>
+  new Promise((resolve, reject) => {
+    const sending = new XMLHttpRequest();
+    sending.open("POST", base + resource);
+    sending.responseType = "json";
+    sending.upload.onprogress = ({ loaded, total }) => onProgress(loaded / total);
+    sending.onerror = () => reject(new Error("The node does not answer, or has refused the file."));
+    sending.onload = ({ target: { status, response } }) =>
+      status === 200 && response
+        ? resolve(response)
+        : reject(new Error(response?.code ? `${response.detail} (${response.code})` : `The server answered with HTTP ${status}.`));
+    sending.send(file);
+  });
+
 /** Reloads all resources on the page. */
 export const refresh = () => dispatchEvent(new Event("refresh"));
 

@@ -5,6 +5,7 @@ import { currentRoute, go, href } from "./route.js";
 import { Notice, onSubmit } from "./ui/parts.js";
 import { Access } from "./views/access.js";
 import { Applications } from "./views/applications.js";
+import { Backup } from "./views/backup.js";
 import { Cache, Region } from "./views/cache.js";
 import { Call, Calls } from "./views/calls.js";
 import { Clients } from "./views/clients.js";
@@ -33,6 +34,7 @@ const PAGES = [
   { page: "applications", title: "Applications", key: "p", View: Applications },
   { page: "definitions", title: "Definitions", key: "d", View: Definitions },
   { page: "cluster", title: "Cluster", key: "n", View: Cluster, Item: Configuration },
+  { page: "backup", title: "Backup", key: "b", View: Backup },
   { page: "clients", title: "Clients", key: "s", View: Clients },
   { page: "access", title: "Access", key: "a", View: Access },
   { page: "events", title: "Events", key: "e", View: Events, Item: Timeline },

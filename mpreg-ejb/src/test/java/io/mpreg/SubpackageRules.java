@@ -23,7 +23,7 @@ class SubpackageRules {
             Map.ofEntries(
                     Map.entry(
                             "admin",
-                            "resource message definitions access application node traffic inquiry spi"),
+                            "resource message backup definitions access application node traffic inquiry spi"),
                     Map.entry(
                             "cache",
                             "member cluster cluster.protocol operation region store structure spi"),
@@ -39,7 +39,7 @@ class SubpackageRules {
                             "cluster cluster.protocol publish persistent durable deliver buffer event backlog store spi"),
                     Map.entry(
                             "queue",
-                            "repair consumer cluster cluster.move cluster.consume cluster.send cluster.directory cluster.protocol hold host replica definition live binding pin record stream state inspect timeout dispatch counters cursor retry dedupe capacity store spi.message spi.client spi spi.hold spi.subscription"),
+                            "repair backup consumer cluster cluster.move cluster.consume cluster.send cluster.directory cluster.protocol hold host replica definition live binding pin record stream state inspect timeout dispatch counters cursor retry dedupe capacity store spi.message spi.client spi spi.hold spi.subscription"),
                     Map.entry("registry", "member voter copy state spi"),
                     Map.entry(
                             "rpc",
@@ -57,6 +57,8 @@ class SubpackageRules {
             Map.of(
                     "journal.stream",
                     List.of("queue.store", "queue.replica", "consensus.."),
+                    "queue.backup",
+                    List.of("admin.backup"),
                     "topic.table",
                     List.of("rpc.collect"));
 

@@ -1,5 +1,6 @@
 package io.mpreg.bench;
 
+import io.mpreg.bench.backup.BackupWorkload;
 import io.mpreg.bench.cache.CacheWorkload;
 import io.mpreg.bench.cache.ClusterCacheWorkload;
 import io.mpreg.bench.cluster.ClusterWorkload;
@@ -197,6 +198,9 @@ public final class Workloads {
                     WorkloadSpec.of("replicated-kill", ReplicatedKillWorkload::new)
                             .on("mixed", StartMode.BRIEF)
                             .takes("rounds cuts restarts rate seed port"),
+                    WorkloadSpec.of("backup", BackupWorkload::new)
+                            .on("liberty", StartMode.ARCHIVED)
+                            .takes("messages bytes rounds nodes port mpreg.*"),
                     WorkloadSpec.of("faults", FaultsWorkload::new)
                             .on("mixed", StartMode.BRIEF)
                             .takes("restarts rounds faults sleep seed rate link")

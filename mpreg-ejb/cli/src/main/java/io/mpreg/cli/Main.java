@@ -8,6 +8,8 @@ import io.mpreg.cli.access.RuleCommands;
 import io.mpreg.cli.access.UserCommands;
 import io.mpreg.cli.application.ApplicationMonitorCommands;
 import io.mpreg.cli.application.OutboxCommands;
+import io.mpreg.cli.backup.BackupCommand;
+import io.mpreg.cli.backup.RestoreCommand;
 import io.mpreg.cli.command.BenchCommand;
 import io.mpreg.cli.command.CacheCommands;
 import io.mpreg.cli.command.CallCommand;
@@ -182,6 +184,8 @@ public final class Main {
                 .addSubcommand(new TopCommand(connector));
         new MonitorCommands(connector).all().forEach(root::addSubcommand);
         root.addSubcommand(new ClusterCommands(connector))
+                .addSubcommand(new BackupCommand(connector))
+                .addSubcommand(new RestoreCommand(connector))
                 .addSubcommand(new ReplicaCommands(connector))
                 .addSubcommand(new LinkCommands(connector))
                 .addSubcommand(new RuleCommands(connector))

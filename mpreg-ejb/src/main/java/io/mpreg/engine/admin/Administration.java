@@ -5,6 +5,7 @@ import io.mpreg.api.MpregException;
 import io.mpreg.api.MpregLimitException;
 import io.mpreg.api.MpregSystem;
 import io.mpreg.api.Payload;
+import io.mpreg.engine.admin.backup.BackupResource;
 import io.mpreg.engine.admin.inquiry.AuditLog;
 import io.mpreg.engine.admin.inquiry.EntityTag;
 import io.mpreg.engine.admin.inquiry.Inquiry;
@@ -77,6 +78,7 @@ public final class Administration implements AutoCloseable {
         secured = settings.gate().access().secured();
         reader = new RequestReader(api, settings.session().maxFrame());
         history = new MetricHistory(node.metrics(), platform.clock());
+        BackupResource backups = new BackupResource(node, settings, platform, refused::increment);
         routes =
                 new Routes(
                         node,
@@ -85,10 +87,13 @@ public final class Administration implements AutoCloseable {
                         settings.data(),
                         configuration,
                         Row.of(api.document().fields()),
+                        backups,
                         refused::increment);
+
         node.monitor().gauge("rest.refused", refused::sum);
         sampling = new Scheduler(platform.workers(), platform, () -> closed).loop();
         sampling.every(MetricHistory.STEP, this::sample);
+        sampling.every(MetricHistory.STEP, backups::tidy);
     }
 
     /** Sets an action that runs on a worker after each periodic reading of the metrics. */
@@ -119,7 +124,7 @@ public final class Administration implements AutoCloseable {
                     in.permissions().admitRequest();
                     return response(
                             request,
-                            request.method().equals("GET")
+                            request.method().equals("GET") && !match.operation().flag("x-audited")
                                     ? routes.answer(match.route(), in)
                                     : audited(match, in));
                 });
@@ -153,6 +158,7 @@ public final class Administration implements AutoCloseable {
                                     "released",
                                     "due",
                                     "task",
+                                    "restore",
                                     "state",
                                     "total");
             outcome = effect.isEmpty() ? "ok" : "ok " + effect;
@@ -166,6 +172,9 @@ public final class Administration implements AutoCloseable {
     }
 
     private static RestResponse response(RestRequest request, Row row) {
+        if (row.get("response") instanceof RestResponse own) {
+            return own;
+        }
         Payload body = Payload.json(Json.write(row));
         Fields result = Fields.of(row);
         if (request.method().equals("POST") && result.text("state", "").equals("RUNNING")) {

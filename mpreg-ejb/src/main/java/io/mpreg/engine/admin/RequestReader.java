@@ -4,6 +4,7 @@ import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.MpregRequestException;
 import io.mpreg.engine.admin.inquiry.Row;
+import io.mpreg.engine.admin.inquiry.Upload;
 import io.mpreg.engine.admin.spi.RestRequest;
 import io.mpreg.wire.Fields;
 import io.mpreg.wire.json.Json;
@@ -62,6 +63,9 @@ final class RequestReader {
         fields.putAll(query(request.query(), parameters));
         if (fields.get("sort") instanceof String sort) {
             fields.with("sort", sort(match.operation(), sort.strip()));
+        }
+        if (match.operation().object("requestBody").object("content").has(Upload.TYPE)) {
+            return fields.with(Upload.FIELD, new Upload(request.body()));
         }
         fields.putAll(body(request.body(), api.schema(match.operation().object("requestBody"))));
         return fields;

@@ -67,6 +67,7 @@ public final class Journal implements AutoCloseable {
     private final RecoveryReport recovery;
     private final AppendLog log;
     private final JournalReader reader;
+    private final JournalReader retained;
     private final JournalWriter writer;
     private final Keeper keeper;
     private final JournalThreads threads;
@@ -88,7 +89,8 @@ public final class Journal implements AutoCloseable {
         this.maxRecordBytes = settings.maxRecordBytes();
         SegmentChain chain = recovered.chain();
         this.log = new AppendLog(disk, settings, chain, recovered.end(), recovered.nextSequence());
-        this.reader = new JournalReader(disk, log);
+        this.reader = new JournalReader(disk, log, false);
+        this.retained = new JournalReader(disk, log, true);
         Clock clock = platform.clock();
         this.writer =
                 new JournalWriter(
@@ -416,5 +418,34 @@ public final class Journal implements AutoCloseable {
     /** Returns whether only the reserve is left. */
     public boolean isFull() {
         return log.isFull();
+    }
+
+    /**
+     * Keeps released records readable until the result is closed. No segment is dropped or
+     * compacted meanwhile, unless the journal is full.
+     */
+    public Retained retain() {
+        log.with(chain -> chain.retain(1));
+        return new Retained();
+    }
+
+    /** A reader of the records that were live at its creation. It is closed once. */
+    public final class Retained implements AutoCloseable {
+        private Retained() {}
+
+        /** Reads like {@link Journal#read}; empty if a full journal has dropped the record. */
+        public Optional<JournalRecord> read(long position) {
+            return retained.read(position);
+        }
+
+        /** Reads like {@link Journal#readTogether}. */
+        public void readTogether(long[] positions, RecordSink into) {
+            retained.readTogether(positions, positions.length, into);
+        }
+
+        @Override
+        public void close() {
+            log.with(chain -> chain.retain(-1));
+        }
     }
 }

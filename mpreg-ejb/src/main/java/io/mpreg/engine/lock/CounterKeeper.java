@@ -55,6 +55,14 @@ final class CounterKeeper implements AutoCloseable {
             MemberQuestion.of(
                     FrameType.COUNTER_LIST, BodyCodec.NOTHING, BodyCodec.listOf(CounterInfo.class));
 
+    /** Raises a counter to at least a value. */
+    static final MemberQuestion<CounterInfo, Long> RAISE =
+            MemberQuestion.of(FrameType.BACKUP_COUNTER, BodyCodec.of(CounterInfo.class), VALUE);
+
+    /** Raises the fence of the locks to at least a value, and returns it. */
+    static final MemberQuestion<Long, Long> FENCE =
+            MemberQuestion.of(FrameType.BACKUP_FENCE, VALUE, VALUE);
+
     private final Ledger ledger;
     final Allowance counters;
 
@@ -101,6 +109,21 @@ final class CounterKeeper implements AutoCloseable {
                     }
                     batch.put(KIND, addition.counter(), VALUE.write(before + addition.by()));
                     return before + addition.by();
+                });
+    }
+
+    CompletableFuture<Long> raise(CounterInfo least) {
+        return ledger.decide(
+                batch -> {
+                    long before = valueIn(batch, least.counter());
+                    if (least.value() > before) {
+                        if (before == 0) {
+                            counters.check();
+                            counters.add(1);
+                        }
+                        batch.put(KIND, least.counter(), VALUE.write(least.value()));
+                    }
+                    return Math.max(before, least.value());
                 });
     }
 

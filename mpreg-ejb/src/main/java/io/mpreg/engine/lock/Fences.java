@@ -39,6 +39,18 @@ final class Fences {
         return next;
     }
 
+    /** Raises the sequence to at least a fence, and returns its last one. */
+    static long raise(Ledger.Batch batch, long least) {
+        long last = batch.get(KIND, "").map(Fences::last).orElse(0L);
+        if (least > last) {
+            batch.put(
+                    KIND,
+                    "",
+                    BinaryWriter.record(out -> out.number(least).number(batch.incarnation())));
+        }
+        return Math.max(last, least);
+    }
+
     private static long last(byte[] stored) {
         return BinaryReader.record(stored).number();
     }

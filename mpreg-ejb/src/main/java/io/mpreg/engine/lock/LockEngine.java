@@ -2,6 +2,7 @@ package io.mpreg.engine.lock;
 
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
+import io.mpreg.api.counter.CounterInfo;
 import io.mpreg.api.lock.LockClient;
 import io.mpreg.concurrent.Futures;
 import io.mpreg.engine.cluster.Cluster;
@@ -20,6 +21,7 @@ import io.mpreg.engine.registry.spi.Registry;
 import io.mpreg.engine.time.Platform;
 import io.mpreg.engine.time.Scheduler;
 import io.mpreg.engine.time.Timers;
+import io.mpreg.wire.form.Nothing;
 import io.mpreg.wire.lock.CounterForms;
 import io.mpreg.wire.lock.HeldLeases;
 import io.mpreg.wire.lock.LeaseService;
@@ -128,6 +130,10 @@ public final class LockEngine implements AutoCloseable {
         questions.answerLater(
                 CounterKeeper.ADD, (from, addition) -> counters.forQuestion().add(addition));
         questions.answerLater(
+                CounterKeeper.RAISE, (from, least) -> counters.forQuestion().raise(least));
+        questions.answerLater(
+                CounterKeeper.FENCE, (from, least) -> locks.forQuestion().raiseFence(least));
+        questions.answerLater(
                 CounterKeeper.GET, (from, counter) -> counters.forQuestion().get(counter));
         questions.answerLater(
                 CounterKeeper.REMOVE, (from, counter) -> counters.forQuestion().remove(counter));
@@ -174,6 +180,27 @@ public final class LockEngine implements AutoCloseable {
     /** Returns the counters of a caller, whose stages complete on an executor. */
     public NodeCounters counters(Permissions permissions, Executor callbacks) {
         return new NodeCounters(this, permissions, callbacks);
+    }
+
+    /** Returns the last fence that any lock has got; 0 for none. It blocks. */
+    public long lastFence() {
+        return await(leader.ask(CounterKeeper.FENCE, 0L));
+    }
+
+    /** Returns all counters, whoever may see them. It blocks. */
+    public List<CounterInfo> allCounters() {
+        return await(leader.ask(CounterKeeper.LIST, Nothing.VALUE));
+    }
+
+    /**
+     * Raises counters to the values of a backup, and the fence far beyond its one, since more were
+     * granted after it. Nothing goes down. It blocks.
+     */
+    public void restore(List<CounterInfo> saved, long fence) {
+        await(Futures.forAll(saved, counter -> leader.ask(CounterKeeper.RAISE, counter)));
+        if (fence >= 0) {
+            await(leader.ask(CounterKeeper.FENCE, fence + Fences.AFTER_RECOVERY));
+        }
     }
 
     LeaderQuestions leader() {

@@ -335,6 +335,10 @@ final class LockKeeper implements AutoCloseable {
     }
 
     /** Sends the waiters to the next leader. */
+    CompletableFuture<Long> raiseFence(long least) {
+        return ledger.decide(batch -> Fences.raise(batch, least));
+    }
+
     @Override
     public void close() {
         ledger.close();

@@ -19,6 +19,7 @@ import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.gate.Gate;
 import io.mpreg.engine.journal.spi.JournalStatus;
+import io.mpreg.engine.lock.LockEngine;
 import io.mpreg.engine.metric.Metrics;
 import io.mpreg.engine.monitor.NodeMonitor;
 import io.mpreg.engine.pubsub.Exchange;
@@ -276,6 +277,15 @@ public final class LocalNode implements MpregNode, AutoCloseable {
 
     public Exchange exchange() {
         return systems.exchange();
+    }
+
+    /** Returns the number of transactions and branches that wait here for their outcome. */
+    public long preparedTransactions() {
+        return systems.transactions().open();
+    }
+
+    public LockEngine locks() {
+        return systems.locks();
     }
 
     public QueueEngine queues() {

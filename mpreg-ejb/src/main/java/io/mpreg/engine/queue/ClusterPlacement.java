@@ -13,6 +13,7 @@ import io.mpreg.engine.queue.cluster.OwnerRequests;
 import io.mpreg.engine.queue.cluster.consume.ConsumerRequest;
 import io.mpreg.engine.queue.cluster.consume.RoamingConsumer;
 import io.mpreg.engine.queue.cluster.directory.OwnerContext;
+import io.mpreg.engine.queue.cluster.directory.QueueLocation;
 import io.mpreg.engine.queue.cluster.directory.SharedQueueEditor;
 import io.mpreg.engine.queue.cluster.send.ParkedSends;
 import io.mpreg.engine.queue.cluster.send.SendOptions;
@@ -195,6 +196,21 @@ final class ClusterPlacement implements QueuePlacement {
     @Override
     public @Nullable LiveQueue servedHere(String name) {
         return cluster.directory.served(name);
+    }
+
+    @Override
+    public @Nullable LiveQueue pinServed(String name) {
+        return cluster.directory.pin(name);
+    }
+
+    @Override
+    public Optional<QueueLocation> locate(String name) {
+        return Optional.of(cluster.directory.locate(name));
+    }
+
+    @Override
+    public boolean createAs(StoredQueue fresh) {
+        return cluster.creation.create(fresh, null);
     }
 
     @Override

@@ -10,6 +10,7 @@ import io.mpreg.engine.gate.Permissions;
 import io.mpreg.engine.queue.cluster.ConfiguredBindings;
 import io.mpreg.engine.queue.cluster.OwnerRequests;
 import io.mpreg.engine.queue.cluster.consume.ConsumerRequest;
+import io.mpreg.engine.queue.cluster.directory.QueueLocation;
 import io.mpreg.engine.queue.cluster.send.ParkedSends;
 import io.mpreg.engine.queue.cluster.send.SendOptions;
 import io.mpreg.engine.queue.hold.HoldWriter;
@@ -151,6 +152,22 @@ record LonePlacement(ServedQueues served) implements QueuePlacement {
     @Override
     public @Nullable LiveQueue servedHere(String name) {
         return served.own().find(name);
+    }
+
+    @Override
+    public @Nullable LiveQueue pinServed(String name) {
+        return pinOwn(name);
+    }
+
+    @Override
+    public Optional<QueueLocation> locate(String name) {
+        return Optional.empty();
+    }
+
+    @Override
+    public boolean createAs(StoredQueue fresh) {
+        return served.own()
+                .create(fresh.identified(Definition.idOf(served.shared().ulids.next())), null);
     }
 
     @Override

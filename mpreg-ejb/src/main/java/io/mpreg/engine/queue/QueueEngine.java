@@ -13,6 +13,7 @@ import io.mpreg.engine.gate.Gate;
 import io.mpreg.engine.memory.MemoryBudget;
 import io.mpreg.engine.monitor.Activity;
 import io.mpreg.engine.monitor.Monitor;
+import io.mpreg.engine.queue.backup.QueueHomes;
 import io.mpreg.engine.queue.cluster.send.OrderedSender;
 import io.mpreg.engine.queue.host.ServedQueues;
 import io.mpreg.engine.queue.host.TemporaryQueues;
@@ -188,6 +189,10 @@ public final class QueueEngine implements AutoCloseable {
 
     ServedQueues served() {
         return served;
+    }
+
+    public QueueHomes homes() {
+        return placement;
     }
 
     public QueueOwnership ownership() {

@@ -4,6 +4,7 @@ import io.mpreg.api.MpregRequestException;
 import io.mpreg.api.queue.QueueBinding;
 import io.mpreg.api.queue.QueueSpec;
 import io.mpreg.engine.gate.Permissions;
+import io.mpreg.engine.queue.backup.QueueHomes;
 import io.mpreg.engine.queue.cluster.OwnerRequests;
 import io.mpreg.engine.queue.cluster.consume.ConsumerRequest;
 import io.mpreg.engine.queue.cluster.send.OrderedSender;
@@ -17,7 +18,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,7 +27,11 @@ import org.jspecify.annotations.Nullable;
  * <p><b>Threads.</b> Thread-safe.
  */
 interface QueuePlacement
-        extends QueueOwnership, OrderedSender.Destinations, UnusedQueues.Owner, AutoCloseable {
+        extends QueueOwnership,
+                QueueHomes,
+                OrderedSender.Destinations,
+                UnusedQueues.Owner,
+                AutoCloseable {
 
     /** The consumers of one client. A new one takes the place of the one with its id. */
     interface ConsumerScope {
@@ -46,8 +50,6 @@ interface QueuePlacement
 
     /** Returns whether this or any other node has a queue. */
     boolean exists(String name);
-
-    Stream<String> names();
 
     /**
      * Creates a queue for a client, which is null if it is the node; returns false if it exists.

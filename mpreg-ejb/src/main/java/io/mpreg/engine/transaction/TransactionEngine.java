@@ -97,9 +97,14 @@ public final class TransactionEngine implements AutoCloseable {
         return table.find(id).isPresent();
     }
 
+    /** Returns the number of transactions that have not ended. */
+    public long open() {
+        return table.all().count();
+    }
+
     /** Passes each metric to a registry. */
     public void gauges(BiConsumer<String, Supplier<Long>> registry) {
-        registry.accept("transactions.open", () -> table.all().count());
+        registry.accept("transactions.open", this::open);
         registry.accept("transactions.undecided", this::undecided);
         registry.accept("transactions.delayed", table::delayed);
         registry.accept("transactions.committed", table.committed::sum);

@@ -65,15 +65,16 @@ class RecordedRestTest extends RestFixture {
                     "Outcome.usage",
                     "Outcome.error.refusal",
                     "Sent.provisional",
+                    "Restore.error",
                     "Subscription.group",
                     "Event.target");
 
     private static final Pattern SUCCESS =
-            Pattern.compile("> (\\w+) ([^ ?\n]+).*\n< (20\\d) .*\n(?:< \\w+: .*\n)*< (.*)");
+            Pattern.compile("> (\\w+) ([^ ?\n]+).*\n< (20\\d) .*json\n(?:< \\w+: .*\n)*< (.*)");
     private static final Pattern ULID = Pattern.compile("(?<![0-9A-Z])0[0-9A-HJKMNP-TV-Z]{25}");
     private static final Pattern VARIABLE = Pattern.compile("(?<!\")\\$\\w+|\\$lease");
     private static final Pattern REMEMBERED =
-            Pattern.compile("\"(cursor|session|task|lease)\":\"([^\"]+)\"");
+            Pattern.compile("\"(cursor|restore|session|task|lease)\":\"([^\"]+)\"");
     private static final String TEXT = "\"(?:[^\"\\\\]|\\\\.)*+\"";
     private static final String VALUE = "(?:" + TEXT + "|-?[0-9][0-9.E-]*)";
     private static final Pattern FIELD =
@@ -133,6 +134,8 @@ class RecordedRestTest extends RestFixture {
                     .forEach(one -> missing.add(RestObject.of(one).text("operationId")));
         }
         successes().forEach(success -> missing.remove(success.match.id()));
+        // Its body is no JSON. The recorded restore reads it.
+        missing.remove("createBackup");
         assertThat(missing).isEmpty();
     }
 

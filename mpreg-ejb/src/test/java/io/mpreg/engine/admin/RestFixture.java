@@ -6,6 +6,7 @@ import io.mpreg.api.queue.ConsumerSpec;
 import io.mpreg.config.NodeConfiguration;
 import io.mpreg.engine.admin.spi.RestRequest;
 import io.mpreg.engine.admin.spi.RestResponse;
+import io.mpreg.engine.admin.spi.StreamedBody;
 import io.mpreg.engine.cluster.SimulatedGroup;
 import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.node.LocalNode;
@@ -15,6 +16,8 @@ import io.mpreg.engine.transport.spi.Channel;
 import io.mpreg.wire.Fields;
 import io.mpreg.wire.json.Json;
 import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
 import java.net.URLEncoder;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
@@ -47,6 +50,12 @@ public abstract class RestFixture {
     Map<String, String> conditions = Map.of();
     Charset charset = StandardCharsets.UTF_8;
     RestResponse last;
+
+    /** The last download, which a request sends if its body is {@code @}. */
+    byte[] file = new byte[0];
+
+    /** Runs after each write of a download. */
+    Runnable duringDownload = () -> {};
 
     static Caller user(String name, String role) {
         return new Caller("http 127.0.0.1:1", name, Set.of(role), Caller.Origin.REMOTE);
@@ -92,7 +101,10 @@ public abstract class RestFixture {
     protected RestObject send(String line) {
         String[] parts = line.split(" ", 3);
         String[] target = parts[1].split("\\?", 2);
-        byte[] body = (parts.length > 2 ? parts[2].replace('\'', '"') : "").getBytes(charset);
+        byte[] body =
+                parts.length > 2 && parts[2].equals("@")
+                        ? file
+                        : (parts.length > 2 ? parts[2].replace('\'', '"') : "").getBytes(charset);
         last =
                 doors.get(at)
                         .answer(
@@ -103,6 +115,9 @@ public abstract class RestFixture {
                                         target.length > 1 ? target[1] : "",
                                         conditions,
                                         new ByteArrayInputStream(body)));
+        if (last.stream().isPresent()) {
+            return download(last.stream().get());
+        }
         if (last.status() == 304) {
             assertThat(last.body().bytes()).isEmpty();
             return new RestObject();
@@ -119,6 +134,25 @@ public abstract class RestFixture {
                                         .object("responses")
                                         .object("" + last.status())));
         return RestObject.of(answer);
+    }
+
+    private RestObject download(StreamedBody body) {
+        ByteArrayOutputStream out =
+                new ByteArrayOutputStream() {
+                    @Override
+                    public void write(byte[] bytes) {
+                        writeBytes(bytes);
+                        duringDownload.run();
+                    }
+                };
+        RestObject outcome = new RestObject();
+        try {
+            body.writeTo(out);
+        } catch (IOException e) {
+            outcome.put("brokeOff", e.getMessage());
+        }
+        file = out.toByteArray();
+        return outcome;
     }
 
     protected RestObject send(int status, String line) {

@@ -39,7 +39,7 @@ public class RestServlet extends HttpServlet {
                     : RestResponse.problem(RestResponse.wrongMethod("GET"));
         }
         Map<String, String> conditions = new HashMap<>();
-        for (String name : List.of("If-Match", "If-None-Match")) {
+        for (String name : List.of("If-Match", "If-None-Match", "Content-Length")) {
             if (request.getHeader(name) != null) {
                 conditions.put(name, String.join(",", Collections.list(request.getHeaders(name))));
             }
@@ -78,6 +78,12 @@ public class RestServlet extends HttpServlet {
             return;
         }
         response.setContentType(answer.body().contentType());
+        if (answer.stream().isPresent()) {
+            if (!request.getMethod().equals("HEAD")) {
+                answer.stream().get().writeTo(response.getOutputStream());
+            }
+            return;
+        }
         response.setContentLength(answer.body().size());
         if (!request.getMethod().equals("HEAD")) {
             response.getOutputStream().write(answer.body().bytes());

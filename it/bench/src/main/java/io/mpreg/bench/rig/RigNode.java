@@ -5,6 +5,7 @@ import io.mpreg.bench.server.NodeSpec;
 import io.mpreg.bench.server.RunningNode;
 import io.mpreg.wire.Fields;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -26,6 +27,11 @@ public final class RigNode {
 
     public String id() {
         return spec.node();
+    }
+
+    /** Returns the process id of a node that runs. */
+    public long pid() {
+        return Objects.requireNonNull(process).pid();
     }
 
     public NodeSpec spec() {

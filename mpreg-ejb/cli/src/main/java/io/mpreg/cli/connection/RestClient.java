@@ -9,6 +9,7 @@ import io.mpreg.wire.json.Json;
 import io.mpreg.wire.json.JsonException;
 import io.mpreg.wire.json.RawPaths;
 import java.io.IOException;
+import java.io.InputStream;
 import java.net.URI;
 import java.net.URLEncoder;
 import java.net.http.HttpClient;
@@ -22,6 +23,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.StringJoiner;
 import java.util.TreeSet;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
 /** Requests to a node's REST interface. They fail with a {@link CommandFailure}. */
@@ -117,11 +119,7 @@ public final class RestClient {
     }
 
     private Row send(String method, String path, Row body, RawPaths raw, String... headers) {
-        HttpRequest.Builder request =
-                HttpRequest.newBuilder(URI.create(root + "/api/v1/" + path))
-                        .timeout(options.timeout());
-        options.credentials()
-                .ifPresent(credentials -> request.header("Authorization", credentials.header()));
+        HttpRequest.Builder request = request(path).timeout(options.timeout());
         if (headers.length > 0) {
             request.headers(headers);
         }
@@ -131,8 +129,47 @@ public final class RestClient {
             request.header("Content-Type", Payload.JSON)
                     .method(method, HttpRequest.BodyPublishers.ofString(body.json()));
         }
+        return reply(exchange(request, HttpResponse.BodyHandlers.ofByteArray()), raw);
+    }
+
+    /** Opens the body of a download, which may take any time. The caller closes it. */
+    public InputStream download(String path) throws IOException {
+        HttpResponse<InputStream> response =
+                exchange(request(path), HttpResponse.BodyHandlers.ofInputStream());
+        if (response.statusCode() == 200) {
+            return response.body();
+        }
+        try (InputStream problem = response.body()) {
+            throw failure(
+                    response.statusCode(), parsed(problem.readNBytes(1 << 20), RawPaths.of()));
+        }
+    }
+
+    /** Posts the bytes of a file, which may take any time. */
+    public Row upload(String path, Supplier<InputStream> bytes, long size) {
+        return reply(
+                exchange(
+                        request(path)
+                                .header("Content-Type", "application/octet-stream")
+                                .POST(
+                                        HttpRequest.BodyPublishers.fromPublisher(
+                                                HttpRequest.BodyPublishers.ofInputStream(bytes),
+                                                size)),
+                        HttpResponse.BodyHandlers.ofByteArray()),
+                RawPaths.of());
+    }
+
+    private HttpRequest.Builder request(String path) {
+        HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(root + "/api/v1/" + path));
+        options.credentials()
+                .ifPresent(credentials -> request.header("Authorization", credentials.header()));
+        return request;
+    }
+
+    private <T> HttpResponse<T> exchange(
+            HttpRequest.Builder request, HttpResponse.BodyHandler<T> body) {
         try {
-            return reply(http.send(request.build(), HttpResponse.BodyHandlers.ofByteArray()), raw);
+            return http.send(request.build(), body);
         } catch (IOException e) {
             throw CommandFailure.unreachable(
                     root
@@ -150,14 +187,18 @@ public final class RestClient {
         if (status / 100 == 2 && !reply.fields().isEmpty()) {
             return reply;
         }
+        throw failure(status, reply);
+    }
+
+    private CommandFailure failure(int status, Row reply) {
         if (reply.text("code").startsWith("MPREG-")) {
-            throw CommandFailure.of(
+            return CommandFailure.of(
                             reply.text("code"),
                             reply.text(reply.fields().containsKey("detail") ? "detail" : "message"))
                     .with(reply.row("details"));
         }
         String message = root + " answers with HTTP " + status + " and no reply of a node";
-        throw switch (status) {
+        return switch (status) {
             case 401 -> CommandFailure.of(ErrorCode.NOT_AUTHENTICATED.id(), message);
             case 403 -> CommandFailure.of(ErrorCode.FORBIDDEN.id(), message);
             default -> CommandFailure.unreachable(message);

@@ -1,5 +1,6 @@
 package io.mpreg.engine.admin.resource;
 
+import io.mpreg.engine.admin.backup.BackupResource;
 import io.mpreg.engine.admin.inquiry.Curves;
 import io.mpreg.engine.admin.inquiry.Inquiry;
 import io.mpreg.engine.admin.inquiry.MemberSteps;
@@ -93,6 +94,7 @@ final class NodeResource {
                         may.addAll(in.may(in.text("name"), action));
                     }
                 });
+        may.addAll(BackupResource.may(rights));
         // The name of a new queue or schedule is not known in advance.
         if (rights.allowsAny(Action.ADMINISTER)) {
             may.add(QueueForms.CREATE.name());

@@ -2,6 +2,7 @@ package io.mpreg.engine.admin.resource;
 
 import io.mpreg.engine.admin.access.AccessResource;
 import io.mpreg.engine.admin.application.ApplicationResource;
+import io.mpreg.engine.admin.backup.BackupResource;
 import io.mpreg.engine.admin.definitions.DefinitionsResource;
 import io.mpreg.engine.admin.inquiry.Inquiry;
 import io.mpreg.engine.admin.inquiry.MemberSteps;
@@ -41,6 +42,7 @@ public final class Routes {
             Path data,
             List<EffectiveSetting> configuration,
             Row document,
+            BackupResource backups,
             Runnable onRefusal) {
         MemberSteps steps = new MemberSteps(node);
         table = new RouteTable(steps);
@@ -183,6 +185,7 @@ public final class Routes {
         table.add("GET /counters/{counter}", CounterResource::get);
         table.add("POST /counters/{counter}/add", CounterResource::add);
         table.add("DELETE /counters/{counter}", CounterResource::remove);
+        backups.addTo(table, steps);
 
         table.add("GET /schedules", ScheduleResource::list);
         table.add("GET /schedules/{schedule}", ScheduleResource::get);

@@ -8,7 +8,8 @@ import java.util.Map;
  *
  * @param path the path below {@code /api/v1}, still percent-encoded
  * @param query the query, still percent-encoded; may be empty
- * @param conditions the headers {@code If-Match} and {@code If-None-Match}, if sent
+ * @param conditions the headers {@code If-Match}, {@code If-None-Match} and {@code Content-Length},
+ *     if sent
  * @param body read only up to the node's limit
  */
 public record RestRequest(

@@ -8,9 +8,20 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 
-/** An HTTP response. A {@code Location} among the headers is a path below {@code /api/v1}. */
-public record RestResponse(int status, Map<String, String> headers, Payload body) {
+/**
+ * An HTTP response. A {@code Location} among the headers is a path below {@code /api/v1}.
+ *
+ * @param stream takes the place of the body's bytes
+ */
+public record RestResponse(
+        int status, Map<String, String> headers, Payload body, Optional<StreamedBody> stream) {
+    /** Creates a response whose body is complete. */
+    public RestResponse(int status, Map<String, String> headers, Payload body) {
+        this(status, headers, body, Optional.empty());
+    }
+
     /** The detail of an error that overrides the HTTP status of its code. */
     public static final String STATUS_DETAIL = "status";
 

@@ -14,6 +14,7 @@ import java.util.Arrays;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
@@ -43,6 +44,10 @@ public final class ReplicaLog implements AttachmentSource {
     private final ArrayDeque<long[]> garbage = new ArrayDeque<>();
 
     private long cachedBytes;
+    private final AtomicInteger retentions = new AtomicInteger();
+
+    /** True while a retention keeps attachments that the floor has passed. */
+    private boolean overdue;
 
     // Recovery sets these.
     final AttachmentIndex attachments = new AttachmentIndex();
@@ -242,7 +247,29 @@ public final class ReplicaLog implements AttachmentSource {
                 dead.add(entries.removeFirst().position);
             }
             discard(dead.build().toArray());
-            discard(attachments.retain(snapshotRefs, Attachment.ref(index + 1, 0)));
+            overdue = true;
+            releaseAttachments();
+            collect();
+        }
+    }
+
+    /**
+     * Keeps all attachments until the result is run, unless the disk is full. Any thread may call
+     * it.
+     */
+    public Runnable retain() {
+        retentions.incrementAndGet();
+        return retentions::decrementAndGet;
+    }
+
+    /**
+     * Releases the attachments below the floor that the snapshot does not need, unless they are
+     * retained.
+     */
+    public void releaseAttachments() {
+        if (overdue && (retentions.get() == 0 || isFull())) {
+            overdue = false;
+            discard(attachments.retain(snapshotRefs, Attachment.ref(floor + 1, 0)));
             collect();
         }
     }

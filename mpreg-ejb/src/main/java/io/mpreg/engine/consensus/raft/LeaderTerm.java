@@ -280,4 +280,9 @@ final class LeaderTerm implements Leadership {
     public @Nullable Attachment[] read(long[] refs) {
         return log.read(refs);
     }
+
+    @Override
+    public Runnable retain() {
+        return log.retain();
+    }
 }

@@ -39,6 +39,9 @@ final class SnapshotSchedule {
      * the replica leads.
      */
     void run(RaftNodeImpl node, @Nullable Followers followers) {
+        if (log.floor() == log.snapshotIndex()) {
+            log.releaseAttachments();
+        }
         long now = node.getClock().millis();
         long due =
                 Math.max(log.bytesSinceSnapshot() / intervalBytes, (now - takenAt) / INTERVAL_MS);

@@ -42,4 +42,7 @@ public interface Leadership {
 
     /** Reads attachments; an element is null if its attachment is gone. */
     @Nullable Attachment[] read(long[] refs);
+
+    /** Keeps the attachments readable until the result is run, unless the disk is full. */
+    Runnable retain();
 }

@@ -281,23 +281,23 @@ public final class AppendLog {
         }
     }
 
-    /** Locates a record; returns null if it is dead. */
-    @Nullable Found find(long position) {
+    /** Locates a record; returns null if it is dead, or with {@code released} if it is gone. */
+    @Nullable Found find(long position, boolean released) {
         lock.lock();
         try {
-            return locate(position);
+            return locate(position, released);
         } finally {
             lock.unlock();
         }
     }
 
     /** Locates several records under one lock. */
-    @Nullable Found[] find(long[] positions, int count) {
+    @Nullable Found[] find(long[] positions, int count, boolean released) {
         @Nullable Found[] found = new @Nullable Found[count];
         lock.lock();
         try {
             for (int i = 0; i < count; i++) {
-                found[i] = locate(positions[i]);
+                found[i] = locate(positions[i], released);
             }
         } finally {
             lock.unlock();
@@ -305,11 +305,11 @@ public final class AppendLog {
         return found;
     }
 
-    private @Nullable Found locate(long position) {
+    private @Nullable Found locate(long position, boolean released) {
         long now = movedPositions.resolve(position);
         Segment segment = chain.get(RecordFormat.segment(now));
         int offset = RecordFormat.offset(now);
-        if (segment == null || !segment.isLive(offset)) {
+        if (segment == null || !(released || segment.isLive(offset))) {
             return null;
         }
         ByteBuffer bytes = batches.find(segment, offset);

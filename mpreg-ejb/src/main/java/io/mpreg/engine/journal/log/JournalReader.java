@@ -42,14 +42,18 @@ public final class JournalReader {
     private final ArrayBlockingQueue<ByteBuffer> blocks = new ArrayBlockingQueue<>(BLOCKS);
     private final AtomicInteger made = new AtomicInteger();
 
-    public JournalReader(Disk disk, AppendLog log) {
+    private final boolean released;
+
+    /** Creates a reader, which with {@code released} also finds dead records in their files. */
+    public JournalReader(Disk disk, AppendLog log, boolean released) {
+        this.released = released;
         this.disk = disk;
         this.log = log;
     }
 
     /** Reads a record into buffers that the caller owns; empty if it is dead. */
     public Optional<JournalRecord> read(long position) {
-        AppendLog.Found found = log.find(position);
+        AppendLog.Found found = log.find(position, released);
         if (found == null) {
             return Optional.empty();
         }
@@ -76,7 +80,7 @@ public final class JournalReader {
         }
         AppendLog.@Nullable Found[] found = new AppendLog.@Nullable Found[0];
         try {
-            found = log.find(positions, count);
+            found = log.find(positions, count, released);
             Wanted[] filed = new Wanted[count];
             int files = 0;
             for (int i = 0; i < count; i++) {

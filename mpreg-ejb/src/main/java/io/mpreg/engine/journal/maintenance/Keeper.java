@@ -251,10 +251,16 @@ public final class Keeper {
         }
     }
 
+    /* A full journal needs its space more than a reader needs released records. */
+    private boolean isRetained(SegmentChain chain) {
+        return chain.isRetained() && !log.isFull();
+    }
+
     private List<Segment> deadSegments(SegmentChain chain) {
         List<Segment> dead = new ArrayList<>();
         for (Segment segment : chain.all()) {
             if (segment == chain.head()
+                    || isRetained(chain)
                     || segment.number() >= writer.segment()
                     || segment.liveRecords() > 0) {
                 break;
@@ -267,6 +273,7 @@ public final class Keeper {
     private @Nullable Segment droppable(SegmentChain chain) {
         Segment oldest = chain.oldest();
         return oldest != chain.head()
+                        && !isRetained(chain)
                         && oldest.number() < writer.segment()
                         && oldest.liveRecords() == 0
                 ? oldest
@@ -323,6 +330,7 @@ public final class Keeper {
         boolean light = oldest.liveBytes() <= oldest.room() / LIGHT_PART;
         int from = light ? settings.compactFrom() / 2 : settings.compactFrom();
         if (settings.liveShare() == 0
+                || isRetained(chain)
                 || log.isBlocked()
                 || oldest == chain.head()
                 || oldest.number() >= writer.segment()

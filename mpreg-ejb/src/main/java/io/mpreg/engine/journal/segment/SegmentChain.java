@@ -18,6 +18,8 @@ public final class SegmentChain {
     private final List<Segment> used = new ArrayList<>();
     private final Deque<Segment> spare = new ArrayDeque<>();
 
+    private int retentions;
+
     public SegmentChain(List<Segment> used, List<Segment> spare) {
         this.used.addAll(used);
         this.spare.addAll(spare);
@@ -25,6 +27,16 @@ public final class SegmentChain {
 
     public Segment head() {
         return used.get(used.size() - 1);
+    }
+
+    /** Counts a reader of released records, or with -1 its end; always returns true. */
+    public boolean retain(int change) {
+        retentions += change;
+        return true;
+    }
+
+    public boolean isRetained() {
+        return retentions > 0;
     }
 
     public Segment oldest() {

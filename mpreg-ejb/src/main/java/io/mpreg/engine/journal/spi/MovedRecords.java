@@ -1,6 +1,7 @@
 package io.mpreg.engine.journal.spi;
 
 import java.util.Arrays;
+import java.util.stream.LongStream;
 
 /**
  * Maps the old positions of records that compaction has moved to their current ones. Only moved,
@@ -16,6 +17,10 @@ public final class MovedRecords {
     private long[] values = new long[64];
     private int size;
     private volatile boolean any;
+    private int retentions;
+
+    /** The positions whose mappings go with the last retention. */
+    private LongStream.Builder forgotten = LongStream.builder();
 
     public synchronized void put(long from, long to) {
         any = true;
@@ -42,12 +47,31 @@ public final class MovedRecords {
         }
     }
 
+    /** Keeps all mappings, also forgotten ones, until {@link #endRetention}. */
+    public synchronized void beginRetention() {
+        retentions++;
+    }
+
+    public synchronized void endRetention() {
+        if (--retentions == 0) {
+            forgotten.build().forEach(this::forget);
+            forgotten = LongStream.builder();
+        }
+    }
+
     /** Returns the current position of a record and removes its mapping. */
     public long forget(long position) {
         if (!any) {
             return position;
         }
         synchronized (this) {
+            if (retentions > 0) {
+                long moved = resolve(position);
+                if (moved != position) {
+                    forgotten.add(position);
+                }
+                return moved;
+            }
             long now = position;
             for (int at = find(now); keys[at] != FREE; at = find(now)) {
                 now = values[at];

@@ -1,7 +1,9 @@
 package io.mpreg.engine.queue.pin;
 
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
@@ -14,6 +16,8 @@ public final class QueuePins {
     private final BooleanSupplier hasLease;
     private final AtomicInteger pins = new AtomicInteger();
     private final AtomicInteger jobs = new AtomicInteger();
+    private final AtomicReference<CompletableFuture<Void>> betweenJobs =
+            new AtomicReference<>(new CompletableFuture<>());
     private volatile boolean leaving;
 
     public QueuePins(BooleanSupplier hasLease) {
@@ -65,7 +69,17 @@ public final class QueuePins {
 
     public void endJob() {
         unpin();
-        jobs.decrementAndGet();
+        if (jobs.decrementAndGet() == 0) {
+            Objects.requireNonNull(betweenJobs.getAndSet(new CompletableFuture<>())).complete(null);
+        }
+    }
+
+    /**
+     * Returns a future that completes when a job ends and no other one runs, before its thread can
+     * begin the next.
+     */
+    public CompletableFuture<Void> betweenJobs() {
+        return Objects.requireNonNull(betweenJobs.get()).copy();
     }
 
     public boolean hasJob() {

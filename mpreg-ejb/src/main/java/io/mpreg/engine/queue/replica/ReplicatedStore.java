@@ -23,6 +23,7 @@ import io.mpreg.engine.queue.spi.StoredQueue;
 import io.mpreg.engine.queue.spi.StreamStore;
 import io.mpreg.engine.queue.spi.message.EditedContents;
 import io.mpreg.engine.queue.store.RecordFormats;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
@@ -171,6 +172,31 @@ final class ReplicatedStore implements QueueStore {
         Attachment found = attachment(ref);
         return new StoredMessage(
                 RecordFormats.head(found.header(), offset).head(), content(ref, found));
+    }
+
+    @Override
+    public KeptMessages keep() {
+        Runnable end = leadership.retain();
+        return new KeptMessages() {
+            @Override
+            public List<MessageContent> read(long[] refs) {
+                @Nullable Attachment[] found = leadership.read(refs);
+                List<MessageContent> all = new ArrayList<>(refs.length);
+                for (int i = 0; i < refs.length; i++) {
+                    Attachment one = found[i];
+                    if (one == null) {
+                        throw gone(refs[i]);
+                    }
+                    all.add(RecordFormats.content(one.header(), one.body()));
+                }
+                return all;
+            }
+
+            @Override
+            public void close() {
+                end.run();
+            }
+        };
     }
 
     private Attachment attachment(long ref) {

@@ -134,6 +134,14 @@ public interface QueueStore extends AutoCloseable {
     default void readTogether(long[] refs, int count, @Nullable MessageContent[] into) {}
 
     /**
+     * Keeps the present messages readable through the result, also after they are finished. It does
+     * not block. With the default, the read of a finished message fails.
+     */
+    default KeptMessages keep() {
+        return refs -> Arrays.stream(refs).mapToObj(this::read).toList();
+    }
+
+    /**
      * Records that a group is done with a message. {@link #ALL} removes the message with its dead
      * letters.
      */
@@ -357,5 +365,18 @@ public interface QueueStore extends AutoCloseable {
          * @param size the approximate size in bytes
          */
         void message(long ref, StoredHead head, int size, StoredCopies states);
+    }
+
+    /** The messages that a store had at one time. It is closed once, which frees their space. */
+    interface KeptMessages extends AutoCloseable {
+        /**
+         * Reads contents, in the order of their references.
+         *
+         * @throws MpregException if one is gone, as when a full disk has needed its space
+         */
+        List<MessageContent> read(long[] refs);
+
+        @Override
+        default void close() {}
     }
 }

@@ -43,6 +43,12 @@ abstract sealed class DeliveryOrder implements CopyLine.Order<Copy> {
     abstract boolean forEach(Predicate<Copy> sink);
 
     /**
+     * Shows all copies, including ended ones, and unpacks none. Packed blocks come in order, and
+     * never change.
+     */
+    abstract void share(QueueContents.Snapshot into);
+
+    /**
      * First in, first out. The first copies lie in a ring, and the rest of a deep queue in blocks.
      */
     private static final class ByOrder extends DeliveryOrder {
@@ -156,6 +162,21 @@ abstract sealed class DeliveryOrder implements CopyLine.Order<Copy> {
         @Override
         boolean forEach(Predicate<Copy> sink) {
             return after(-1, true, sink);
+        }
+
+        @Override
+        void share(QueueContents.Snapshot into) {
+            for (int i = 0; i < ring.size(); i++) {
+                into.addReady(ring.get(i));
+            }
+            for (int i = 0; i < blocks.size(); i++) {
+                Block block = blocks.get(i);
+                if (block.packed != null) {
+                    into.addPacked(block.group, block.packed);
+                } else {
+                    block.copies.forEach(into::addReady);
+                }
+            }
         }
 
         @Override
@@ -379,6 +400,11 @@ abstract sealed class DeliveryOrder implements CopyLine.Order<Copy> {
         @Override
         boolean forEach(Predicate<Copy> sink) {
             return show(CopyPosition.START, sink);
+        }
+
+        @Override
+        void share(QueueContents.Snapshot into) {
+            levels.values().forEach(level -> level.share(into));
         }
 
         @Override

@@ -10,19 +10,24 @@ import io.mpreg.engine.queue.spi.Failures;
 import io.mpreg.engine.queue.spi.StoredCopies;
 import io.mpreg.engine.queue.spi.StoredHead;
 import io.mpreg.engine.queue.spi.StoredMark;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.PriorityQueue;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The messages of a queue as a whole, for moving them to another node. Its methods run within a
@@ -222,5 +227,163 @@ public record QueueContents(List<Held> messages, List<StoredMark> marks) {
     public static boolean isEmpty(QueueState state) {
         return all(state).findAny().isEmpty()
                 && (state.feeds == null || state.feeds.store.first() == state.feeds.store.next());
+    }
+
+    /**
+     * The messages of a serving queue as of one step, which are listed later and without the lock.
+     * Deliveries and held copies count as waiting ones.
+     *
+     * <p>It shares the packed blocks and the copies with the queue, and keeps apart only what may
+     * change: progress, and the position of a delayed copy.
+     *
+     * <p><b>Threads.</b> Created within a step, then used by one thread at a time.
+     */
+    public static final class Snapshot {
+        private static final Comparator<Copy> IN_ORDER =
+                Comparator.comparingLong(copy -> copy.order);
+
+        private final int queue;
+        private final Map<Byte, ArrayDeque<long[]>> packed = new TreeMap<>();
+        private final List<Copy> loose = new ArrayList<>();
+        private final Map<Long, Held> progressed = new HashMap<>();
+        private final PriorityQueue<Run> runs =
+                new PriorityQueue<>(Comparator.comparing(Run::head, IN_ORDER));
+        private long copies;
+        private boolean sorted;
+
+        /** Copies in the order of delivery. */
+        private record Run(Copy head, Iterator<Copy> rest) {}
+
+        public Snapshot(QueueState state, int queue) {
+            this.queue = queue;
+            state.groups.forEachReady(ready -> ready.share(this));
+            state.copies.unclaimed.forEach(this::add);
+            state.copies.away.all().forEach(this::add);
+            state.copies.schedule.forEachDelayed(this::add);
+            state.deliveries().inFlight.select(any -> true).forEach(one -> add(one.copy()));
+            state.holds().all().forEach(one -> add(one.copy()));
+            Map<Copy, DeadLetterCause> causes = new HashMap<>();
+            for (DeadLetters.Dead dead : state.deadLetters().all()) {
+                add(dead.copy());
+                causes.put(dead.copy(), dead.cause());
+            }
+            describeProgress(state, causes);
+            loose.replaceAll(this::fixed);
+            copies += loose.size();
+        }
+
+        void addReady(Copy copy) {
+            if (copy.state == Copy.State.READY) {
+                add(copy);
+            }
+        }
+
+        void addPacked(byte group, long[] block) {
+            packed.computeIfAbsent(group, any -> new ArrayDeque<>()).add(block);
+            copies += block.length / Copy.PACKED_LONGS;
+        }
+
+        /* A FIRE_AND_FORGET delivery has no stored message, and the log has those of a stream. */
+        private void add(Copy copy) {
+            if (copy.ref > 0) {
+                loose.add(copy);
+            }
+        }
+
+        private void describeProgress(QueueState state, Map<Copy, DeadLetterCause> causes) {
+            Map<Long, List<Copy>> byMessage = new LinkedHashMap<>();
+            for (Copy copy : loose) {
+                if (copy.failed > 0 || copy.state == Copy.State.DEAD || copy.terms.isDirected()) {
+                    byMessage.computeIfAbsent(copy.ref, any -> new ArrayList<>(1));
+                }
+            }
+            if (byMessage.isEmpty()) {
+                return;
+            }
+            loose.removeIf(
+                    copy -> {
+                        List<Copy> same = byMessage.get(copy.ref);
+                        return same != null && same.add(copy) && same.size() > 1;
+                    });
+            byMessage.forEach(
+                    (ref, same) ->
+                            progressed.put(ref, describe(state, queue, same, causes)));
+        }
+
+        /* A delayed copy gets another position when it is due. */
+        private Copy fixed(Copy copy) {
+            if (copy.state != Copy.State.SCHEDULED) {
+                return copy;
+            }
+            Copy standIn = new Copy(copy.ref, head(copy, 0), copy.size, copy.since, copy.group);
+            standIn.order = copy.order;
+            return standIn;
+        }
+
+        private StoredHead head(Copy copy, long groups) {
+            return new StoredHead(queue, copy.id(), copy.sentAt, copy.terms, groups);
+        }
+
+        /** Returns an upper bound of the number of messages. */
+        public long copies() {
+            return copies;
+        }
+
+        /** Returns the next message in the order of delivery; null after the last. */
+        public @Nullable Held next() {
+            if (!sorted) {
+                sorted = true;
+                loose.sort(IN_ORDER);
+                resume(loose.iterator());
+                packed.forEach((group, blocks) -> resume(unpacking(group, blocks)));
+            }
+            if (runs.isEmpty()) {
+                return null;
+            }
+            Copy first = take();
+            Held known = progressed.isEmpty() ? null : progressed.remove(first.ref);
+            if (known != null) {
+                return known;
+            }
+            long groups = 1L << first.group;
+            while (!runs.isEmpty() && runs.element().head.ref == first.ref) {
+                groups |= 1L << take().group;
+            }
+            return new Held(first.ref, head(first, groups), first.size, StoredCopies.FRESH);
+        }
+
+        private Copy take() {
+            Run run = runs.remove();
+            resume(run.rest);
+            return run.head;
+        }
+
+        private void resume(Iterator<Copy> rest) {
+            if (rest.hasNext()) {
+                runs.add(new Run(rest.next(), rest));
+            }
+        }
+
+        private static Iterator<Copy> unpacking(byte group, ArrayDeque<long[]> blocks) {
+            return new Iterator<>() {
+                private int at;
+
+                @Override
+                public boolean hasNext() {
+                    return !blocks.isEmpty();
+                }
+
+                @Override
+                public Copy next() {
+                    Copy copy = new Copy(blocks.getFirst(), at, group);
+                    at += Copy.PACKED_LONGS;
+                    if (at == blocks.getFirst().length) {
+                        blocks.removeFirst();
+                        at = 0;
+                    }
+                    return copy;
+                }
+            };
+        }
     }
 }

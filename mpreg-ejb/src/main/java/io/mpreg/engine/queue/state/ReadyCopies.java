@@ -288,6 +288,12 @@ final class ReadyCopies {
         return List.copyOf(holders);
     }
 
+    /** Adds the copies to a snapshot, without unpacking any. */
+    void share(QueueContents.Snapshot into) {
+        ready.share(into);
+        byKey.values().forEach(sameKey -> sameKey.all().forEach(into::addReady));
+    }
+
     /** Returns a new list of the copies, deliverable ones first. */
     List<Copy> all() {
         List<Copy> all = new ArrayList<>(size());

@@ -1,5 +1,7 @@
 package io.mpreg.engine.queue.store;
 
+import io.mpreg.api.ErrorCode;
+import io.mpreg.api.MpregException;
 import io.mpreg.api.MpregStorageException;
 import io.mpreg.api.queue.Durability;
 import io.mpreg.api.queue.QueueSettings;
@@ -28,6 +30,8 @@ import io.mpreg.engine.time.Platform;
 import io.mpreg.engine.time.UlidSource;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -324,6 +328,46 @@ public final class JournalStore implements QueueStore {
         work().journal
                 .readTogether(
                         positions, count, (i, entry) -> into[i] = contentOrNull(refs[i], entry));
+    }
+
+    @Override
+    public KeptMessages keep() {
+        moves.beginRetention();
+        Journal.Retained records = work().journal.retain();
+        return new KeptMessages() {
+            @Override
+            public List<MessageContent> read(long[] refs) {
+                return readKept(records, refs);
+            }
+
+            @Override
+            public void close() {
+                records.close();
+                moves.endRetention();
+            }
+        };
+    }
+
+    private List<MessageContent> readKept(Journal.Retained records, long[] refs) {
+        long[] positions = Arrays.stream(refs).map(moves::resolve).toArray();
+        @Nullable MessageContent[] near = new @Nullable MessageContent[refs.length];
+        records.readTogether(positions, (i, entry) -> near[i] = contentOrNull(refs[i], entry));
+        List<MessageContent> all = new ArrayList<>(refs.length);
+        for (int i = 0; i < refs.length; i++) {
+            MessageContent content = near[i];
+            if (content == null) {
+                JournalRecord entry =
+                        records.read(positions[i])
+                                .orElseThrow(
+                                        () ->
+                                                MpregException.of(
+                                                        ErrorCode.STORAGE_FULL,
+                                                        "the full journal has freed the space of consumed messages"));
+                content = MessageRecord.content(entry.header(), entry.body());
+            }
+            all.add(content);
+        }
+        return all;
     }
 
     /*

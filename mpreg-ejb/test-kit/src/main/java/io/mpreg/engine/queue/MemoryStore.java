@@ -12,6 +12,7 @@ import io.mpreg.engine.queue.spi.StoredMessage;
 import io.mpreg.engine.queue.spi.StoredQueue;
 import io.mpreg.engine.queue.spi.StreamStore;
 import io.mpreg.engine.queue.spi.message.EditedContents;
+import java.util.Arrays;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
@@ -91,6 +92,16 @@ public final class MemoryStore implements QueueStore {
     @Override
     public void edit(long ref, MessageEdit edit, Durability level, Progress progress) {
         edits.begin(ref, edit, Integer.MAX_VALUE, progress).reached(ref, Durability.MEMORY);
+    }
+
+    @Override
+    public KeptMessages keep() {
+        Map<Long, StoredMessage> kept = new ConcurrentHashMap<>(messages);
+        return wanted ->
+                Arrays.stream(wanted)
+                        .mapToObj(
+                                ref -> kept.containsKey(ref) ? kept.get(ref).content() : read(ref))
+                        .toList();
     }
 
     @Override

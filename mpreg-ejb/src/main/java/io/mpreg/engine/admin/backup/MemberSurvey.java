@@ -1,0 +1,91 @@
+package io.mpreg.engine.admin.backup;
+
+import io.mpreg.api.queue.temporary.TemporaryQueue;
+import io.mpreg.engine.admin.inquiry.Inquiry;
+import io.mpreg.engine.journal.spi.JournalStatus;
+import io.mpreg.engine.queue.backup.QueueBackups;
+import io.mpreg.engine.queue.spi.OwnerSettings;
+import io.mpreg.engine.queue.spi.subscription.QueueSubscription;
+import io.mpreg.engine.system.NodeSettings;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * One member's facts for a backup or a restore.
+ *
+ * @param leftOut a sentence for each thing that it has and no backup holds
+ * @param stranded the queues of which it has a part that is still to be merged into their home
+ * @param freeDisk the bytes that its journals may still take
+ * @param freeMemory the free bytes of its memory budget
+ * @param maxRecord the size limit of a stored message
+ */
+record MemberSurvey(
+        List<String> leftOut,
+        List<String> stranded,
+        long freeDisk,
+        long freeMemory,
+        int maxRecord,
+        int maxDeadLetters) {
+    static MemberSurvey of(Inquiry in, QueueBackups queues, NodeSettings settings) {
+        List<String> leftOut = new ArrayList<>();
+        String node = " on node '" + in.nodeId() + "'";
+        queues.unsaved()
+                .forEach(
+                        (queue, count) ->
+                                leftOut.add(
+                                        count
+                                                + " "
+                                                + describe(queue)
+                                                + node
+                                                + " (queue '"
+                                                + queue
+                                                + "')"));
+        long prepared = in.node().preparedTransactions();
+        if (prepared > 0) {
+            leftOut.add("the messages of " + prepared + " prepared transactions" + node);
+        }
+        long free = usable(settings.data());
+        if (settings.journal().maxBytes() > 0) {
+            free =
+                    Math.min(
+                            free,
+                            settings.journal().maxBytes()
+                                    - in.node().storage().map(JournalStatus::liveBytes).orElse(0L));
+        }
+        return new MemberSurvey(
+                leftOut,
+                queues.stranded(),
+                free,
+                queues.freeMemory(),
+                settings.journal().maxRecordBytes(),
+                queues.maxDeadLetters());
+    }
+
+    /** Returns the free bytes of the file system on which a folder is, or will be. */
+    static long usable(Path folder) {
+        Path parent = folder.toAbsolutePath().getParent();
+        return Files.exists(folder) || parent == null
+                ? folder.toFile().getUsableSpace()
+                : usable(parent);
+    }
+
+    private static String describe(String queue) {
+        if (queue.startsWith(OwnerSettings.PARKED)) {
+            return "parked messages";
+        }
+        if (queue.startsWith("mpreg.rpc.")) {
+            return "durable calls and workflows";
+        }
+        if (queue.startsWith("mpreg.federation.")) {
+            return "messages between clusters";
+        }
+        if (queue.startsWith(QueueSubscription.QUEUES)) {
+            return "events that workflows wait for";
+        }
+        return TemporaryQueue.isTemporary(queue)
+                ? "messages of a temporary queue"
+                : "messages of the node itself";
+    }
+}

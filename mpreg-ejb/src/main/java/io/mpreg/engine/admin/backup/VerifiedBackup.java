@@ -1,0 +1,155 @@
+package io.mpreg.engine.admin.backup;
+
+import io.mpreg.api.ErrorCode;
+import io.mpreg.api.MpregException;
+import io.mpreg.api.counter.CounterInfo;
+import io.mpreg.engine.admin.inquiry.Row;
+import io.mpreg.engine.admin.spi.RestResponse;
+import io.mpreg.engine.backup.BackupBlock;
+import io.mpreg.engine.backup.BackupReader;
+import io.mpreg.engine.definitions.spi.DefinitionsFile;
+import io.mpreg.engine.queue.backup.QueueBackups;
+import io.mpreg.engine.queue.backup.QueueHead;
+import io.mpreg.engine.queue.backup.SavedMessage;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+
+/**
+ * The table of contents of a backup of which every block has been read and understood. Immutable
+ * once it is built.
+ */
+final class VerifiedBackup {
+    final Map<String, SavedQueue> queues = new LinkedHashMap<>();
+    final List<CounterInfo> counters = new ArrayList<>();
+    final Row report;
+    final long bytes;
+
+    /** The last fence of the locks; negative if the backup has none. */
+    long fence = -1;
+
+    Optional<DefinitionsFile> definitions = Optional.empty();
+
+    /**
+     * A queue of the backup.
+     *
+     * @param waiting its messages that cost heap, which those of a stream do not
+     * @param largest the size of its largest message
+     */
+    record SavedQueue(
+            QueueHead head, long messages, long waiting, long dead, long bytes, int largest) {}
+
+    /** Reads a backup to its end, or throws its fault. */
+    VerifiedBackup(BackupReader in) throws IOException {
+        try {
+            BackupBlock block = expect(in, in.next(), BackupBlock.Kind.START);
+            for (block = in.next(); block.kind() != BackupBlock.Kind.END; block = in.next()) {
+                switch (block.kind()) {
+                    case COUNTERS -> {
+                        block.fields()
+                                .object("counters")
+                                .texts()
+                                .forEach(
+                                        (name, value) ->
+                                                counters.add(
+                                                        new CounterInfo(
+                                                                name, Long.parseLong(value))));
+                        fence = block.fields().whole("fence");
+                    }
+                    case DEFINITIONS ->
+                            definitions = Optional.of(DefinitionsFile.read(block.body()));
+                    default ->
+                            queue(
+                                    in,
+                                    QueueHead.of(expect(in, block, BackupBlock.Kind.QUEUE).body()));
+                }
+            }
+            report = Row.of(block.fields().fields()).with("checksum", in.checksum());
+            if (block.fields().whole("messages")
+                    != queues.values().stream().mapToLong(SavedQueue::messages).sum()) {
+                throw in.damaged("its messages are not as many as its end says");
+            }
+        } catch (MpregException e) {
+            throw e.details().containsKey("backup") ? e : unreadable(e);
+        } catch (RuntimeException e) {
+            throw unreadable(e);
+        }
+        bytes = in.position();
+    }
+
+    /* The checksums are right, so the bytes are as their writer meant them. */
+    private static MpregException unreadable(RuntimeException cause) {
+        return MpregException.of(
+                ErrorCode.STORAGE_CORRUPT,
+                "the backup has a record that this release cannot read; restore it with the release that wrote it, or a later one",
+                Map.of(RestResponse.STATUS_DETAIL, 400, "backup", "newer"),
+                cause);
+    }
+
+    private static BackupBlock expect(BackupReader in, BackupBlock block, BackupBlock.Kind kind) {
+        if (block.kind() != kind) {
+            throw in.damaged("its blocks are out of order");
+        }
+        return block;
+    }
+
+    private void queue(BackupReader in, QueueHead head) throws IOException {
+        long begin = in.position();
+        long messages = 0;
+        long waiting = 0;
+        long dead = 0;
+        int largest = 0;
+        BackupBlock block;
+        for (block = in.next(); block.kind() != BackupBlock.Kind.QUEUE_END; block = in.next()) {
+            if (block.kind() == BackupBlock.Kind.KEYS) {
+                SavedMessage.marks(block.body());
+                continue;
+            }
+            for (SavedMessage one :
+                    SavedMessage.all(expect(in, block, BackupBlock.Kind.MESSAGES).body())) {
+                if (one.isRetained() && !head.definition().settings().isStream()) {
+                    throw in.damaged("a message of an ordinary queue has an offset");
+                }
+                messages++;
+                waiting += one.isRetained() ? 0 : 1;
+                dead += one.copies().dead().size();
+                largest = Math.max(largest, one.message().content().size());
+            }
+        }
+        QueueHead whole =
+                new QueueHead(
+                        head.definition(),
+                        head.millis(),
+                        head.expected(),
+                        head.held(),
+                        block.fields().whole("first"),
+                        head.next(),
+                        head.cursors());
+        String name = head.definition().name();
+        if (!QueueBackups.isSaved(name)
+                || queues.put(
+                                name,
+                                new SavedQueue(
+                                        whole,
+                                        messages,
+                                        waiting,
+                                        dead,
+                                        in.position() - begin,
+                                        largest))
+                        != null) {
+            throw in.damaged("it has a queue twice, or one of a node itself");
+        }
+    }
+
+    /** Returns the number by which a queue recognises the restores of one queue of this backup. */
+    long series(String queue) {
+        return UUID.nameUUIDFromBytes(
+                        (report.get("backup") + "/" + queue).getBytes(StandardCharsets.UTF_8))
+                .getLeastSignificantBits();
+    }
+}

@@ -1,0 +1,95 @@
+package io.mpreg.engine.queue.backup;
+
+import io.mpreg.api.Ulid;
+import io.mpreg.engine.queue.live.LiveQueue;
+import io.mpreg.engine.queue.spi.StoredHead;
+import io.mpreg.engine.queue.spi.StoredMessage;
+import io.mpreg.engine.queue.spi.StreamStore;
+import io.mpreg.engine.queue.state.QueueContents;
+import java.util.Arrays;
+import java.util.BitSet;
+import java.util.stream.LongStream;
+
+/**
+ * The copies that a queue had when a restore began, as eight bytes each. A restore leaves them out,
+ * so it doubles nothing. Not thread-safe.
+ */
+final class PresentCopies {
+    /** The group of a stream's retained messages. */
+    static final int RETAINED = Long.SIZE;
+
+    private static final int READ_MESSAGES = 2_048;
+    private static final int READ_BYTES = 1 << 20;
+
+    private final long[] keys;
+    private final BitSet matched = new BitSet();
+
+    /**
+     * Lists the copies of a queue, and on request the retained messages of a stream, which it
+     * reads.
+     */
+    PresentCopies(LiveQueue queue, boolean withRetained) {
+        LongStream.Builder all = LongStream.builder();
+        QueueContents.Snapshot messages = queue.call(state -> new QueueContents.Snapshot(state, 0));
+        for (QueueContents.Held held = messages.next(); held != null; held = messages.next()) {
+            for (long rest = groups(held.head()); rest != 0; rest &= rest - 1) {
+                all.add(key(held.head().id(), held.size(), Long.numberOfTrailingZeros(rest)));
+            }
+        }
+        if (withRetained) {
+            StreamStore log = queue.stream("a restore").store();
+            for (long at = log.first(), end = log.next(); at < end; ) {
+                at =
+                        log.read(
+                                at,
+                                READ_MESSAGES,
+                                READ_BYTES,
+                                (offset, head, content) ->
+                                        all.add(key(head.id(), content.size(), RETAINED)));
+            }
+        }
+        keys = all.build().toArray();
+        Arrays.sort(keys);
+    }
+
+    /** Returns the groups of a message; a BROADCAST or QUORUM counts as one copy. */
+    static long groups(StoredHead head) {
+        return head.terms().isDirected() ? 1 : head.groups();
+    }
+
+    boolean isEmpty() {
+        return keys.length == 0;
+    }
+
+    /**
+     * Returns whether the queue has a copy. Each matches once, since a sender may give two messages
+     * one id.
+     */
+    boolean match(StoredMessage message, int group) {
+        long key = key(message.head().id(), message.content().size(), group);
+        int at = Arrays.binarySearch(keys, key);
+        if (at < 0) {
+            return false;
+        }
+        while (at > 0 && keys[at - 1] == key) {
+            at--;
+        }
+        at = matched.nextClearBit(at);
+        if (at == keys.length || keys[at] != key) {
+            return false;
+        }
+        matched.set(at);
+        return true;
+    }
+
+    private static long key(Ulid id, int size, int group) {
+        return mixed(mixed(mixed(id.high()) ^ id.low()) ^ ((long) size << Byte.SIZE | group));
+    }
+
+    /* The finalizer of SplitMix64. */
+    private static long mixed(long value) {
+        long bits = (value ^ value >>> 30) * 0xBF58476D1CE4E5B9L;
+        bits = (bits ^ bits >>> 27) * 0x94D049BB133111EBL;
+        return bits ^ bits >>> 31;
+    }
+}
