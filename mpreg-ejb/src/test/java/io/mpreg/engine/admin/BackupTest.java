@@ -24,6 +24,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import java.util.zip.CRC32C;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Backups and restores through REST, on simulated nodes. */
 class BackupTest extends RestFixture {
@@ -100,6 +102,23 @@ class BackupTest extends RestFixture {
 
     private static List<Integer> range(int from, int to) {
         return IntStream.range(from, to).boxed().toList();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 3})
+    void anEditAndAReleaseAreRestored(int replicas) {
+        begin("a", "b", "c");
+        send(201, "PUT /queues/work {'replicas':" + replicas + "}");
+        String edited = send(200, "POST /queues/work/messages {'payload':1}").text("messageId");
+        String delayed =
+                send(200, "POST /queues/work/messages {'payload':2,'delayMs':3600000}")
+                        .text("messageId");
+        send(200, "POST /queues/work/messages/edit {'messageId':'" + edited + "','payload':7}");
+        send(200, "POST /queues/work/messages/release {'messageIds':['" + delayed + "']}");
+        send(200, "GET /backup");
+        wipe("x");
+        assertThat(restore("{}").text("phase")).isEqualTo("DONE");
+        assertThat(drain("work")).containsExactly(7, 2);
     }
 
     /** Makes queues with messages in every state. */

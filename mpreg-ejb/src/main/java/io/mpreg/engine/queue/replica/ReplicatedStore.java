@@ -177,6 +177,7 @@ final class ReplicatedStore implements QueueStore {
     @Override
     public KeptMessages keep() {
         Runnable end = leadership.retain();
+        EditedContents edited = edits.snapshot();
         return new KeptMessages() {
             @Override
             public List<MessageContent> read(long[] refs) {
@@ -187,7 +188,7 @@ final class ReplicatedStore implements QueueStore {
                     if (one == null) {
                         throw gone(refs[i]);
                     }
-                    all.add(RecordFormats.content(one.header(), one.body()));
+                    all.add(edited.apply(refs[i], RecordFormats.content(one.header(), one.body())));
                 }
                 return all;
             }

@@ -262,6 +262,7 @@ public record QueueContents(List<Held> messages, List<StoredMark> marks) {
             state.copies.schedule.forEachDelayed(this::add);
             state.deliveries().inFlight.select(any -> true).forEach(one -> add(one.copy()));
             state.holds().all().forEach(one -> add(one.copy()));
+            state.repairs().withdrawn().forEach(this::add);
             Map<Copy, DeadLetterCause> causes = new HashMap<>();
             for (DeadLetters.Dead dead : state.deadLetters().all()) {
                 add(dead.copy());
@@ -293,7 +294,10 @@ public record QueueContents(List<Held> messages, List<StoredMark> marks) {
         private void describeProgress(QueueState state, Map<Copy, DeadLetterCause> causes) {
             Map<Long, List<Copy>> byMessage = new LinkedHashMap<>();
             for (Copy copy : loose) {
-                if (copy.failed > 0 || copy.state == Copy.State.DEAD || copy.terms.isDirected()) {
+                if (copy.failed > 0
+                        || copy.state == Copy.State.DEAD
+                        || copy.terms.isDirected()
+                        || isReleased(state, copy)) {
                     byMessage.computeIfAbsent(copy.ref, any -> new ArrayList<>(1));
                 }
             }
@@ -306,8 +310,11 @@ public record QueueContents(List<Held> messages, List<StoredMark> marks) {
                         return same != null && same.add(copy) && same.size() > 1;
                     });
             byMessage.forEach(
-                    (ref, same) ->
-                            progressed.put(ref, describe(state, queue, same, causes)));
+                    (ref, same) -> progressed.put(ref, describe(state, queue, same, causes)));
+        }
+
+        private static boolean isReleased(QueueState state, Copy copy) {
+            return copy.terms.notBefore() != 0 && state.repairs().failures(copy).endsDelay();
         }
 
         /* A delayed copy gets another position when it is due. */

@@ -327,17 +327,20 @@ public final class JournalStore implements QueueStore {
         }
         work().journal
                 .readTogether(
-                        positions, count, (i, entry) -> into[i] = contentOrNull(refs[i], entry));
+                        positions,
+                        count,
+                        (i, entry) -> into[i] = contentOrNull(edits, refs[i], entry));
     }
 
     @Override
     public KeptMessages keep() {
         moves.beginRetention();
         Journal.Retained records = work().journal.retain();
+        EditedContents edited = edits.snapshot();
         return new KeptMessages() {
             @Override
             public List<MessageContent> read(long[] refs) {
-                return readKept(records, refs);
+                return readKept(records, edited, refs);
             }
 
             @Override
@@ -348,10 +351,12 @@ public final class JournalStore implements QueueStore {
         };
     }
 
-    private List<MessageContent> readKept(Journal.Retained records, long[] refs) {
+    private List<MessageContent> readKept(
+            Journal.Retained records, EditedContents edited, long[] refs) {
         long[] positions = Arrays.stream(refs).map(moves::resolve).toArray();
         @Nullable MessageContent[] near = new @Nullable MessageContent[refs.length];
-        records.readTogether(positions, (i, entry) -> near[i] = contentOrNull(refs[i], entry));
+        records.readTogether(
+                positions, (i, entry) -> near[i] = contentOrNull(edited, refs[i], entry));
         List<MessageContent> all = new ArrayList<>(refs.length);
         for (int i = 0; i < refs.length; i++) {
             MessageContent content = near[i];
@@ -363,7 +368,8 @@ public final class JournalStore implements QueueStore {
                                                 MpregException.of(
                                                         ErrorCode.STORAGE_FULL,
                                                         "the full journal has freed the space of consumed messages"));
-                content = MessageRecord.content(entry.header(), entry.body());
+                content =
+                        edited.apply(refs[i], MessageRecord.content(entry.header(), entry.body()));
             }
             all.add(content);
         }
@@ -373,7 +379,8 @@ public final class JournalStore implements QueueStore {
     /*
      * A malformed record is reported when it is read alone.
      */
-    private @Nullable MessageContent contentOrNull(long ref, JournalRecord entry) {
+    private static @Nullable MessageContent contentOrNull(
+            EditedContents edits, long ref, JournalRecord entry) {
         try {
             return edits.apply(ref, MessageRecord.content(entry.header(), entry.body()));
         } catch (RuntimeException e) {

@@ -97,10 +97,14 @@ public final class MemoryStore implements QueueStore {
     @Override
     public KeptMessages keep() {
         Map<Long, StoredMessage> kept = new ConcurrentHashMap<>(messages);
+        EditedContents edited = edits.snapshot();
         return wanted ->
                 Arrays.stream(wanted)
                         .mapToObj(
-                                ref -> kept.containsKey(ref) ? kept.get(ref).content() : read(ref))
+                                ref ->
+                                        kept.containsKey(ref)
+                                                ? edited.apply(ref, kept.get(ref).content())
+                                                : read(ref))
                         .toList();
     }
 

@@ -83,6 +83,13 @@ public final class EditedContents {
         return edit == null ? sent : edit.applyTo(sent);
     }
 
+    /** Returns the edits as they are now, which outlast the end of their messages. */
+    public EditedContents snapshot() {
+        EditedContents now = new EditedContents();
+        now.byRef.putAll(byRef);
+        return now;
+    }
+
     /** Forgets a message that has left the store. */
     public void forget(long ref) {
         if (!byRef.isEmpty()) {
