@@ -64,7 +64,8 @@ class EveryKeyActsTest {
                     "anonymous",
                     "https://shop.example",
                     "prices PUT",
-                    "a.b prices tag t");
+                    "a.b prices tag t",
+"src/test/resources/definitions/one-queue.json");
 
     private record Setting(Class<?> of, String name) {
 

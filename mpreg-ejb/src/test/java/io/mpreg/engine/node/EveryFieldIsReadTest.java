@@ -61,6 +61,8 @@ class EveryFieldIsReadTest {
                     Map.entry("counter", "'visits'"),
                     Map.entry("schedule", "'nightly'"),
                     Map.entry("application", "'shop'"),
+Map.entry("instance", "'1'"),
+Map.entry("monitor", "'till'"),
                     Map.entry("reservation", "'none'"),
                     Map.entry("transaction", "'01ARZ3NDEKTSV4RRFFQ69G5FAV'"),
                     Map.entry("requestId", "'none'"),
