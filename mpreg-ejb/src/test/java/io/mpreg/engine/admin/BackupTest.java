@@ -113,12 +113,13 @@ class BackupTest extends RestFixture {
         String delayed =
                 send(200, "POST /queues/work/messages {'payload':2,'delayMs':3600000}")
                         .text("messageId");
-        send(200, "POST /queues/work/messages/edit {'messageId':'" + edited + "','payload':7}");
+        send(200, "POST /queues/work/messages/edit {'messageId':'" + edited + "','payload':777}");
         send(200, "POST /queues/work/messages/release {'messageIds':['" + delayed + "']}");
         send(200, "GET /backup");
+        assertThat(restore("{'merge':true}")).containsEntry("added", 0L);
         wipe("x");
         assertThat(restore("{}").text("phase")).isEqualTo("DONE");
-        assertThat(drain("work")).containsExactly(7, 2);
+        assertThat(drain("work")).containsExactly(777, 2);
     }
 
     /** Makes queues with messages in every state. */

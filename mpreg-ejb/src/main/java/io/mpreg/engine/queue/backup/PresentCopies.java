@@ -33,7 +33,7 @@ final class PresentCopies {
         QueueContents.Snapshot messages = queue.call(state -> new QueueContents.Snapshot(state, 0));
         for (QueueContents.Held held = messages.next(); held != null; held = messages.next()) {
             for (long rest = groups(held.head()); rest != 0; rest &= rest - 1) {
-                all.add(key(held.head().id(), held.size(), Long.numberOfTrailingZeros(rest)));
+                all.add(key(held.head().id(), Long.numberOfTrailingZeros(rest)));
             }
         }
         if (withRetained) {
@@ -44,8 +44,7 @@ final class PresentCopies {
                                 at,
                                 READ_MESSAGES,
                                 READ_BYTES,
-                                (offset, head, content) ->
-                                        all.add(key(head.id(), content.size(), RETAINED)));
+                                (offset, head, content) -> all.add(key(head.id(), RETAINED)));
             }
         }
         keys = all.build().toArray();
@@ -66,7 +65,7 @@ final class PresentCopies {
      * one id.
      */
     boolean match(StoredMessage message, int group) {
-        long key = key(message.head().id(), message.content().size(), group);
+        long key = key(message.head().id(), group);
         int at = Arrays.binarySearch(keys, key);
         if (at < 0) {
             return false;
@@ -82,8 +81,8 @@ final class PresentCopies {
         return true;
     }
 
-    private static long key(Ulid id, int size, int group) {
-        return mixed(mixed(mixed(id.high()) ^ id.low()) ^ ((long) size << Byte.SIZE | group));
+    private static long key(Ulid id, int group) {
+        return mixed(mixed(mixed(id.high()) ^ id.low()) ^ group);
     }
 
     /* The finalizer of SplitMix64. */
