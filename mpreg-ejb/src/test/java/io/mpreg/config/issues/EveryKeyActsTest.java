@@ -65,7 +65,7 @@ class EveryKeyActsTest {
                     "https://shop.example",
                     "prices PUT",
                     "a.b prices tag t",
-"src/test/resources/definitions/one-queue.json");
+                    "src/test/resources/definitions/one-queue.json");
 
     private record Setting(Class<?> of, String name) {
 
