@@ -109,6 +109,7 @@
                 <filter>
                   <artifact>io.mpreg:mpreg-ejb</artifact>
                   <includes>
+                    <include>io/mpreg/engine/backup/**</include>
                     <include>io/mpreg/engine/journal/**</include>
                     <include>io/mpreg/engine/time/**</include>
                   </includes>

@@ -87,6 +87,19 @@ public class ToolsIT {
         assertThat(mpreg(0, "events --topic cli.placed")).contains(id);
     }
 
+    /* By the jar, which holds only a part of the engine's classes. */
+    @Test
+    void aDeletedQueueIsRestored(@TempDir Path folder) throws Exception {
+        String jar = System.getProperty("mpreg.test.cli");
+        String file = folder.resolve("saved.backup").toString();
+        mpreg(0, "queue send cli-saved kept");
+        execute(jar, "--user=ann", "backup", file, "--queue", "cli-saved");
+        mpreg(0, "queue rm cli-saved -y");
+        execute(jar, "--user=ann", "restore", file, "-y");
+        assertThat(mpreg(0, "queue browse cli-saved")).contains("kept");
+        mpreg(0, "queue rm cli-saved -y");
+    }
+
     @Test
     void deadLettersAreRedrivenByCause() {
         mpreg(0, "queue create cli-mail ackTimeoutMs=5m");
