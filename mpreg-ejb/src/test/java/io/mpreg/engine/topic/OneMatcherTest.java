@@ -43,6 +43,7 @@ class OneMatcherTest {
                     "Holding.java",
                     "LinkQueues.java",
                     "ServerTls.java",
+                    "ClusterTickets.java",
                     "Arithmetic.java",
                     "SelectorGrammar.java",
                     "UnguaranteedCopies.java",

@@ -53,11 +53,12 @@ public interface RestContract {
                 response.statusCode() == 200
                         ? responses.object("200")
                         : document.object("components").object("responses").object("Problem");
-        Fields schema =
-                described
-                        .object("content")
-                        .object(response.headers().firstValue("Content-Type").orElseThrow())
-                        .object("schema");
+        String type = response.headers().firstValue("Content-Type").orElseThrow();
+        assertThat(described.object("content").fields()).as(label).containsKey(type);
+        if (!type.endsWith("json")) {
+            return;
+        }
+        Fields schema = described.object("content").object(type).object("schema");
         if (schema.has("$ref")) {
             schema =
                     document.object("components")
