@@ -54,7 +54,7 @@ public interface RestContract {
                         ? responses.object("200")
                         : document.object("components").object("responses").object("Problem");
         String type = response.headers().firstValue("Content-Type").orElseThrow();
-        assertThat(described.object("content").fields()).as(label).containsKey(type);
+        assertThat(described.object("content").has(type)).as(label).isTrue();
         if (!type.endsWith("json")) {
             return;
         }
