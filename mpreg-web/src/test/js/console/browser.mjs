@@ -19,7 +19,8 @@ export async function open(credentials, address = "") {
   return opened;
 }
 
-export const ADMINISTRATOR = { httpCredentials: { username: "ann", password: "ann-secret" } };
+// Requests that a test makes beside the page do not answer the challenge of every server.
+export const ADMINISTRATOR = { httpCredentials: { username: "ann", password: "ann-secret", send: "always" } };
 export const page = await open(ADMINISTRATOR);
 export const dialog = page.getByRole("dialog");
 export const visit = (address) => page.goto(`${origin}/mpreg/#/${address}`);
