@@ -14,11 +14,9 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalDouble;
-import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -31,359 +29,301 @@ public record Diagnosis(FlowReading flow, QueueSettings settings, boolean readab
     /** The age from which a delivery or a hold counts as stuck, rather than as work. */
     private static final long STUCK_MS = 10_000;
 
+    private static final String ROLL_CALL =
+            "The queue has a new owner, which waits for the consumers of the former one.";
+
     private static final Comparator<Standstill> WORST_FIRST =
             Comparator.comparing((Standstill one) -> !one.stands())
                     .thenComparing(Standstill::reason);
 
+    /**
+     * A reason before it has its sentence. By default it names no message, and the queue goes on.
+     */
+    private record Finding(
+            Reason reason, String group, Optional<CopyView> message, boolean stands) {
+        Finding about(Optional<CopyView> concerned) {
+            return new Finding(reason, group, concerned, stands);
+        }
+
+        Finding standsIf(boolean condition) {
+            return new Finding(reason, group, message, condition);
+        }
+
+        /** Names a message at which the queue stands. */
+        Finding at(Optional<CopyView> concerned) {
+            return about(concerned).standsIf(true);
+        }
+
+        /** Names a delivery or a hold, at which the queue stands if it is old. */
+        Finding awaiting(Optional<CopyView> open) {
+            long age = open.flatMap(CopyView::unsettled).map(CopyView.Unsettled::ageMs).orElse(0L);
+            return about(open).standsIf(age >= STUCK_MS);
+        }
+
+        /** Adds the sentence, in which {@code %s} stands for each part. */
+        @SuppressWarnings("AnnotateFormatMethod") // The annotation is no dependency of the engine.
+        Standstill says(String sentence, Object... parts) {
+            return new Standstill(
+                    reason,
+                    stands,
+                    sentence.formatted(parts),
+                    Optional.of(group).filter(name -> !name.isEmpty()),
+                    message);
+        }
+    }
+
+    private static Finding found(Reason reason) {
+        return new Finding(reason, "", Optional.empty(), false);
+    }
+
+    private static Finding found(Reason reason, Group group) {
+        return new Finding(reason, group.name(), Optional.empty(), false);
+    }
+
     /** Returns the reason. Of several groups, the one that is worst off counts. */
     public Standstill standstill() {
+        Standstill worst = worst();
+        return readable
+                ? worst
+                : new Standstill(
+                        worst.reason(),
+                        worst.stands(),
+                        worst.text(),
+                        worst.group(),
+                        Optional.empty());
+    }
+
+    private Standstill worst() {
         if (flow.paused()) {
-            return of(Reason.PAUSED, true, "", Optional.empty(), "The queue is paused; resume it");
+            return found(Reason.PAUSED).standsIf(true).says("The queue is paused; resume it.");
         }
         if (flow.interrupted().count() > 0) {
-            Optional<CopyView> first = flow.interrupted().first();
-            return of(
-                    Reason.MOVE_INTERRUPTED,
-                    true,
-                    "",
-                    first,
-                    "A move to queue '"
-                            + first.flatMap(CopyView::movingTo).orElseThrow()
-                            + "' was interrupted, and "
-                            + messages(flow.interrupted(), "is", "are")
-                            + " set aside because that queue may have "
-                            + (flow.interrupted().count() == 1 ? "it" : "them")
-                            + " too; if this lasts, look there, then remove or release each");
+            return interrupted(flow.interrupted());
         }
-        return Stream.concat(
-                        flow.groups().stream()
-                                .filter(group -> group.ready().count() > 0)
-                                .map(this::ofGroup),
-                        ofRest())
-                .min(WORST_FIRST)
-                .orElseGet(this::empty);
+        List<Standstill> all = new ArrayList<>();
+        flow.groups().stream()
+                .filter(one -> one.ready().count() > 0)
+                .forEach(one -> all.add(ofGroup(one)));
+        if (all.isEmpty()) {
+            flow.inFlight().first().map(this::onlyInFlight).ifPresent(all::add);
+            flow.delayed().first().map(this::onlyDelayed).ifPresent(all::add);
+        }
+        if (flow.parked().count() > 0) {
+            all.add(parked(flow.parked()));
+        }
+        flow.held().first().map(this::held).ifPresent(all::add);
+        return all.stream().min(WORST_FIRST).orElseGet(this::empty);
     }
+
+    // The reasons of a group that has ready messages
 
     private Standstill ofGroup(Group group) {
         if (flow.callingRoll() && group.consumers().stream().noneMatch(Taker::active)) {
-            return rollCall(group.name(), group.ready());
+            return found(Reason.ROLL_CALL, group).about(group.ready().first()).says(ROLL_CALL);
         }
         if (group.consumers().isEmpty()) {
-            return noConsumer(group.name(), group.ready());
+            return noConsumer(group);
         }
         List<Taker> able =
                 group.consumers().stream()
                         .filter(one -> one.hasOwnWork() || (one.active() && group.hasWork()))
                         .toList();
-        Stream<Standstill> found = group.keyHolders().stream().map(holder -> ofKey(group, holder));
+        Stream<Standstill> all = group.keyHolders().stream().map(holder -> ofKey(group, holder));
         if (!able.isEmpty()) {
-            found =
+            all =
                     Stream.concat(
-                            found.filter(Standstill::stands), Stream.of(ofConsumers(group, able)));
+                            all.filter(Standstill::stands), Stream.of(ofConsumers(group, able)));
         } else if (group.windowFull()) {
-            found = Stream.concat(found, Stream.of(window(group)));
+            all = Stream.concat(all, Stream.of(window(group)));
         }
-        return found.min(WORST_FIRST).orElseGet(() -> flowing(group));
+        return all.min(WORST_FIRST).orElseGet(() -> flowing(group));
+    }
+
+    private Standstill noConsumer(Group group) {
+        String unnamed = flow.groups().size() == 1 ? "the queue" : "the default group";
+        String who = group.name().isEmpty() ? unnamed : "group '" + group.name() + "'";
+        return found(Reason.NO_CONSUMER, group)
+                .at(group.ready().first())
+                .says("%s, and %s has no consumer.", waiting(group.ready()), who);
     }
 
     private Standstill ofKey(Group group, CopyView holder) {
+        String key = "Ordering key '" + holder.orderingKey().orElseThrow() + "'";
         String held =
-                (readable
-                                ? "Ordering key '" + holder.orderingKey().orElseThrow() + "'"
-                                : "An ordering key")
-                        + ofGroup(group.name())
-                        + " is held by "
-                        + name(holder);
+                (readable ? key : "An ordering key") + of(group) + " is held by " + name(holder);
         Optional<CopyView> message = Optional.of(holder);
         if (holder.unsettled().flatMap(CopyView.Unsettled::transaction).isPresent()) {
-            return of(
-                    Reason.HELD,
-                    isStuck(message),
-                    group.name(),
-                    message,
-                    held + ", " + heldBy(holder));
+            return found(Reason.HELD, group)
+                    .awaiting(message)
+                    .says("%s, %s.", held, heldBy(holder));
         }
         if (holder.attempts() > 0 || holder.state() == MessageState.DELAYED) {
-            return of(
-                    Reason.KEY_FAILING,
-                    true,
-                    group.name(),
-                    message,
-                    held
-                            + ", which "
-                            + failed(holder)
-                            + " and "
-                            + nextTry(holder)
-                            + "; "
-                            + (settings.isStream()
-                                    ? "release it, or seek beyond it"
-                                    : "edit, release or remove it"));
+            String remedy =
+                    settings.isStream()
+                            ? "release it, or seek beyond it"
+                            : "edit, release or remove it";
+            return found(Reason.KEY_FAILING, group)
+                    .at(message)
+                    .says(
+                            "%s, which %s and %s; %s.",
+                            held, failed(holder), nextTry(holder), remedy);
         }
-        return of(
-                Reason.KEY_IN_FLIGHT,
-                isStuck(message),
-                group.name(),
-                message,
-                held + ", which " + inFlight(holder));
+        return found(Reason.KEY_IN_FLIGHT, group)
+                .awaiting(message)
+                .says("%s, which %s.", held, inFlight(holder));
     }
 
     private Standstill ofConsumers(Group group, List<Taker> able) {
-        Set<Wait> waits = EnumSet.noneOf(Wait.class);
-        able.forEach(one -> waits.add(one.waitsFor()));
-        String name = group.name();
+        return switch (able.stream()
+                .map(Taker::waitsFor)
+                .min(Comparator.naturalOrder())
+                .orElseThrow()) {
+            case TURN -> throttled(group);
+            case NOTHING -> flowing(group);
+            case THREAD -> noThread(group);
+            case CREDIT -> full(group, able);
+            case TAKE -> noTake(group);
+            case MATCH -> skipped(group);
+        };
+    }
+
+    private Standstill noThread(Group group) {
+        String or =
+                settings.replicas() > 1
+                        ? ", or the leader reaches no majority of the replicas"
+                        : "";
+        return found(Reason.NO_THREAD, group)
+                .at(group.ready().first())
+                .says("The consumers%s get no thread from their executor%s.", of(group), or);
+    }
+
+    private Standstill full(Group group, List<Taker> able) {
+        Optional<CopyView> oldest = group.inFlight().first();
+        String load =
+                count(group.inFlight().count(), "unacknowledged message")
+                        + standby(group)
+                        + oldest(oldest);
+        if (!standby(group).isEmpty()) {
+            return found(Reason.SINGLE_ACTIVE, group)
+                    .awaiting(oldest)
+                    .says(
+                            "The single active consumer '%s'%s is full with %s.",
+                            able.get(0).id(), of(group), load);
+        }
+        long full = able.stream().filter(one -> one.waitsFor() == Wait.CREDIT).count();
+        String which = full < group.consumers().size() ? " that could take a message" : "";
+        return found(Reason.CONSUMERS_FULL, group)
+                .awaiting(oldest)
+                .says("All consumers%s%s are full with %s.", of(group), which, load);
+    }
+
+    private Standstill noTake(Group group) {
         Optional<CopyView> next = group.ready().first();
-        if (waits.contains(Wait.TURN)) {
-            return throttled(group);
-        }
-        if (waits.contains(Wait.NOTHING)) {
-            return flowing(group);
-        }
-        if (waits.contains(Wait.THREAD)) {
-            return of(
-                    Reason.NO_THREAD,
-                    true,
-                    name,
-                    next,
-                    "The consumers"
-                            + ofGroup(name)
-                            + " get no thread from their executor"
-                            + (settings.replicas() > 1
-                                    ? ", or the leader reaches no majority of the replicas"
-                                    : ""));
-        }
-        long standby = group.consumers().stream().filter(one -> !one.active()).count();
-        String single =
-                standby == 0
-                        ? ""
-                        : ", while "
-                                + count(standby, "other")
-                                + (standby == 1 ? " stands" : " stand")
-                                + " by";
-        if (waits.contains(Wait.CREDIT)) {
-            Optional<CopyView> oldest = group.inFlight().first();
-            String who =
-                    standby > 0
-                            ? "The single active consumer '"
-                                    + able.get(0).id()
-                                    + "'"
-                                    + ofGroup(name)
-                                    + " is"
-                            : "All consumers"
-                                    + ofGroup(name)
-                                    + (waits.size() > 1 || able.size() < group.consumers().size()
-                                            ? " that could take a message"
-                                            : "")
-                                    + " are";
-            return of(
-                    standby > 0 ? Reason.SINGLE_ACTIVE : Reason.CONSUMERS_FULL,
-                    isStuck(oldest),
-                    name,
-                    oldest,
-                    who
-                            + " full with "
-                            + count(group.inFlight().count(), "unacknowledged message")
-                            + single
-                            + oldest(oldest));
-        }
-        if (waits.contains(Wait.TAKE)) {
-            boolean old =
-                    next.filter(one -> now.toEpochMilli() - one.sentAt() >= STUCK_MS).isPresent();
-            return of(
-                    Reason.NO_TAKE,
-                    old,
-                    name,
-                    next,
-                    messages(group.ready(), "waits", "wait")
-                            + " for a pull consumer"
-                            + ofGroup(name)
-                            + " to take, and none asks now"
-                            + single);
-        }
-        return of(
-                Reason.SELECTORS,
-                true,
-                name,
-                next,
-                messages(group.ready(), "waits", "wait")
-                        + ", and the selector of "
-                        + (standby > 0 ? "the single active consumer" : "each consumer")
-                        + ofGroup(name)
-                        + " skips the next ones"
-                        + single);
+        long age = next.map(one -> now.toEpochMilli() - one.sentAt()).orElse(0L);
+        return found(Reason.NO_TAKE, group)
+                .about(next)
+                .standsIf(age >= STUCK_MS)
+                .says(
+                        "%s for a pull consumer%s to take, and none asks now%s.",
+                        waiting(group.ready()), of(group), standby(group));
+    }
+
+    private Standstill skipped(Group group) {
+        String who = standby(group).isEmpty() ? "each consumer" : "the single active consumer";
+        return found(Reason.SELECTORS, group)
+                .at(group.ready().first())
+                .says(
+                        "%s, and the selector of %s%s skips the next ones%s.",
+                        waiting(group.ready()), who, of(group), standby(group));
     }
 
     private Standstill throttled(Group group) {
+        String waiting = waiting(group.ready());
         OptionalDouble rate = settings.ratePerSecond();
         int max = settings.maxInFlight().orElse(Integer.MAX_VALUE);
         if (rate.isPresent() && flow.inFlight().count() < max) {
-            return of(
-                    Reason.RATE,
-                    false,
-                    group.name(),
-                    group.ready().first(),
-                    messages(group.ready(), "waits", "wait")
-                            + " for the queue's ratePerSecond of "
-                            + BigDecimal.valueOf(rate.getAsDouble())
-                                    .stripTrailingZeros()
-                                    .toPlainString());
+            BigDecimal shown = BigDecimal.valueOf(rate.getAsDouble()).stripTrailingZeros();
+            return found(Reason.RATE, group)
+                    .about(group.ready().first())
+                    .says(
+                            "%s for the queue's ratePerSecond of %s.",
+                            waiting, shown.toPlainString());
         }
         Optional<CopyView> oldest = flow.inFlight().first();
-        return of(
-                Reason.MAX_IN_FLIGHT,
-                isStuck(oldest),
-                group.name(),
-                oldest,
-                messages(group.ready(), "waits", "wait")
-                        + " for the queue's maxInFlight of "
-                        + max
-                        + oldest(oldest));
+        return found(Reason.MAX_IN_FLIGHT, group)
+                .awaiting(oldest)
+                .says("%s for the queue's maxInFlight of %s%s.", waiting, max, oldest(oldest));
     }
 
     private Standstill window(Group group) {
-        Optional<CopyView> oldest = group.inFlight().first().or(flow.delayed()::first);
-        return of(
-                Reason.STREAM_WINDOW,
-                true,
-                group.name(),
-                oldest,
-                "The window"
-                        + ofGroup(group.name())
-                        + " is full of messages that are delayed or unacknowledged, so it reads no further; release them, or seek beyond them");
+        return found(Reason.STREAM_WINDOW, group)
+                .at(group.inFlight().first().or(flow.delayed()::first))
+                .says(
+                        "The window%s is full of messages that are delayed or unacknowledged, so it reads no further; release them, or seek beyond them.",
+                        of(group));
     }
 
     private Standstill flowing(Group group) {
-        return of(
-                Reason.FLOWING,
-                false,
-                group.name(),
-                Optional.empty(),
-                "The queue delivers, and " + messages(group.ready(), "is", "are") + " ready");
+        return found(Reason.FLOWING, group)
+                .says("The queue delivers, and %s ready.", are(group.ready()));
     }
 
-    private Standstill rollCall(String group, Some waiting) {
-        return of(
-                Reason.ROLL_CALL,
-                false,
-                group,
-                waiting.first(),
-                "The queue has a new owner, which waits for the consumers of the former one");
+    // The reasons of the messages that are in no group's line
+
+    private Standstill interrupted(Some aside) {
+        String target = "queue '" + aside.first().flatMap(CopyView::movingTo).orElseThrow() + "'";
+        return found(Reason.MOVE_INTERRUPTED)
+                .at(aside.first())
+                .says(
+                        "A move to %s was interrupted, and %s set aside because that queue may have %s too; if this lasts, look there, then remove or release each.",
+                        readable ? target : "another queue",
+                        are(aside),
+                        aside.count() == 1 ? "it" : "them");
     }
 
-    private Standstill noConsumer(String group, Some waiting) {
-        return of(
-                Reason.NO_CONSUMER,
-                true,
-                group,
-                waiting.first(),
-                messages(waiting, "waits", "wait")
-                        + ", and "
-                        + (group.isEmpty()
-                                ? (flow.groups().size() == 1 ? "the queue" : "the default group")
-                                : "group '" + group + "'")
-                        + " has no consumer");
+    private Standstill held(CopyView oldest) {
+        return found(Reason.HELD)
+                .awaiting(Optional.of(oldest))
+                .says(
+                        "%s held; the oldest is %s, %s.",
+                        are(flow.held()), name(oldest), heldBy(oldest));
     }
 
-    /* The copies that are in no group's line. */
-    private Stream<Standstill> ofRest() {
-        List<Standstill> found = new ArrayList<>();
-        if (flow.parked().count() > 0) {
-            found.add(parked());
-        }
-        flow.held()
-                .first()
-                .ifPresent(
-                        oldest ->
-                                found.add(
-                                        of(
-                                                Reason.HELD,
-                                                isStuck(Optional.of(oldest)),
-                                                "",
-                                                Optional.of(oldest),
-                                                messages(flow.held(), "is", "are")
-                                                        + " held; the oldest is "
-                                                        + name(oldest)
-                                                        + ", "
-                                                        + heldBy(oldest))));
-        if (flow.groups().stream().allMatch(group -> group.ready().count() == 0)) {
-            Optional<CopyView> oldest = flow.inFlight().first();
-            oldest.ifPresent(
-                    any ->
-                            found.add(
-                                    of(
-                                            Reason.IN_FLIGHT,
-                                            isStuck(oldest),
-                                            "",
-                                            oldest,
-                                            "Nothing is ready, and "
-                                                    + messages(flow.inFlight(), "is", "are")
-                                                    + " unacknowledged"
-                                                    + oldest(oldest))));
-            flow.delayed()
-                    .first()
-                    .ifPresent(
-                            next ->
-                                    found.add(
-                                            of(
-                                                    Reason.DELAYED,
-                                                    false,
-                                                    "",
-                                                    Optional.of(next),
-                                                    "Nothing is ready, and "
-                                                            + messages(flow.delayed(), "is", "are")
-                                                            + " delayed; the next is "
-                                                            + name(next)
-                                                            + ", which "
-                                                            + (next.attempts() > 0
-                                                                    ? failed(next) + " and "
-                                                                    : "")
-                                                            + nextTry(next))));
-        }
-        return found.stream();
+    private Standstill onlyInFlight(CopyView first) {
+        Optional<CopyView> oldest = Optional.of(first);
+        return found(Reason.IN_FLIGHT)
+                .awaiting(oldest)
+                .says(
+                        "Nothing is ready, and %s unacknowledged%s.",
+                        are(flow.inFlight()), oldest(oldest));
     }
 
-    private Standstill parked() {
+    private Standstill onlyDelayed(CopyView next) {
+        String state = (next.attempts() > 0 ? failed(next) + " and " : "") + nextTry(next);
+        return found(Reason.DELAYED)
+                .about(Optional.of(next))
+                .says(
+                        "Nothing is ready, and %s delayed; the next is %s, which %s.",
+                        are(flow.delayed()), name(next), state);
+    }
+
+    private Standstill parked(Some parked) {
         if (flow.callingRoll()) {
-            return rollCall("", flow.parked());
+            return found(Reason.ROLL_CALL).about(parked.first()).says(ROLL_CALL);
         }
-        boolean none = flow.groups().stream().allMatch(group -> group.consumers().isEmpty());
-        return of(
-                none ? Reason.NO_CONSUMER : Reason.ADDRESSEES,
-                true,
-                "",
-                flow.parked().first(),
-                messages(flow.parked(), "waits", "wait")
-                        + " as a BROADCAST or QUORUM"
-                        + (none
-                                ? ", and the queue has no consumer"
-                                : " for consumers that are away, or for further ones"));
+        String waiting = waiting(parked) + " as a BROADCAST or QUORUM";
+        return flow.groups().stream().allMatch(group -> group.consumers().isEmpty())
+                ? found(Reason.NO_CONSUMER)
+                        .at(parked.first())
+                        .says("%s, and the queue has no consumer.", waiting)
+                : found(Reason.ADDRESSEES)
+                        .at(parked.first())
+                        .says("%s for consumers that are away, or for further ones.", waiting);
     }
 
     private Standstill empty() {
-        return of(
-                Reason.EMPTY,
-                false,
-                "",
-                Optional.empty(),
-                "Nothing waits"
-                        + (flow.dead() == 0
-                                ? ""
-                                : ", apart from " + count(flow.dead(), "dead letter")));
-    }
-
-    private Standstill of(
-            Reason reason, boolean stands, String group, Optional<CopyView> message, String text) {
-        return new Standstill(
-                reason,
-                stands,
-                text + ".",
-                Optional.of(group).filter(name -> !name.isEmpty()),
-                message.filter(any -> readable));
-    }
-
-    private static boolean isStuck(Optional<CopyView> message) {
-        return message.flatMap(CopyView::unsettled)
-                .filter(one -> one.ageMs() >= STUCK_MS)
-                .isPresent();
+        String dead = flow.dead() == 0 ? "" : ", apart from " + count(flow.dead(), "dead letter");
+        return found(Reason.EMPTY).says("Nothing waits%s.", dead);
     }
 
     // Parts of sentences
@@ -392,8 +332,14 @@ public record Diagnosis(FlowReading flow, QueueSettings settings, boolean readab
         return readable ? "message " + copy.id() : "a message";
     }
 
-    private static String ofGroup(String group) {
-        return group.isEmpty() ? "" : " of group '" + group + "'";
+    private static String of(Group group) {
+        return group.name().isEmpty() ? "" : " of group '" + group.name() + "'";
+    }
+
+    private static String standby(Group group) {
+        long others = group.consumers().stream().filter(one -> !one.active()).count();
+        String verb = others == 1 ? " stands by" : " stand by";
+        return others == 0 ? "" : ", while " + count(others, "other") + verb;
     }
 
     private String failed(CopyView copy) {
@@ -435,8 +381,12 @@ public record Diagnosis(FlowReading flow, QueueSettings settings, boolean readab
                 + hold.transaction().orElseThrow();
     }
 
-    private static String messages(Some some, String singular, String plural) {
-        return count(some.count(), "message") + " " + (some.count() == 1 ? singular : plural);
+    private static String waiting(Some some) {
+        return some.count() == 1 ? "1 message waits" : some.count() + " messages wait";
+    }
+
+    private static String are(Some some) {
+        return some.count() == 1 ? "1 message is" : some.count() + " messages are";
     }
 
     private static String count(long count, String noun) {

@@ -54,19 +54,21 @@ public record FlowReading(
      */
     public record Taker(String id, boolean active, boolean hasOwnWork, Wait waitsFor) {}
 
-    /** The things that a consumer waits for. */
+    /**
+     * The things that a consumer waits for. The first that any consumer has counts for its group.
+     */
     public enum Wait {
+        /** The rate or {@code maxInFlight} holds it back. */
+        TURN,
         /** It is at work, or takes the next copy at once. */
         NOTHING,
-        /** Its selector has skipped every copy. */
-        MATCH,
+        /** Its executor has refused a task, or the leader has no lease. */
+        THREAD,
         /** It has as many deliveries as its prefetch allows. */
         CREDIT,
         /** It pulls, and asks for nothing now. */
         TAKE,
-        /** The rate or {@code maxInFlight} holds it back. */
-        TURN,
-        /** Its executor has refused a task, or the leader has no lease. */
-        THREAD
+        /** Its selector has skipped every copy. */
+        MATCH
     }
 }
