@@ -33,11 +33,11 @@ export function DeadLetters({ queue, dead, may, cause, causeId }) {
       offer({ cause: row.cause }, row.messages),
     ]),
   ];
-  return html`<${List} title="Dead letters by cause" from="${address}/causes" limit=${10} everyMs=${BROWSE_MS} columns=${columns} />
+  return html`<${List} title="Dead letters by cause" from="${address}/causes" query=${{ patterns: true }} limit=${10} everyMs=${BROWSE_MS} columns=${columns} />
     ${may.includes("administer") && html`<p class="bar"><span class="note">All causes</span>${offer(undefined, dead)}</p>`}
     ${
       (cause || causeId) &&
-      html`<${Messages} title="Dead letters: ${cause}" from=${address} query=${causeId ? { causeId } : { cause }} filter="Part of id, header or payload" when=${text("Died", "diedAt", time)}
+      html`<${Messages} title="Dead letters: ${cause}" from=${path`queues/${queue}/messages`} query=${{ state: "dead", ...(causeId ? { causeId } : { cause }) }} filter="Part of id, header or payload" when=${text("Died", "diedAt", time)}
       moreActions=${(row) => [may.includes("administer") && may.includes("send") && edit(queue, row), offer({ messageIds: [row.messageId] }, 1)]} />`
     }`;
 }

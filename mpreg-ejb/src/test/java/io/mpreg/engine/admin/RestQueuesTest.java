@@ -121,11 +121,11 @@ class RestQueuesTest extends RestFixture {
     @Test
     void aLongCauseNeverHasToTravelInAUrl() {
         String cause = "ж".repeat(8_000);
-        kill("q", cause + "a", cause + "b");
+        kill("q", cause + "1", cause + "2");
         for (String sort : List.of("-messages", "cause")) {
             String path = "/queues/q/dead-letters/causes?limit=1&sort=" + sort;
             assertThat(get(path).text("cursor")).hasSizeBetween(1, 2_000);
-            assertThat(column(path, "cause")).containsExactlyInAnyOrder(cause + "a", cause + "b");
+            assertThat(column(path, "cause")).containsExactlyInAnyOrder(cause + "1", cause + "2");
         }
         RestObject first = get("/queues/q/dead-letters/causes").rows("items").get(0);
         assertThat(column("/queues/q/dead-letters?causeId=" + first.text("causeId"), "cause"))

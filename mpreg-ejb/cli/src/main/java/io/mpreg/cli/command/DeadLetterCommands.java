@@ -62,6 +62,11 @@ public final class DeadLetterCommands extends BaseCommand {
         @Parameters(paramLabel = "QUEUE")
         String queue = "";
 
+        @Option(
+                names = "--patterns",
+                description = "Joins the causes that differ only in numbers and ids.")
+        boolean patterns;
+
         @Mixin ListOptions options = new ListOptions();
 
         @Override
@@ -69,7 +74,9 @@ public final class DeadLetterCommands extends BaseCommand {
             terminal.table(
                     rest().list(
                                     path("queues", queue, "dead-letters", "causes"),
-                                    options.query(),
+                                    patterns
+                                            ? options.query().with("patterns", true)
+                                            : options.query(),
                                     options.limit),
                     new Table()
                             .numbers("messages")

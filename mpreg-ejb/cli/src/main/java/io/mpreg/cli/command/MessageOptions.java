@@ -6,12 +6,14 @@ import io.mpreg.api.Payload;
 import io.mpreg.cli.terminal.CommandFailure;
 import io.mpreg.cli.terminal.Terminal;
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiConsumer;
+import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -19,6 +21,7 @@ import picocli.CommandLine.Parameters;
 
 /** The destination and content of the messages that are published or sent. */
 final class MessageOptions {
+    private static final int MAX_WINDOW = 256;
 
     @Parameters(index = "0", paramLabel = "NAME", description = "The topic or queue.")
     String destination = "";
@@ -54,14 +57,30 @@ final class MessageOptions {
 
     /** Reads all messages, and then sends one after the other until one fails. */
     void forEach(Terminal terminal, BiConsumer<Payload, Headers> send) {
+        forEach(terminal, 1, (payload, merged) -> () -> send.accept(payload, merged));
+    }
+
+    /**
+     * Sends with some messages under way at once.
+     *
+     * @param start begins a send, and returns the wait for its confirmation
+     */
+    void forEach(Terminal terminal, int window, BiFunction<Payload, Headers, Runnable> start) {
+        if (window < 1 || window > MAX_WINDOW) {
+            throw CommandFailure.wrongUse("--window must be from 1 to " + MAX_WINDOW);
+        }
         List<Content> all = contents(terminal);
+        ArrayDeque<Runnable> open = new ArrayDeque<>();
         int sent = 0;
         try {
-            for (Content content : all) {
-                Map<String, String> merged = new HashMap<>(content.headers());
-                merged.putAll(headers);
-                send.accept(content.payload(), new Headers(merged));
-                sent++;
+            for (; sent < all.size(); sent++) {
+                while (open.size() < Math.min(window, all.size() - sent)) {
+                    Content content = all.get(sent + open.size());
+                    Map<String, String> merged = new HashMap<>(content.headers());
+                    merged.putAll(headers);
+                    open.add(start.apply(content.payload(), new Headers(merged)));
+                }
+                open.remove().run();
             }
         } finally {
             if (sent < all.size() && all.size() > 1) {
@@ -70,7 +89,10 @@ final class MessageOptions {
                                 + sent
                                 + " of "
                                 + all.size()
-                                + " messages.");
+                                + " messages."
+                                + (open.isEmpty()
+                                        ? ""
+                                        : " It may have " + open.size() + " later ones too."));
             }
         }
     }

@@ -18,10 +18,12 @@ import io.mpreg.cli.terminal.Formats;
 import io.mpreg.cli.terminal.PositionText;
 import io.mpreg.cli.terminal.Row;
 import io.mpreg.cli.terminal.Table;
+import io.mpreg.concurrent.Futures;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -62,18 +64,30 @@ public final class QueueMessageCommands extends BaseCommand {
         @Option(names = "--ordering-key", description = "Messages with one key stay in order.")
         Optional<String> key = Optional.empty();
 
+        @Option(
+                names = "--window",
+                paramLabel = "N",
+                description =
+                        "The most messages under way at once. Default: 1, so that none follows a refused one.")
+        int window = 1;
+
         @Override
         public void run() {
-            options.forEach(terminal, this::send);
+            options.forEach(terminal, window, this::send);
         }
 
-        private void send(Payload payload, Headers headers) {
+        private Runnable send(Payload payload, Headers headers) {
             String queue = options.destination;
             QueueMessage message = QueueMessage.of(payload).headers(headers).delay(delay);
             message = options.guarantee.map(message::guarantee).orElse(message);
             message = options.ttl.map(message::timeToLive).orElse(message);
-            SendReceipt receipt =
-                    client().queues().send(queue, key.map(message::orderingKey).orElse(message));
+            message = key.map(message::orderingKey).orElse(message);
+            CompletableFuture<SendReceipt> sent =
+                    client().queues().sendAsync(queue, message).toCompletableFuture();
+            return () -> print(queue, Futures.join(sent));
+        }
+
+        private void print(String queue, SendReceipt receipt) {
             Long offset = receipt.offset().isPresent() ? receipt.offset().getAsLong() : null;
             terminal.result(
                     Row.of(
@@ -107,7 +121,8 @@ public final class QueueMessageCommands extends BaseCommand {
 
         @Option(
                 names = "--filter",
-                description = "A part of the message, its ordering key or its last error.")
+                description =
+                        "A part of the message, its ordering key or its last error; with --dead, of its cause.")
         @Nullable String filter;
 
         @Option(
@@ -133,7 +148,15 @@ public final class QueueMessageCommands extends BaseCommand {
                         due ? "--due" : "--selector",
                         "it is for waiting messages; with --dead, use --filter");
             }
-            Table table = columns(new Table());
+            Table table =
+                    state != null
+                            ? columns(new Table())
+                            : new Table()
+                                    .text("message", row -> row.text("messageId"))
+                                    .time("sent", "sentAt")
+                                    .numbers("attempts")
+                                    .texts(dead ? "cause" : "topic")
+                                    .text("payload", Payloads::textOf);
             terminal.table(
                     rest().list(
                                     RestClient.path(

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.mpreg.api.Payload;
 import io.mpreg.cli.terminal.Terminal;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -141,5 +142,31 @@ class PayloadsTest {
                                 InputStream.nullInputStream(), nowhere, nowhere, Map.of(), false),
                         (payload, headers) -> sent.add(new Content(payload, headers.values())));
         return sent.stream().map(content -> content.payload().text()).toList();
+    }
+
+    @Test
+    void aWindowBoundsTheSendsBehindARefusedOneAndTheyAreReported() {
+        ByteArrayOutputStream notes = new ByteArrayOutputStream();
+        PrintStream out = new PrintStream(notes, true, UTF_8);
+        Terminal terminal = new Terminal(InputStream.nullInputStream(), out, out, Map.of(), false);
+        MessageOptions options =
+                CommandLine.populateCommand(new MessageOptions(), "q", "1\n2\n3\n4\n5", "--lines");
+        List<String> begun = new ArrayList<>();
+        Runnable refusal =
+                () -> {
+                    throw new IllegalStateException("full");
+                };
+        assertThatThrownBy(
+                        () ->
+                                options.forEach(
+                                        terminal,
+                                        3,
+                                        (payload, headers) -> {
+                                            begun.add(payload.text());
+                                            return begun.size() == 2 ? refusal : () -> {};
+                                        }))
+                .hasMessage("full");
+        assertThat(begun).containsExactly("1", "2", "3", "4");
+        assertThat(notes.toString(UTF_8)).contains("the first 1 of 5", "2 later ones");
     }
 }

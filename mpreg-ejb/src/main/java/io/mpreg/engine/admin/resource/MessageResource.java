@@ -25,7 +25,9 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiPredicate;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -133,7 +135,12 @@ final class MessageResource {
                 throw MpregRequestException.field(
                         "selector", "it is not for dead letters; use filter");
             }
-            return dead(in);
+            return dead(in, new Search(in), any -> true);
+        }
+        for (String field : List.of("cause", "causeId")) {
+            if (in.given().has(field)) {
+                throw MpregRequestException.field(field, "it needs state=dead");
+            }
         }
         Items items = new Items(in);
         Search search = new Search(in);
@@ -174,15 +181,23 @@ final class MessageResource {
                                 cause, text -> in.text("causeId").equals(Paging.digest(text))));
     }
 
+    /** Lists dead letters, with a filter that looks at their causes alone. */
     static Row dead(Inquiry in) {
+        return dead(in, new Search(in.about(Map.of())), Paging.filter(in));
+    }
+
+    private static Row dead(Inquiry in, Search search, Predicate<String> inCause) {
         Items items = new Items(in);
-        Search search = new Search(in);
+        BiPredicate<String, String> wanted =
+                (reason, error) ->
+                        (inCause.test(reason) || inCause.test(error))
+                                && hasCause(in, Causes.of(reason, error));
         Set<Ulid> ids = ids(in);
         // Choosing the ids first spares reading the other dead letters from the store.
         Map<Ulid, QueueAdministration.Letter> chosen = new HashMap<>();
         for (QueueAdministration.Letter letter : in.queues().deadLetters(in.text("queue"))) {
             if ((ids.isEmpty() || ids.contains(letter.id()))
-                    && hasCause(in, Causes.of(letter.cause()))) {
+                    && wanted.test(letter.cause().reason(), letter.cause().lastError())) {
                 chosen.put(letter.id(), letter);
             }
         }
@@ -191,7 +206,7 @@ final class MessageResource {
                     QueueAdministration.Letter head =
                             Objects.requireNonNull(chosen.get(letter.messageId()));
                     boolean found =
-                            hasCause(in, Causes.of(letter.reason(), letter.lastError()))
+                            wanted.test(letter.reason(), letter.lastError())
                                     && search.finds(
                                             letter.messageId(),
                                             new MessageContent(
@@ -234,10 +249,12 @@ final class MessageResource {
     }
 
     static Row causes(Inquiry in) {
+        UnaryOperator<String> key =
+                in.given().flag("patterns", false) ? Causes::pattern : same -> same;
         Map<String, List<DeadLetterCause>> groups =
                 in.queues().deadLetters(in.text("queue")).stream()
                         .map(QueueAdministration.Letter::cause)
-                        .collect(Collectors.groupingBy(one -> Causes.pattern(Causes.of(one))));
+                        .collect(Collectors.groupingBy(one -> key.apply(Causes.of(one))));
         return CAUSES.page(
                 in,
                 groups.entrySet().stream().map(group -> group(group.getKey(), group.getValue())),
