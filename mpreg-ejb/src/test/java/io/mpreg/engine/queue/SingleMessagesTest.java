@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.mpreg.api.ErrorCode;
+import io.mpreg.api.Guarantee;
+import io.mpreg.api.Headers;
 import io.mpreg.api.Payload;
 import io.mpreg.api.Ulid;
 import io.mpreg.api.queue.Consumer;
@@ -16,17 +18,27 @@ import io.mpreg.api.queue.WaitingMessage;
 import io.mpreg.api.queue.pull.PullConsumer;
 import io.mpreg.engine.journal.SimJournal;
 import io.mpreg.engine.queue.QueueFixture.Inbox;
+import io.mpreg.engine.queue.cursor.GroupFeed;
+import io.mpreg.engine.queue.dedupe.Deduplication;
+import io.mpreg.engine.queue.live.LiveQueue;
+import io.mpreg.engine.queue.live.QueueSend;
+import io.mpreg.engine.queue.spi.DedupeKey;
+import io.mpreg.engine.queue.spi.DeliveryTerms;
+import io.mpreg.engine.queue.spi.MessageContent;
+import io.mpreg.engine.queue.spi.SendOrigin;
 import io.mpreg.engine.queue.spi.client.QueuePage;
 import io.mpreg.engine.queue.spi.message.ListedMessage;
 import io.mpreg.engine.queue.spi.message.MessageJob;
 import io.mpreg.engine.queue.spi.message.MessageState;
 import io.mpreg.engine.queue.spi.message.Standstill;
 import io.mpreg.engine.queue.spi.message.Standstill.Reason;
+import io.mpreg.engine.queue.state.QueueState;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.function.UnaryOperator;
 import java.util.logging.Level;
 import java.util.logging.Logger;
@@ -314,5 +326,140 @@ class SingleMessagesTest {
         assertThat(why(Reason.NO_CONSUMER).group()).contains("audit");
         assertThatThrownBy(() -> world.client.remove("q", List.of(id)))
                 .hasMessageContaining("seek");
+    }
+
+    @Test
+    void aQuorumARollCallAndARefusingExecutorAreNamed() {
+        Consumer one = inbox.on(world.client, "q");
+        send(QueueMessage.of("a"));
+        assertThat(why(Reason.IN_FLIGHT).text()).contains("1 message is unacknowledged");
+        inbox.last().ack();
+        inbox.acks = true;
+        work();
+        send(QueueMessage.of("b"));
+        assertThat(world.messages().why("q").reason()).isEqualTo(Reason.FLOWING);
+        work();
+
+        world.engine.served().get("q").run(QueueState::beginRollCall);
+        send(QueueMessage.of("c").guarantee(Guarantee.QUORUM).requiredAcks(2));
+        assertThat(why(Reason.ROLL_CALL).stands()).isFalse();
+        world.engine.served().get("q").run(QueueState::endRollCall);
+        work();
+        assertThat(why(Reason.ADDRESSEES).stands()).isTrue();
+        one.close();
+        world.client.purge("q");
+
+        inbox.on(
+                world.client(
+                        task -> {
+                            throw new RejectedExecutionException();
+                        }),
+                "q");
+        send(QueueMessage.of("d"));
+        assertThat(why(Reason.NO_THREAD).stands()).isTrue();
+    }
+
+    @Test
+    void aStreamWhoseWindowIsFullIsNamed() {
+        StreamFixture node = new StreamFixture();
+        node.create();
+        node.send(GroupFeed.WINDOW + 1, i -> QueueMessage.of("m").delay(Duration.ofHours(1)));
+        node.acking(StreamFixture.fromFirst("a"));
+        assertThat(node.world.messages().why("s").reason()).isEqualTo(Reason.STREAM_WINDOW);
+    }
+
+    private void mend(Ulid id) {
+        world.messages().edit("q", id, same -> same, Optional.of(Payload.json("\"good\"")));
+    }
+
+    @Test
+    void anEditedMessageStaysBeforeThoseWithItsDueTime() {
+        Ulid bad = send(QueueMessage.of("bad").orderingKey("k").delay(Duration.ofSeconds(1)));
+        send(QueueMessage.of("second").orderingKey("k").delay(Duration.ofSeconds(1)));
+        mend(bad);
+        world.passMillis(1_000);
+        assertThat(consumeAll()).containsExactly("good", "second");
+    }
+
+    @Test
+    void aDeadLetterStaysListedDuringItsEditAndKeepsItsPlace() {
+        Ulid bad = send(QueueMessage.of("bad"));
+        send(QueueMessage.of("second"));
+        Consumer failing = inbox.on(world.client, "q");
+        world.settle();
+        inbox.all.forEach(one -> one.nack(Refusal.deadLetter("no")));
+        work();
+        failing.close();
+        world.messages()
+                .edit(
+                        "q",
+                        bad,
+                        headers ->
+                                headers.with(
+                                        "listed", "" + world.client.deadLetters("q", 9).size()),
+                        Optional.empty());
+        world.client.redrive("q", RedriveSpec.all());
+        assertThat(waiting("q")).containsExactly("bad", "second");
+        assertThat(world.client.browse("q", 1).get(0).headers().values())
+                .containsEntry("listed", "2");
+    }
+
+    @Test
+    void anEditOutlastsCompaction() {
+        mend(send(QueueMessage.of("bad")));
+        world.client.create(QueueSpec.named("busy"));
+        for (int life = 0; life < 2; life++) {
+            for (int i = 0; i < 100; i++) {
+                world.client.send("busy", "x".repeat(4_000));
+                world.client.purge("busy");
+                journal.work();
+            }
+            assertThat(journal.status().moved()).isPositive();
+            assertThat(waiting("q")).containsExactly("good");
+            restart();
+        }
+        assertThat(consumeAll()).containsExactly("good");
+    }
+
+    private void arrive() {
+        LiveQueue queue = world.engine.served().get("q");
+        MessageContent content =
+                new MessageContent(Optional.empty(), Headers.NONE, Payload.json("1"));
+        queue.writer()
+                .resendOnce(
+                        new QueueSend(new Ulid(1, 1), content, DeliveryTerms.PLAIN, false)
+                                .stamped(queue, SendOrigin.HERE),
+                        "key");
+        work();
+    }
+
+    @Test
+    void aTargetThatCrashesAtAnyWriteHasAMovedMessageOnlyWithItsKey() {
+        for (int writes = 0; writes < 6; writes++) {
+            SingleMessagesTest run = new SingleMessagesTest();
+            run.start();
+            run.journal.crashAfter(writes);
+            run.arrive();
+            run.restart();
+            List<String> found = new ArrayList<>(run.consumeAll());
+            run.work();
+            run.restart();
+            run.arrive();
+            found.addAll(run.consumeAll());
+            assertThat(found).as("after %d writes", writes).containsExactly("1");
+        }
+    }
+
+    @Test
+    void aTargetWhoseKeysOverflowAnswersOnlyForTheTimeThatTheyCover() {
+        Deduplication keys = new Deduplication(world.engine.served().get("q").settings());
+        Deduplication.FirstSend sent = Deduplication.FirstSend.known(new Ulid(1, 1));
+        DedupeKey moved = new DedupeKey.Given("moved");
+        keys.add(List.of(moved), List.of(), sent, 0);
+        for (int i = 0; i < Deduplication.MAX_KEYS; i++) {
+            keys.add(List.of(new DedupeKey.Given("" + i)), List.of(), sent, 1_000);
+        }
+        assertThat(keys.canTell(moved, 2_000, 2_000)).isFalse();
+        assertThat(keys.canTell(moved, 500, 2_000)).isTrue();
     }
 }

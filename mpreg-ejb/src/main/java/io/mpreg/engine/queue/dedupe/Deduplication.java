@@ -124,6 +124,23 @@ public final class Deduplication {
         return null;
     }
 
+    /**
+     * Returns whether a key is known, or would be if it had been added within the last
+     * milliseconds.
+     */
+    public boolean canTell(DedupeKey key, long ageMs, long now) {
+        if (find(List.of(key), now) != null) {
+            return true;
+        }
+        // A store drops its oldest marks too, and may have had some of them twice.
+        long span =
+                recent.size() < MAX_KEYS / 2
+                        ? window
+                        : window - (recent.values().iterator().next().until - now);
+        // A tenth is left for the way here.
+        return ageMs < span / 10 * 9;
+    }
+
     /** Returns whether a message from another part of the queue has been in this part too. */
     public boolean hasHad(DeliveryTerms terms, Ulid id, long now) {
         DedupeKey.InSeries place = terms.seriesKey(id);

@@ -17,8 +17,10 @@ import java.util.concurrent.CompletableFuture;
  * @param ownLife true if the sender has set a time to live, even an endless one
  * @param resent true if it comes from another queue, and so is no duplicate
  * @param deadReason if not empty, the message becomes a dead letter for this reason
- * @param redriveKey if not empty, the identity of the dead letter that is resent; the queue takes
- *     it only once within its dedupe window
+ * @param redriveKey if not empty, the identity of the message that is resent; the queue takes it
+ *     only once within its dedupe window
+ * @param repeatAfterMs the time since an attempt with that key whose outcome is unknown; 0 if there
+ *     was none
  * @param additional true for the copy that a temporary queue gets by a binding; if it does not fit,
  *     the queue ends
  */
@@ -30,20 +32,22 @@ public record QueueSend(
         boolean resent,
         String deadReason,
         String redriveKey,
+        long repeatAfterMs,
         boolean additional) {
     /** Creates the send of a client. */
     public QueueSend(Ulid id, MessageContent content, DeliveryTerms terms, boolean ownLife) {
-        this(id, content, terms, ownLife, false, "", "", false);
+        this(id, content, terms, ownLife, false, "", "", 0, false);
     }
 
     /** Creates the send of a dead letter. */
     public static QueueSend dead(Ulid id, MessageContent content, String reason) {
-        return new QueueSend(id, content, DeliveryTerms.PLAIN, true, false, reason, "", false);
+        return new QueueSend(id, content, DeliveryTerms.PLAIN, true, false, reason, "", 0, false);
     }
 
     /** Returns this send as an additional copy. */
     public QueueSend asAdditional() {
-        return new QueueSend(id, content, terms, ownLife, resent, deadReason, redriveKey, true);
+        return new QueueSend(
+                id, content, terms, ownLife, resent, deadReason, redriveKey, repeatAfterMs, true);
     }
 
     /** Adds the send time, the consumer groups and the queue's defaults. */
@@ -76,6 +80,9 @@ public record QueueSend(
         }
         StoredMessage message = stamped(queue, origin);
         if (resent) {
+            if (repeatAfterMs > 0) {
+                writer.checkRepeat(redriveKey, repeatAfterMs);
+            }
             return redriveKey.isEmpty()
                     ? writer.resend(message, () -> {})
                     : writer.resendOnce(message, redriveKey);

@@ -97,27 +97,44 @@ public final class QueueWriter {
     }
 
     /**
-     * Sends a dead letter of another store, where its removal may get lost. It is a duplicate only
-     * of an earlier send with the same key.
+     * Sends a message of another store, where its removal may get lost. It is a duplicate only of
+     * an earlier send with the same key.
      */
     public CompletableFuture<SendReceipt> resendOnce(StoredMessage message, String redriveKey) {
         DedupeKey key = new DedupeKey.Given(redriveKey);
         List<DedupeKey> keys = new ArrayList<>(lasting(message));
         keys.add(key);
-        return send(message, keys, () -> remember(key, message.head().id()), Mode.PLAIN);
-    }
-
-    /* The key follows its message into the store: the other order could lose the message. */
-    private void remember(DedupeKey key, Ulid id) {
-        if (durability == Durability.MEMORY) {
-            return;
+        if (queue.streamOrNull() != null) {
+            // An append has the marks of all its keys.
+            return send(message, keys, () -> {}, Mode.PLAIN);
         }
         long until = Deadlines.after(shared.millis(), queue.settings().dedupeWindow());
+        StoredMark mark = new StoredMark(queue.number(), key, message.head().id(), until);
+        return send(message.marked(mark), keys, () -> remember(mark), Mode.PLAIN);
+    }
+
+    /** Refuses the repetition of a {@link #resendOnce} whose key the queue may have forgotten. */
+    void checkRepeat(String redriveKey, long ageMs) {
+        if (!queue.call(
+                s -> s.deduplication().canTell(new DedupeKey.Given(redriveKey), ageMs, s.now()))) {
+            throw MpregException.of(
+                    ErrorCode.CONFLICT,
+                    "queue '"
+                            + queue.name()
+                            + "' no longer knows whether it has had the messages of an interrupted move; see 'queue why' for their queue",
+                    Map.of("queue", queue.name()));
+        }
+    }
+
+    /* A journal releases the mark in a message with that message, so it gets a record of its own. */
+    private void remember(StoredMark mark) {
+        if (durability == Durability.MEMORY || queue.settings().replicas() > 1) {
+            return;
+        }
         try {
-            shared.store.putMarks(List.of(new StoredMark(queue.number(), key, id, until)));
+            shared.store.putMarks(List.of(mark));
         } catch (MpregException e) {
-            // The message is stored, so its send must not fail. The key is still known until a
-            // restart.
+            // The message is stored, so its send must not fail. It carries the key.
             LOG.log(Logger.Level.DEBUG, "the key of a redriven message is not stored", e);
         }
     }

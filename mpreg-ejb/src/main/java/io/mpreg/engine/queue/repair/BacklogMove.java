@@ -51,9 +51,13 @@ public final class BacklogMove extends PacedJob {
     private final String to;
     private final Supplier<Optional<Copy>> source;
 
-    /** A withdrawn message. It is a {@code repeat} if an earlier move may have sent it. */
-    private record Leaving(
-            Withdrawal message, Failures.Move move, boolean repeat, boolean delayed) {}
+    /**
+     * True if it takes the messages of an interrupted move, which the target may have, and no
+     * others.
+     */
+    private final boolean resumes;
+
+    private record Leaving(Withdrawal message, Failures.Move move) {}
 
     BacklogMove(
             OrderedSender.Destinations queues,
@@ -61,11 +65,13 @@ public final class BacklogMove extends PacedJob {
             String to,
             int total,
             double perSecond,
-            Supplier<Optional<Copy>> source) {
+            Supplier<Optional<Copy>> source,
+            boolean resumes) {
         super(queue, total, perSecond);
         this.queues = queues;
         this.to = to;
         this.source = source;
+        this.resumes = resumes;
     }
 
     /**
@@ -86,6 +92,14 @@ public final class BacklogMove extends PacedJob {
         if (to.equals(queue.name())) {
             throw MpregRequestException.field("target", "it is the queue that the messages are in");
         }
+        if (!queue.call(at -> at.repairs().interrupted()).isEmpty()) {
+            throw MpregException.of(
+                    ErrorCode.CONFLICT,
+                    "queue '"
+                            + queue.name()
+                            + "' has set messages aside after an interrupted move, and another move would overtake them; see 'queue why'",
+                    Map.of("queue", queue.name()));
+        }
         Selected counted = new Selected(queue, state, spec);
         int total = 0;
         while (!none && counted.get().isPresent()) {
@@ -97,7 +111,8 @@ public final class BacklogMove extends PacedJob {
                 to,
                 total,
                 spec.ratePerSecond().orElse(UNLIMITED),
-                new Selected(queue, state, spec));
+                new Selected(queue, state, spec),
+                false);
     }
 
     @Override
@@ -113,37 +128,40 @@ public final class BacklogMove extends PacedJob {
     @Override
     protected CompletableFuture<?> batch(int from, int count) {
         List<Copy> chosen = Stream.generate(source).limit(count).flatMap(Optional::stream).toList();
-        Failures.Move move = new Failures.Move(to, shared.ulids.next());
         List<Leaving> leaving =
                 queue.call(
                         at ->
                                 chosen.stream()
-                                        .flatMap(copy -> at.repairs().withdraw(copy).stream())
-                                        .map(message -> leaving(at.repairs(), message, move))
+                                        .flatMap(copy -> withdraw(at.repairs(), copy).stream())
                                         .toList());
-        LiveQueue own = queues.pinOwn(to);
-        if (own == null) {
-            return sendAcross(leaving);
+        LiveQueue own = resumes ? null : queues.pinOwn(to);
+        if (own != null) {
+            // An append to a stream cannot take the place of a message in the same write.
+            if (own.shared().store == shared.store && own.stream().isEmpty()) {
+                return own.pins().unpinAfter(() -> replace(leaving, own));
+            }
+            own.unpin();
         }
-        // An append to a stream cannot take the place of a message in the same write.
-        boolean atomic =
-                own.shared().store == shared.store
-                        && own.stream().isEmpty()
-                        && leaving.stream().noneMatch(Leaving::repeat);
-        return own.pins()
-                .unpinAfter(
-                        () ->
-                                CompletableFuture.allOf(
-                                        atomic ? replace(leaving, own) : sendAcross(leaving)));
+        return sendAcross(leaving);
     }
 
-    private Leaving leaving(Repairs repairs, Withdrawal message, Failures.Move move) {
-        Optional<Failures.Move> earlier = repairs.moveOf(message);
-        return new Leaving(
-                message,
-                earlier.filter(one -> one.target().equals(to)).orElse(move),
-                earlier.isPresent(),
-                repairs.keepsDelay(message));
+    /* Each message gets a key of its own, because two may have one id. */
+    private Optional<Leaving> withdraw(Repairs repairs, Copy copy) {
+        Optional<Failures.Move> earlier = repairs.moveOf(copy);
+        if (earlier.isPresent() != resumes) {
+            return Optional.empty();
+        }
+        return repairs.withdraw(copy)
+                .map(
+                        message ->
+                                new Leaving(
+                                        message,
+                                        earlier.orElseGet(
+                                                () ->
+                                                        repairs.newMove(
+                                                                message,
+                                                                to,
+                                                                shared.ulids.next()))));
     }
 
     /* It keeps its delay and its expiry. A due time keeps the target's delay from applying. */
@@ -155,23 +173,36 @@ public final class BacklogMove extends PacedJob {
                 new DeliveryTerms(
                         own.guarantee(),
                         own.priority(),
-                        one.delayed ? own.notBefore() : hasDelay() ? now : 0,
+                        one.move.delayed() ? own.notBefore() : hasDelay() ? now : 0,
                         own.expiresAt(),
                         own.orderingKey(),
                         own.dedupeId(),
                         own.requiredAcks());
-        // Every leader finds the same key. Its first character sets it apart from the ids of
-        // senders.
-        String key = "\0" + one.move.id() + '/' + copy.id();
         return new QueueSend(
                 copy.id(),
                 Objects.requireNonNullElseGet(copy.cached(), () -> queue.read(copy.ref())),
                 terms.canonical(),
-                own.expiresAt() != DeliveryTerms.NEVER,
-                true,
-                "",
-                key,
-                false);
+                own.expiresAt() != DeliveryTerms.NEVER);
+    }
+
+    /*
+     * It is never flagged as a repeat: the target would look for its id, which it may know from another
+     * message. The key's first character sets it apart from the ids of senders.
+     */
+    private Send keyed(Leaving one, boolean maybeSent) {
+        QueueSend send = sendOf(one);
+        long age =
+                maybeSent ? queue.call(at -> at.repairs().since(one.message.first(), one.move)) : 0;
+        return new Send(
+                to,
+                send.id(),
+                send.content(),
+                send.terms(),
+                send.ownLife(),
+                null,
+                false,
+                "\0" + one.move.id(),
+                age);
     }
 
     private boolean hasDelay() {
@@ -180,7 +211,7 @@ public final class BacklogMove extends PacedJob {
 
     // Within one store
 
-    private CompletableFuture<?> replace(List<Leaving> leaving, LiveQueue target) {
+    private CompletableFuture<Void> replace(List<Leaving> leaving, LiveQueue target) {
         List<CompletableFuture<?>> writes = new ArrayList<>();
         for (Leaving one : leaving) {
             try {
@@ -274,19 +305,9 @@ public final class BacklogMove extends PacedJob {
         List<Send> sends = new ArrayList<>();
         try {
             for (long bytes = 0; sends.size() < rest.size() && bytes < OrderedSends.BATCH_BYTES; ) {
-                Leaving one = rest.get(sends.size());
-                QueueSend send = sendOf(one);
+                Send send = keyed(rest.get(sends.size()), resumes || sends.size() < doubtful);
                 bytes += send.content().size();
-                sends.add(
-                        new Send(
-                                to,
-                                send.id(),
-                                send.content(),
-                                send.terms(),
-                                send.ownLife(),
-                                null,
-                                one.repeat || sends.size() < doubtful,
-                                send.redriveKey()));
+                sends.add(send);
             }
         } catch (MpregException unreadable) {
             return giveUp(rest, doubtful, unreadable);
@@ -339,7 +360,7 @@ public final class BacklogMove extends PacedJob {
         List<CompletableFuture<?>> writes = new ArrayList<>();
         for (int i = 0; i < rest.size(); i++) {
             Leaving one = rest.get(i);
-            if (i >= doubtful && !one.repeat) {
+            if (i >= doubtful && !resumes) {
                 writes.add(note(one, Optional.empty()));
             }
             restore(one);

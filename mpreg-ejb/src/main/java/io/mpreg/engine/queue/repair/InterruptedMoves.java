@@ -55,7 +55,7 @@ public final class InterruptedMoves {
             return;
         }
         Map<Copy, Failures.Move> open = queue.call(at -> at.repairs().interrupted());
-        open.values().removeIf(move -> !isRemembered(queue, move));
+        open.entrySet().removeIf(one -> isTooLate(queue, one.getKey(), one.getValue()));
         if (open.isEmpty()) {
             return;
         }
@@ -68,14 +68,15 @@ public final class InterruptedMoves {
                         target,
                         open.size(),
                         PacedJob.UNLIMITED,
-                        () -> Optional.of(copies.next()))
+                        () -> Optional.of(copies.next()),
+                        true)
                 .begin()
                 .whenComplete((moved, failure) -> changed(name));
     }
 
-    /* A tenth of the window is left for the way there, and for the difference of the clocks. */
-    private boolean isRemembered(LiveQueue queue, Failures.Move move) {
+    /* The target would refuse the repetition. */
+    private boolean isTooLate(LiveQueue queue, Copy copy, Failures.Move move) {
         Duration window = queues.settings(move.target()).orElseGet(queue::settings).dedupeWindow();
-        return shared.millis() - move.id().millis() < Deadlines.millis(window) / 10 * 9;
+        return queue.call(at -> at.repairs().since(copy, move)) >= Deadlines.millis(window);
     }
 }

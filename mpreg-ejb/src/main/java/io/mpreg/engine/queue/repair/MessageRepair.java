@@ -111,7 +111,7 @@ public final class MessageRepair {
                     Copy copy = only(id, found.keySet());
                     Repairs.Editing editing =
                             queue.call(at -> at.repairs().beginEdit(copy))
-                                    .orElseThrow(() -> notEditable(copy));
+                                    .orElseThrow(() -> conflict(id, obstacle(copy)));
                     WriteResult stored = new WriteResult();
                     try {
                         queue.shared()
@@ -168,14 +168,15 @@ public final class MessageRepair {
         return copies.iterator().next();
     }
 
-    private MpregException notEditable(Copy copy) {
-        return conflict(
-                copy.id(),
-                copy.terms().isDirected()
-                        ? "is a "
-                                + copy.terms().guarantee()
-                                + ", which can be edited only as a dead letter"
-                        : "is with a consumer, a transaction or another request; pause the queue, and try again when it waits");
+    private String obstacle(Copy copy) {
+        if (copy.terms().isDirected()) {
+            return "is a "
+                    + copy.terms().guarantee()
+                    + ", which can be edited only as a dead letter";
+        }
+        return queue.call(at -> at.repairs().moveOf(copy)).isPresent()
+                ? "is set aside for a move, whose target may have it; see 'queue why'"
+                : "is with a consumer, a transaction or another request; pause the queue, and try again when it waits";
     }
 
     private MpregException conflict(Ulid id, String why) {

@@ -78,7 +78,7 @@ public final class Redrive extends PacedJob {
     private List<Resend> some(List<DeadLetters.Dead> some) {
         List<Resend> moving = new ArrayList<>();
         for (DeadLetters.Dead dead : some) {
-            if (!queue.call(state -> state.deadLetters().remove(dead))) {
+            if (!queue.call(state -> state.deadLetters().take(dead))) {
                 continue;
             }
             try {
@@ -122,6 +122,7 @@ public final class Redrive extends PacedJob {
                         true,
                         "",
                         key(dead),
+                        0,
                         false);
         return removing(dead, placement.send(to, send, SendOptions.PLAIN, false));
     }

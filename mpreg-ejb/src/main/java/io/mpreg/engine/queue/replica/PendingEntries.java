@@ -76,7 +76,11 @@ final class PendingEntries {
         Attachment attachment = attachment(message, header, RecordFormats.headLength(header));
         synchronized (this) {
             admit(attachment.size(), message.origin().repeat());
-            batch(false).put(message, origin(message), attachment, progress);
+            CommandBatch batch = batch(false);
+            batch.put(message, origin(message), attachment, progress);
+            if (message.mark().isPresent()) {
+                batch.mark(shifted(message.mark().get(), clockOffset));
+            }
         }
     }
 

@@ -20,8 +20,14 @@ public record Failures(int count, long retryAge, String error, Optional<Move> mo
     /** The age at which the pause of a released copy has ended. */
     public static final long RELEASED = 1;
 
-    /** A move to another queue, whose outcome is not known. Its id tells when it began. */
-    public record Move(String target, Ulid id) {}
+    /**
+     * The move of one message to another queue, whose outcome is not known.
+     *
+     * @param id the key by which the target knows the message
+     * @param age the age of the message when the move began
+     * @param delayed true if the message keeps the delay that it was sent with
+     */
+    public record Move(String target, Ulid id, long age, boolean delayed) {}
 
     /** Creates failures without a text. */
     public Failures(int count, long retryAge) {

@@ -8,13 +8,28 @@ import java.util.Optional;
  * A message as it is stored.
  *
  * @param replaced the redriven dead letter, which counts as finished once this message is stored
+ * @param mark the key by which its queue knows a message from another store; a restart finds both
+ *     or neither
  */
 public record StoredMessage(
-        StoredHead head, MessageContent content, Optional<Replaced> replaced, SendOrigin origin) {
+        StoredHead head,
+        MessageContent content,
+        Optional<Replaced> replaced,
+        SendOrigin origin,
+        Optional<StoredMark> mark) {
     public StoredMessage {
         Objects.requireNonNull(head, "head");
         Objects.requireNonNull(content, "content");
         Objects.requireNonNull(replaced, "replaced");
+    }
+
+    /** Creates a message without a mark. */
+    public StoredMessage(
+            StoredHead head,
+            MessageContent content,
+            Optional<Replaced> replaced,
+            SendOrigin origin) {
+        this(head, content, replaced, origin, Optional.empty());
     }
 
     /** Creates a message that this node sends for the first time. */
@@ -27,9 +42,14 @@ public record StoredMessage(
         this(head, content, Optional.empty());
     }
 
+    /** Returns this message with a mark. */
+    public StoredMessage marked(StoredMark key) {
+        return new StoredMessage(head, content, replaced, origin, Optional.of(key));
+    }
+
     /** Returns this message with addressees. */
     public StoredMessage to(List<Addressee> who) {
-        return new StoredMessage(head.to(who), content, replaced, origin);
+        return new StoredMessage(head.to(who), content, replaced, origin, mark);
     }
 
     /** Returns this message as an AT_LEAST_ONCE one for some groups, one bit each. */
@@ -37,7 +57,7 @@ public record StoredMessage(
         StoredHead kept =
                 new StoredHead(
                         head.queue(), head.id(), head.sentAt(), head.terms().atLeastOnce(), groups);
-        return new StoredMessage(kept, content, replaced, origin);
+        return new StoredMessage(kept, content, replaced, origin, mark);
     }
 
     /**

@@ -2,10 +2,12 @@ package io.mpreg.engine.queue.state;
 
 import io.mpreg.engine.queue.spi.DeadLetterCause;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -13,6 +15,10 @@ import org.jspecify.annotations.Nullable;
 public final class DeadLetters {
 
     private final Map<Key, Dead> letters = new LinkedHashMap<>(0);
+
+    /** The dead letters whose edits are being stored. */
+    final Set<Dead> editing = new HashSet<>(0);
+
     private final int limit;
     private long numbers;
 
@@ -33,16 +39,22 @@ public final class DeadLetters {
     }
 
     /** Removes a dead letter; returns false if it is already gone. */
-    public boolean remove(Dead dead) {
+    boolean remove(Dead dead) {
         return letters.remove(Key.of(dead.copy), dead);
+    }
+
+    /** Removes a dead letter for a redrive; returns false if it is gone, or is being edited. */
+    public boolean take(Dead dead) {
+        return !editing.contains(dead) && remove(dead);
     }
 
     /** Returns the dead letter of a copy; empty while a redrive or an edit has it. */
     Optional<Dead> of(Copy copy) {
-        return Optional.ofNullable(letters.get(Key.of(copy)));
+        return Optional.ofNullable(letters.get(Key.of(copy)))
+                .filter(dead -> !editing.contains(dead));
     }
 
-    /** Puts a dead letter back after a failed redrive, or an edit. */
+    /** Puts a dead letter back after a failed redrive. */
     public void restore(Dead dead) {
         letters.put(Key.of(dead.copy), dead);
     }
@@ -60,9 +72,9 @@ public final class DeadLetters {
         return letters.size();
     }
 
-    /** Returns all dead letters, in the order in which they were added or restored. */
+    /** Returns all dead letters, in the order of their arrival. */
     public List<Dead> all() {
-        return List.copyOf(letters.values());
+        return letters.values().stream().sorted(Comparator.comparingLong(Dead::number)).toList();
     }
 
     /**

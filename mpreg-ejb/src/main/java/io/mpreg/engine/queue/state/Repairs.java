@@ -1,5 +1,6 @@
 package io.mpreg.engine.queue.state;
 
+import io.mpreg.api.Ulid;
 import io.mpreg.engine.queue.dispatch.CopyPosition;
 import io.mpreg.engine.queue.spi.Failures;
 import io.mpreg.engine.queue.state.Copy.Event;
@@ -27,11 +28,11 @@ public final class Repairs {
         }
     }
 
-    /** The waiting copies and the dead letters of a message, withdrawn for an edit. */
+    /** The withdrawn copies and the dead letters of a message that is being edited. */
     public record Editing(Withdrawal waiting, List<DeadLetters.Dead> dead) {}
 
-    /** The state of a copy before its withdrawal, with the end of its delay. */
-    private record Former(State state, long due) {}
+    /** The state of a copy before its withdrawal, with the end and the number of its delay. */
+    private record Former(State state, long due, long number) {}
 
     private final QueueState state;
     private final CopyLifecycle copies;
@@ -116,7 +117,14 @@ public final class Repairs {
     private Copy withdrawOne(Copy seen) {
         boolean ready = seen.state == State.READY;
         Copy copy = ready ? state.groups.at(seen.group).ready.withdraw(seen) : seen;
-        withdrawn.put(copy, new Former(copy.state, ready ? 0 : copies.schedule.dueOf(copy)));
+        withdrawn.put(
+                copy,
+                ready
+                        ? new Former(copy.state, 0, 0)
+                        : new Former(
+                                copy.state,
+                                copies.schedule.dueOf(copy),
+                                copies.schedule.numberOf(copy)));
         copies.fire(copy, Event.WITHDRAW);
         return copy;
     }
@@ -148,6 +156,9 @@ public final class Repairs {
                         copy,
                         former.state == State.SCHEDULED ? Event.DELAY : Event.POSTPONE,
                         copies.notes.move(copy).isEmpty() ? former.due : Deadlines.NEVER);
+                if (former.state != State.READY) {
+                    copies.schedule.renumber(copy, former.number);
+                }
             }
         }
     }
@@ -163,11 +174,26 @@ public final class Repairs {
         }
     }
 
+    /** Returns the note of a move that begins now. */
+    public Failures.Move newMove(Withdrawal message, String target, Ulid id) {
+        Copy copy = message.first();
+        return new Failures.Move(
+                target,
+                id,
+                step.ageAt(copy, step.now()),
+                Objects.requireNonNull(withdrawn.get(copy)).state == State.SCHEDULED);
+    }
+
     /** Returns the move that a message has a note of. */
-    public Optional<Failures.Move> moveOf(Withdrawal message) {
-        return message.copies.stream()
+    public Optional<Failures.Move> moveOf(Copy seen) {
+        return copiesOf(seen).stream()
                 .flatMap(copy -> copies.notes.move(copy).stream())
                 .findFirst();
+    }
+
+    /** Returns the milliseconds since the move of a message began, at least 1. */
+    public long since(Copy copy, Failures.Move move) {
+        return Math.max(1, step.ageAt(copy, step.now()) - move.age());
     }
 
     /** Returns the copies that wait for the outcome of a move that nobody works on. */
@@ -183,7 +209,7 @@ public final class Repairs {
 
     /**
      * Withdraws a message for an edit. It is empty unless each copy waits or is a dead letter, and
-     * for a BROADCAST or QUORUM that is not dead.
+     * for a message with the note of a move or a BROADCAST or QUORUM that is not dead.
      */
     public Optional<Editing> beginEdit(Copy seen) {
         List<Copy> all = copiesOf(seen);
@@ -191,11 +217,12 @@ public final class Repairs {
         List<DeadLetters.Dead> dead =
                 all.stream().flatMap(copy -> copies.dead.of(copy).stream()).toList();
         if (all.isEmpty()
+                || moveOf(seen).isPresent()
                 || waiting.size() + dead.size() < all.size()
                 || (seen.terms.isDirected() && !waiting.isEmpty())) {
             return Optional.empty();
         }
-        dead.forEach(copies.dead::remove);
+        copies.dead.editing.addAll(dead);
         return Optional.of(new Editing(withdrawAll(waiting), dead));
     }
 
@@ -213,10 +240,7 @@ public final class Repairs {
             }
         }
         restore(message.waiting);
-        message.dead.forEach(
-                state.intake().isClosed()
-                        ? dead -> state.discardDead(dead.copy())
-                        : copies.dead::restore);
+        message.dead.forEach(copies.dead.editing::remove);
     }
 
     /** Returns the failures of an active copy as a store has to have them now. */
@@ -230,14 +254,6 @@ public final class Repairs {
             retryAge = Failures.RELEASED;
         }
         return copies.notes.stored(copy, copy.failed, retryAge);
-    }
-
-    /** Returns whether a withdrawn message still waits for the delay that it was sent with. */
-    public boolean keepsDelay(Withdrawal message) {
-        Copy copy = message.first();
-        return isBeforeItsTime(copy)
-                && (Objects.requireNonNull(withdrawn.get(copy)).state == State.SCHEDULED
-                        || (copy.failed == 0 && copies.notes.move(copy).isPresent()));
     }
 
     private boolean isBeforeItsTime(Copy copy) {

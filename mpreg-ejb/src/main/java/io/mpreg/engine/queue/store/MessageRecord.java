@@ -9,6 +9,7 @@ import io.mpreg.engine.queue.spi.ConsumerName;
 import io.mpreg.engine.queue.spi.DeliveryTerms;
 import io.mpreg.engine.queue.spi.MessageContent;
 import io.mpreg.engine.queue.spi.StoredHead;
+import io.mpreg.engine.queue.spi.StoredMark;
 import io.mpreg.engine.queue.spi.StoredMessage;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -39,6 +40,12 @@ final class MessageRecord {
      * under that name.
      */
     private static final int ROLES_VERIFIED = 16;
+
+    /**
+     * The header ends with a mark and its length, which earlier versions ignore. No member of a
+     * batch has one.
+     */
+    private static final int MARKED = 32;
 
     /** The id in two parts, the time of sending, and the groups. */
     private static final int FIXED = 4 * Long.BYTES;
@@ -84,6 +91,7 @@ final class MessageRecord {
                         | (content.headers().values().containsKey(Headers.ROLES)
                                 ? ROLES_VERIFIED
                                 : 0)
+                        | (message.mark().isPresent() ? MARKED : 0)
                         | (batch == 0 ? 0 : BATCHED));
         if (special) {
             terms(out, terms);
@@ -104,6 +112,10 @@ final class MessageRecord {
         Map<String, String> headers = content.headers().values();
         out.number(headers.size());
         headers.forEach((name, value) -> out.text(name).text(value));
+        if (message.mark().isPresent()) {
+            byte[] mark = MarkRecord.write(List.of(message.mark().get())).get(0);
+            out.sized(mark).bits64(mark.length);
+        }
         if (batch != 0) {
             out.bits64(batch);
         }
@@ -139,6 +151,13 @@ final class MessageRecord {
     static ParsedHead head(ByteBuffer header) {
         long last = header.getLong(header.limit() - Long.BYTES);
         return sized(new FieldReader(header), last);
+    }
+
+    /** Decodes the mark of a whole header that has one. */
+    static StoredMark mark(ByteBuffer header) {
+        int end = header.limit() - Long.BYTES;
+        int length = (int) header.getLong(end);
+        return MarkRecord.read(header.slice(end - length, length).order(header.order())).get(0);
     }
 
     static MessageContent content(ByteBuffer header, ByteBuffer body) {
@@ -214,7 +233,13 @@ final class MessageRecord {
         int group = replaces ? (int) in.number() : 0;
         List<Addressee> addressees = (flags & ADDRESSED) != 0 ? addressees(in) : List.of();
         StoredHead head = new StoredHead(queue, id, sentAt, terms, groups, addressees);
-        return new ParsedHead(head, size, sequence, group, (flags & BATCHED) == 0 ? 0 : last);
+        return new ParsedHead(
+                head,
+                size,
+                sequence,
+                group,
+                (flags & BATCHED) == 0 ? 0 : last,
+                (flags & MARKED) != 0);
     }
 
     private static DeliveryTerms special(FieldReader in) {
@@ -236,5 +261,6 @@ final class MessageRecord {
      * @param group the consumer group of that dead letter
      * @param batch the number of its batch; 0 if none
      */
-    record ParsedHead(StoredHead head, int size, long replaced, int group, long batch) {}
+    record ParsedHead(
+            StoredHead head, int size, long replaced, int group, long batch, boolean marked) {}
 }

@@ -6,6 +6,7 @@ import io.mpreg.api.queue.Durability;
 import io.mpreg.engine.journal.Journal;
 import io.mpreg.engine.journal.spi.JournalRecord;
 import io.mpreg.engine.journal.spi.ReplayListener;
+import io.mpreg.engine.journal.spi.SyncLevel;
 import io.mpreg.engine.queue.spi.QueueStore;
 import io.mpreg.engine.queue.spi.QueueStore.Progress;
 import io.mpreg.engine.queue.spi.QueueStore.Recovery;
@@ -15,17 +16,21 @@ import io.mpreg.engine.queue.spi.StoredMark;
 import io.mpreg.engine.queue.spi.StoredNote;
 import io.mpreg.engine.queue.spi.StoredQueue;
 import io.mpreg.engine.queue.spi.message.EditedContents;
+import java.lang.System.Logger;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 
 /** Collects the journal's records and passes them to recovery in order. Used by one thread. */
 final class QueueReplay implements ReplayListener {
+    private static final Logger LOG = System.getLogger(QueueReplay.class.getName());
 
     private final Map<Integer, Latest<StoredQueue>> queues = new HashMap<>();
     private final Map<Long, Latest<StoredCopies>> states = new HashMap<>();
@@ -37,6 +42,9 @@ final class QueueReplay implements ReplayListener {
     private final List<Long> superseded = new ArrayList<>();
     private final List<Note> notes = new ArrayList<>();
     private final StreamReplay streams = new StreamReplay();
+
+    /** The marks within the records of messages, by queue. */
+    private final Map<Integer, List<StoredMark>> carried = new TreeMap<>();
 
     /** The batches that a crash has left unfinished, by number. */
     private final Map<Long, Intent> intents = new HashMap<>();
@@ -54,6 +62,9 @@ final class QueueReplay implements ReplayListener {
                 MessageRecord.ParsedHead found = MessageRecord.head(entry.header());
                 messages.add(entry.sequence(), entry.position(), found);
                 latest = Math.max(latest, found.head().sentAt());
+                if (found.marked()) {
+                    remember(carried, MessageRecord.mark(entry.header()));
+                }
                 if (found.replaced() != 0) {
                     replaced.computeIfAbsent(found.replaced(), s -> new ArrayList<>())
                             .add(found.group());
@@ -94,9 +105,13 @@ final class QueueReplay implements ReplayListener {
         found.forEach(this::remember);
     }
 
-    /* The journal may have ten times the marks that a queue keeps, and a start has no more heap. */
     private void remember(StoredMark mark) {
-        List<StoredMark> ofQueue = marks.computeIfAbsent(mark.queue(), queue -> new ArrayList<>());
+        remember(marks, mark);
+    }
+
+    /* The journal may have ten times the marks that a queue keeps, and a start has no more heap. */
+    private static void remember(Map<Integer, List<StoredMark>> all, StoredMark mark) {
+        List<StoredMark> ofQueue = all.computeIfAbsent(mark.queue(), queue -> new ArrayList<>());
         ofQueue.add(mark);
         if (ofQueue.size() >= StoredMark.MAX_PER_QUEUE * 3 / 2) {
             keepLast(ofQueue);
@@ -153,6 +168,7 @@ final class QueueReplay implements ReplayListener {
                         });
         seriesRecords.values().forEach(recovery::mark);
         seriesRecords.forEach(work.marks.series::known);
+        carried.forEach((queue, some) -> completeMarks(work, queue, some, elapsed.now()));
         marks.values().forEach(QueueReplay::keepLast);
         marks.values().forEach(ofQueue -> ofQueue.forEach(recovery::mark));
         marks.clear();
@@ -192,6 +208,20 @@ final class QueueReplay implements ReplayListener {
         intents.values().forEach(intent -> supersede(intent.position));
         for (Long position : superseded) {
             work.discard(position);
+        }
+    }
+
+    /* A mark outlasts its message in a record of its own, which a crash may have prevented. */
+    private void completeMarks(OpenJournal work, int queue, List<StoredMark> some, long now) {
+        Set<StoredMark> missing = new LinkedHashSet<>(some);
+        missing.removeIf(mark -> mark.until() <= now);
+        marks.getOrDefault(queue, List.of()).forEach(missing::remove);
+        missing.forEach(this::remember);
+        try {
+            work.marks.write(List.copyOf(missing), SyncLevel.DISK);
+        } catch (MpregException full) {
+            // A full journal has to open. The messages still carry the marks.
+            LOG.log(Logger.Level.DEBUG, "the keys of moved messages are not stored", full);
         }
     }
 

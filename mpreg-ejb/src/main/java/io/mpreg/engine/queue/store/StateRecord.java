@@ -78,25 +78,28 @@ final class StateRecord {
                         out.number(group)
                                 .text(failures.error())
                                 .text(failures.move().map(Failures.Move::target));
-                        failures.move()
-                                .ifPresent(
-                                        move ->
-                                                out.bits64(move.id().high())
-                                                        .bits64(move.id().low()));
+                        failures.move().ifPresent(move -> move(out, move));
                     }
                 });
+    }
+
+    private static void move(FieldWriter out, Failures.Move move) {
+        out.bits64(move.id().high())
+                .bits64(move.id().low())
+                .number(move.age())
+                .bits8(move.delayed() ? 1 : 0);
+    }
+
+    private static Failures.Move move(FieldReader in, String target) {
+        return new Failures.Move(
+                target, new Ulid(in.bits64(), in.bits64()), in.number(), in.bits8() != 0);
     }
 
     private static void notes(FieldReader in, Map<Integer, Failures> failed) {
         while (in.hasMore()) {
             int group = (int) in.number();
             String error = in.text();
-            Optional<Failures.Move> move =
-                    in.optionalText()
-                            .map(
-                                    target ->
-                                            new Failures.Move(
-                                                    target, new Ulid(in.bits64(), in.bits64())));
+            Optional<Failures.Move> move = in.optionalText().map(target -> move(in, target));
             failed.computeIfPresent(
                     group,
                     (same, bare) -> new Failures(bare.count(), bare.retryAge(), error, move));

@@ -53,10 +53,24 @@ public final class CopySchedule<C> {
     }
 
     public void delay(C copy, long due) {
+        add(new Due<>(Math.min(due, ENDLESS), count++, copy, false));
+    }
 
-        Due<C> delay = new Due<>(Math.min(due, ENDLESS), count++, copy, false);
+    /** Gives the delay of a copy its former place among those with the same end. */
+    public void renumber(C copy, long number) {
+        long due = dueOf(copy);
+        cancel(copy);
+        add(new Due<>(due, number, copy, false));
+    }
+
+    /** Returns the number of the delay of a copy, which must have one. */
+    public long numberOf(C copy) {
+        return Objects.requireNonNull(byCopy.get(copy)).number;
+    }
+
+    private void add(Due<C> delay) {
         delays.add(delay);
-        byCopy.put(copy, delay);
+        byCopy.put(delay.copy, delay);
     }
 
     public void expire(C copy, long due) {

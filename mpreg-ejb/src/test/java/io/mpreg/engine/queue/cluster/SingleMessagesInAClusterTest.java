@@ -28,6 +28,8 @@ import java.util.concurrent.CompletionStage;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Repairs of a replicated queue outlast its leader, and a move between nodes doubles nothing. */
 class SingleMessagesInAClusterTest {
@@ -83,15 +85,20 @@ class SingleMessagesInAClusterTest {
     }
 
     @Test
-    void aRemovalThroughAFollowerAnEditAndAReleaseOutlastTheLeader() {
+    void aRemovalThroughAFollowerAnEditAndAReleaseOutlastAllReplicas() {
         List<Ulid> ids = send(3, Duration.ofDays(1));
         String follower = lab.follower();
         assertThat(lab.queues(follower).remove(QUEUE, ids.subList(0, 1)))
                 .isEqualTo(ids.subList(0, 1));
         atLeader().edit(QUEUE, ids.get(1), same -> same, Optional.of(Payload.json("11")));
         assertThat(atLeader().release(QUEUE, ids)).isEqualTo(ids.subList(1, 3));
-        lab.kill(lab.leader());
-        lab.advance(10_000);
+        // The replicas take snapshots, and start from them.
+        for (int i = 0; i < 20; i++) {
+            Ulid filler = lab.queues(follower).send(QUEUE, "x".repeat(4_000)).messageId();
+            lab.queues(follower).remove(QUEUE, List.of(filler));
+        }
+        List.of("a", "b", "c").forEach(lab::kill);
+        lab.start("a", "b", "c").awaitHealth();
 
         List<Integer> got = consume(follower, QUEUE);
         lab.advance(2_000);
@@ -118,5 +125,25 @@ class SingleMessagesInAClusterTest {
 
         assertThat(moved).isEqualTo(numbers(0, 64));
         assertThat(stayed).isEqualTo(numbers(64, 100));
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2})
+    void aMoveBetweenReplicatedQueuesDoublesNothingWhenTheLeaderOfBothDies(int millis) {
+        lab.queues("a").create(QueueSpec.builder("to").replicas(3).build());
+        lab.awaitHealth();
+        lab.lead(lab.queues("a").info("to").orElseThrow().leader().orElseThrow());
+        String other = lab.follower();
+        send(3, Duration.ZERO);
+        atLeader().move(QUEUE, MessageState.READY, RedriveSpec.all().to("to"), false).begin();
+        lab.advance(millis);
+        lab.kill(lab.leader());
+        lab.advance(10_000);
+
+        List<Integer> found = consume(other, "to");
+        List<Integer> stayed = consume(other, QUEUE);
+        lab.advance(500);
+        found.addAll(stayed);
+        assertThat(found).containsExactly(0, 1, 2);
     }
 }

@@ -21,7 +21,6 @@ import io.mpreg.engine.queue.spi.BrowsePosition;
 import io.mpreg.engine.queue.spi.ConsumerIdKind;
 import io.mpreg.engine.queue.spi.ConsumerName;
 import io.mpreg.engine.queue.spi.DeliveryTerms;
-import io.mpreg.engine.queue.spi.Failures;
 import io.mpreg.engine.queue.spi.MessageContent;
 import io.mpreg.engine.queue.spi.QueueStore;
 import io.mpreg.engine.queue.spi.StoredCopies;
@@ -271,7 +270,10 @@ final class RandomHistory {
         }
         if (outcome == 1) {
             state.repairs()
-                    .note(message, Optional.of(new Failures.Move("other", new Ulid(3, now))));
+                    .note(
+                            message,
+                            Optional.of(
+                                    state.repairs().newMove(message, "other", new Ulid(3, now))));
         }
         state.repairs().restore(message);
     }

@@ -146,6 +146,7 @@ public final class OrderedSender implements OrderedSends {
                 !send.moveKey().isEmpty(),
                 "",
                 send.moveKey(),
+                send.repeatAfterMs(),
                 false);
     }
 

@@ -30,6 +30,7 @@ record SendBatch(String queue, long epoch, long sequence, boolean parked, List<I
         private static final int REPEAT = 4;
         private static final int REDRIVE_KEY = 8;
         private static final int ADDITIONAL = 16;
+        private static final int REPEAT_AFTER = 32;
 
         /* Parked messages are stored in this form. */
         void write(BinaryWriter out) {
@@ -37,11 +38,15 @@ record SendBatch(String queue, long epoch, long sequence, boolean parked, List<I
                             (send.ownLife() ? OWN_LIFE : 0)
                                     | (send.resent() ? RESENT : 0)
                                     | (repeat ? REPEAT : 0)
+                                    | (send.repeatAfterMs() > 0 ? REPEAT_AFTER : 0)
                                     | (send.additional() ? ADDITIONAL : 0)
                                     | (send.redriveKey().isEmpty() ? 0 : REDRIVE_KEY))
                     .text(send.deadReason());
             if (!send.redriveKey().isEmpty()) {
                 out.text(send.redriveKey());
+            }
+            if (send.repeatAfterMs() > 0) {
+                out.number(send.repeatAfterMs());
             }
             OwnerCodec.putMessage(
                     out,
@@ -53,6 +58,7 @@ record SendBatch(String queue, long epoch, long sequence, boolean parked, List<I
             int flags = in.octet();
             String deadReason = in.text();
             String redriveKey = (flags & REDRIVE_KEY) == 0 ? "" : in.text();
+            long repeatAfterMs = (flags & REPEAT_AFTER) == 0 ? 0 : in.number();
             StoredMessage message = OwnerCodec.message(in, ahead);
             return new Item(
                     new QueueSend(
@@ -63,6 +69,7 @@ record SendBatch(String queue, long epoch, long sequence, boolean parked, List<I
                             (flags & RESENT) != 0,
                             deadReason,
                             redriveKey,
+                            repeatAfterMs,
                             (flags & ADDITIONAL) != 0),
                     (flags & REPEAT) != 0);
         }

@@ -35,6 +35,8 @@ public interface OrderedSends {
      * @param repeat true if an earlier attempt may have stored it
      * @param moveKey if not empty, it comes from another queue, and is a duplicate only of a send
      *     with this key
+     * @param repeatAfterMs the time since an attempt with that key whose outcome is unknown; 0 if
+     *     there was none
      */
     record Send(
             String queue,
@@ -44,7 +46,8 @@ public interface OrderedSends {
             boolean ownLife,
             @Nullable Permissions creator,
             boolean repeat,
-            String moveKey) {
+            String moveKey,
+            long repeatAfterMs) {
         /** Creates a send that comes from no other queue. */
         public Send(
                 String queue,
@@ -54,12 +57,13 @@ public interface OrderedSends {
                 boolean ownLife,
                 @Nullable Permissions creator,
                 boolean repeat) {
-            this(queue, id, content, terms, ownLife, creator, repeat, "");
+            this(queue, id, content, terms, ownLife, creator, repeat, "", 0);
         }
 
         /** Returns this send after an attempt that may have stored it. */
         public Send repeated() {
-            return new Send(queue, id, content, terms, ownLife, creator, true, moveKey);
+            return new Send(
+                    queue, id, content, terms, ownLife, creator, true, moveKey, repeatAfterMs);
         }
     }
 
