@@ -2140,7 +2140,7 @@ export class Mpreg {
     }
   }
 
-  /* A refused registration does not stop the others. One that the node cannot take yet is repeated. */
+  /* A refused registration does not stop the others. One that the node cannot take yet, or that a rule denies, is repeated. */
   async #restore() {
     const socket = this.#socket;
     const postponed = [];
@@ -2153,7 +2153,7 @@ export class Mpreg {
         if (this.#socket !== socket) {
           return true;
         }
-        if (failure.code === UNAVAILABLE || failure.code === TIMED_OUT) {
+        if (failure.code === UNAVAILABLE || failure.code === TIMED_OUT || (failure.code === FORBIDDEN && op !== "temporary.resume")) {
           if (!warned) {
             warned = true;
             console.warn(`MPREG: ${op} is not restored yet; the client keeps trying: ${failure.message}`);

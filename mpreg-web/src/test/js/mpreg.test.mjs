@@ -512,17 +512,17 @@ test("reads and writes the cache", async () => {
   mpreg.close();
 });
 
-test("repeats a registration that the node cannot take yet, on the same connection", async () => {
+test("repeats a registration that the node cannot take yet or denies, on the same connection", { timeout: 20_000 }, async (t) => {
   let refusals = 0;
   const it = node({
     subscribe: (frame, socket) =>
-      refusals-- > 0 ? socket.push({ op: "error", id: frame.id, code: "MPREG-1503", message: "not current" }) : {},
+      refusals-- > 0 ? socket.push({ op: "error", id: frame.id, code: refusals === 1 ? "MPREG-1403" : "MPREG-1503", message: "no" }) : {},
   });
   const mpreg = await it.connect();
   await mpreg.subscribe(["a"], () => {});
   refusals = 3;
   it.last().end(1006);
-  while (it.of("subscribe").length < 5) {
+  while (it.of("subscribe").length < 5 && !t.signal.aborted) {
     await tick();
   }
   assert.equal(it.sockets.length, 2);

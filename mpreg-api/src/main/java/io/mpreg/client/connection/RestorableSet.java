@@ -47,7 +47,7 @@ public final class RestorableSet {
 
     /**
      * Registers everything on a new link, and logs failures. Registrations that the node cannot
-     * take yet are repeated in the background.
+     * take yet, or that a rule denies, are repeated in the background.
      *
      * @param target the node, for the log
      * @param linked tests whether the link is still open
@@ -84,7 +84,9 @@ public final class RestorableSet {
 
         private boolean postpone(Restorable one, Throwable failure) {
             MpregException why = ClientFailures.unwrapped(failure);
-            if (why.code() != ErrorCode.UNAVAILABLE && why.code() != ErrorCode.TIMED_OUT) {
+            if (why.code() != ErrorCode.UNAVAILABLE
+                    && why.code() != ErrorCode.TIMED_OUT
+                    && why.code() != ErrorCode.FORBIDDEN) {
                 LOG.log(
                         System.Logger.Level.WARNING,
                         "{0} could not be restored at {1}: {2}",

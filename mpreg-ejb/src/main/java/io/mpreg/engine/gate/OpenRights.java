@@ -5,17 +5,19 @@ import io.mpreg.api.MpregException;
 import io.mpreg.wire.text.LogText;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The things that were authorized once and stay open, such as subscriptions and consumers. A review
- * repeats their checks, and ends those that fail.
+ * repeats their checks, and ends those that fail. It also resumes the things that wait for a right.
  *
  * <p><b>Bounds.</b> One entry for each open thing, whose own system limits their number.
  *
@@ -35,16 +37,44 @@ public final class OpenRights {
         reviewLater = action;
     }
 
+    /** Watches for the loss of a right. */
     Watch add(Runnable check, Consumer<MpregException> end) {
-        Watch watch = new Watch(check, end);
+        return add(
+                () ->
+                        refusal(check)
+                                .map(
+                                        why ->
+                                                () -> {
+                                                    revoked.increment();
+                                                    end.accept(why);
+                                                }));
+    }
+
+    private Watch add(Supplier<Optional<Runnable>> due) {
+        Watch watch = new Watch(due);
         open.add(watch);
         watch.confirm();
         return watch;
     }
 
+    /** Watches for the return of a right. */
+    Watch await(Runnable check, Runnable resume) {
+        return add(() -> refusal(check).isEmpty() ? Optional.of(resume) : Optional.empty());
+    }
+
+    /** Runs a check, and returns its denial. */
+    public static Optional<MpregException> refusal(Runnable check) {
+        try {
+            check.run();
+            return Optional.empty();
+        } catch (MpregAccessException e) {
+            return Optional.of(e);
+        }
+    }
+
     /** Returns a watch that is never reviewed. */
     Watch none() {
-        return new Watch(() -> {}, why -> {});
+        return new Watch(Optional::empty);
     }
 
     /**
@@ -56,10 +86,15 @@ public final class OpenRights {
     public synchronized CompletableFuture<Void> review(Executor workers) {
         List<CompletableFuture<Void>> ends = new ArrayList<>();
         for (Watch watch : open) {
-            MpregException why = watch.ending == null ? watch.refusal() : null;
-            if (why != null) {
-                revoked.increment();
-                watch.ending = CompletableFuture.runAsync(() -> watch.end(why), workers);
+            if (watch.ending == null) {
+                watch.ending =
+                        watch.due
+                                .get()
+                                .map(
+                                        action ->
+                                                CompletableFuture.runAsync(
+                                                        () -> watch.end(action), workers))
+                                .orElse(null);
             }
             if (watch.ending != null) {
                 ends.add(watch.ending);
@@ -80,15 +115,14 @@ public final class OpenRights {
 
     /** The entry of one open thing, which closes it at its end. */
     public final class Watch {
-        private final Runnable check;
-        private final Consumer<MpregException> end;
+        /** Returns the action that the present rules call for, which ends the watch. */
+        private final Supplier<Optional<Runnable>> due;
 
         // Guarded by the lock of the reviews.
         private @Nullable CompletableFuture<Void> ending;
 
-        private Watch(Runnable check, Consumer<MpregException> end) {
-            this.check = check;
-            this.end = end;
+        private Watch(Supplier<Optional<Runnable>> due) {
+            this.due = due;
         }
 
         /**
@@ -96,27 +130,18 @@ public final class OpenRights {
          * and now has missed that.
          */
         public void confirm() {
-            if (refusal() != null) {
+            if (due.get().isPresent()) {
                 reviewLater.run();
             }
         }
 
-        private @Nullable MpregException refusal() {
+        private void end(Runnable action) {
             try {
-                check.run();
-                return null;
-            } catch (MpregAccessException e) {
-                return e;
-            }
-        }
-
-        private void end(MpregException why) {
-            try {
-                end.accept(why);
+                action.run();
             } catch (RuntimeException e) {
                 LOG.log(
                         System.Logger.Level.WARNING,
-                        "something that has lost its right did not end in order",
+                        "a subscription, consumer or function failed to follow a change of the rules",
                         LogText.of(e));
             } finally {
                 close();

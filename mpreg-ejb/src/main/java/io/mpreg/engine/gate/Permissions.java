@@ -166,6 +166,11 @@ public final class Permissions {
         };
     }
 
+    /** Runs an action once, on a worker, when the rules let a failed {@link #watch} pass again. */
+    public OpenRights.Watch awaitRight(Runnable check, Runnable resume) {
+        return policy.open().await(check, resume);
+    }
+
     /** Has a connection ended when its user is blocked. */
     public OpenRights.Watch watchConnection(Consumer<MpregException> end) {
         return caller.origin() == Caller.Origin.REMOTE && !caller.principal().isEmpty()

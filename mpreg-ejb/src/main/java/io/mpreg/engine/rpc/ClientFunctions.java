@@ -8,7 +8,6 @@ import io.mpreg.api.rpc.FunctionSpec;
 import io.mpreg.engine.gate.Action;
 import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.gate.ClientContext;
-import io.mpreg.engine.gate.OpenRights;
 import io.mpreg.engine.gate.Permissions;
 import io.mpreg.engine.rpc.cluster.FunctionCatalog;
 import io.mpreg.engine.rpc.provider.FunctionDescriptor;
@@ -23,7 +22,6 @@ import io.mpreg.wire.name.Version;
 import io.mpreg.wire.text.LogText;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -89,6 +87,14 @@ final class ClientFunctions {
 
     Registration register(
             FunctionSpec spec, FunctionHandler handler, Consumer<MpregException> revoked) {
+        return WatchedFunction.open(
+                owner.permissions(),
+                () -> authorize(spec),
+                () -> provide(spec, handler),
+                why -> revoked.accept(withdrawn(spec, why)));
+    }
+
+    private Registration provide(FunctionSpec spec, FunctionHandler handler) {
         if (requests.isClosed()) {
             throw OpenRequests.stopping();
         }
@@ -137,13 +143,6 @@ final class ClientFunctions {
             registered.close();
             throw OpenRequests.stopping();
         }
-        registered.watch =
-                permissions.watch(
-                        () -> authorize(spec),
-                        why -> {
-                            registered.close();
-                            revoked.accept(withdrawn(spec, why));
-                        });
         return registered;
     }
 
@@ -152,7 +151,6 @@ final class ClientFunctions {
         private final Provider provider;
         private final Provided entry;
         private @Nullable Runnable closeTrigger;
-        private volatile OpenRights.@Nullable Watch watch;
         private final AtomicBoolean closed = new AtomicBoolean();
 
         Registered(Provider provider, Provided entry) {
@@ -179,7 +177,6 @@ final class ClientFunctions {
         @Override
         public void close() {
             if (closed.compareAndSet(false, true)) {
-                Optional.ofNullable(watch).ifPresent(OpenRights.Watch::close);
                 updateTrigger();
                 if (catalog == null) {
                     providers.remove(provider);

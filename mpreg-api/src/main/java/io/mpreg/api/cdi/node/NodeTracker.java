@@ -160,8 +160,10 @@ public final class NodeTracker implements AutoCloseable {
 
     /**
      * Registers in the background as soon as there is a node, and with every node that replaces it.
+     * Nobody holds a handle of these registrations, so one that a rule ends is retried too.
      */
     public void registerLater(List<? extends TrackedRegistration<?>> more) {
+        more.forEach(tracked -> tracked.whenDenied(registrations::retryLater));
         more.forEach(registrations::add);
         execute(this::refresh);
     }

@@ -7,6 +7,7 @@ import io.mpreg.api.Registration;
 import io.mpreg.api.queue.Consumer;
 import io.mpreg.api.queue.pull.PullConsumer;
 import io.mpreg.api.topic.Subscription;
+import io.mpreg.concurrent.Futures;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -34,6 +35,11 @@ public final class TrackedRegistration<R extends Registration> {
     private final AtomicBoolean open = new AtomicBoolean(true);
     private volatile @Nullable Registered<R> registered;
     private volatile boolean abandoned;
+    private volatile @Nullable Runnable retry;
+
+    /** The last registration that has lost its right. */
+    private volatile @Nullable R denied;
+
     private final CompletableFuture<Void> ended = new CompletableFuture<>();
 
     /**
@@ -85,9 +91,16 @@ public final class TrackedRegistration<R extends Registration> {
         return open.get();
     }
 
+    /**
+     * Keeps the registration open when a rule ends it, and sets the action that has it made again.
+     */
+    void whenDenied(Runnable action) {
+        retry = action;
+    }
+
     boolean isAt(AttachedNode node) {
         Registered<R> now = registered;
-        return now != null && now.at().isSame(node);
+        return now != null && now.at().isSame(node) && now.registration() != denied;
     }
 
     public String id() {
@@ -147,10 +160,21 @@ public final class TrackedRegistration<R extends Registration> {
      */
     private void endedAt(R made, @Nullable Throwable failure) {
         Registered<R> now = registered;
-        if (failure != null
-                && now != null
-                && now.registration() == made
-                && open.compareAndSet(true, false)) {
+        if (failure == null || now == null || now.registration() != made) {
+            return;
+        }
+        Runnable again = retry;
+        if (again != null
+                && Futures.unwrap(failure) instanceof MpregException why
+                && why.code() == ErrorCode.FORBIDDEN) {
+            LOG.log(
+                    System.Logger.Level.WARNING,
+                    "{0} waits for its right to return: {1}",
+                    description,
+                    why.getMessage());
+            denied = made;
+            again.run();
+        } else if (open.compareAndSet(true, false)) {
             LOG.log(
                     System.Logger.Level.WARNING,
                     "{0} has ended: {1}",

@@ -76,7 +76,14 @@ final class TrackedRegistrations {
         }
         if (complete) {
             waiting.set(false);
-        } else if (!closed && retrying.compareAndSet(false, true)) {
+        } else {
+            retryLater();
+        }
+    }
+
+    /** Schedules the next attempt, unless one is scheduled already. */
+    void retryLater() {
+        if (!closed && retrying.compareAndSet(false, true)) {
             Duration delay = retry;
             Duration twice = delay.multipliedBy(2);
             retry = twice.compareTo(MAX_RETRY) > 0 ? MAX_RETRY : twice;

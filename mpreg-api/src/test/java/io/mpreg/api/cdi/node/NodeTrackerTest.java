@@ -12,7 +12,9 @@ import io.mpreg.api.cdi.config.ApplicationSettings;
 import io.mpreg.api.cdi.config.IdentitySettings;
 import io.mpreg.api.cdi.config.TransactionSettings;
 import io.mpreg.api.cdi.fake.MemoryNode;
+import io.mpreg.api.cdi.fake.Partial;
 import io.mpreg.api.codec.Codecs;
+import io.mpreg.api.queue.Consumer;
 import io.mpreg.api.rpc.FunctionSpec;
 import io.mpreg.client.ClientThreads;
 import java.time.Duration;
@@ -22,6 +24,8 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterEach;
@@ -239,6 +243,48 @@ class NodeTrackerTest {
             assertThat(here.registered()).containsExactly("function right");
             assertThat(threads.later).isEmpty();
             assertThat(asked).hasSize(1);
+        }
+    }
+
+    /** The methods of a consumer that its tracking needs. */
+    @SuppressWarnings("UnusedMethod") // called by reflection through Partial
+    private record Ending(String id, CompletionStage<Void> ended) {
+        void close() {}
+    }
+
+    @Test
+    void anAnnotatedConsumerReturnsWithItsRightButNotAfterADisconnection() {
+        MpregException denial = MpregException.of(ErrorCode.FORBIDDEN, "a rule forbids it");
+        AtomicBoolean denied = new AtomicBoolean();
+        Deque<CompletableFuture<Void>> made = new ArrayDeque<>();
+        TrackedRegistration<Consumer> consumer =
+                new TrackedRegistration<>(
+                        "consumer",
+                        (client, id) -> {
+                            if (denied.get()) {
+                                throw denial;
+                            }
+                            made.add(new CompletableFuture<>());
+                            return Partial.of(
+                                    Consumer.class, new Ending("c", made.getLast().copy()));
+                        });
+        MemoryNode here = MemoryNode.published("here");
+        try (here) {
+            node.registerLater(List.of(consumer));
+            threads.runAll();
+            denied.set(true);
+            made.getLast().completeExceptionally(denial);
+            threads.passTime();
+            assertThat(made).hasSize(1);
+
+            denied.set(false);
+            threads.passTime();
+            assertThat(made).hasSize(2);
+
+            made.getLast()
+                    .completeExceptionally(MpregException.of(ErrorCode.CONFLICT, "disconnected"));
+            threads.passTime();
+            assertThat(made).hasSize(2);
         }
     }
 }

@@ -16,7 +16,8 @@ public interface SessionRpc extends RpcClient {
     /**
      * Registers a function; other nodes can call it once {@link #announced} completes.
      *
-     * @param revoked gets the denial if a change of the rules withdraws the function
+     * @param revoked gets the denial if a change of the rules withdraws the function, which returns
+     *     with its right
      */
     Registration registerHere(
             FunctionSpec spec, FunctionHandler handler, Consumer<MpregException> revoked);
