@@ -25,7 +25,13 @@ public final class AuditLog {
                                 field ->
                                         !Set.of("payload", "headers", "commands", "file", "base64")
                                                 .contains(field.getKey()))
-                        .map(field -> " " + field.getKey() + "='" + LogText.of(shown(field)) + "'")
+                        .map(
+                                field ->
+                                        " "
+                                                + field.getKey()
+                                                + "='"
+                                                + LogText.message(shown(field))
+                                                + "'")
                         .collect(Collectors.joining());
         LOG.log(
                 Level.INFO,

@@ -18,10 +18,10 @@ import io.mpreg.wire.form.FieldTypes;
 import io.mpreg.wire.form.Form;
 import io.mpreg.wire.form.Nothing;
 import io.mpreg.wire.form.Operation;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /** Operations that list and end sessions, and show the rules. */
 public final class SecurityOperations {
@@ -75,30 +75,19 @@ public final class SecurityOperations {
 
     private static Rules rules(Permissions caller, Map<String, Action> actions) {
         AccessSettings settings = caller.settings();
-        List<PermissionRule> stored = caller.storedRules();
+        List<Rule> rules = new ArrayList<>();
+        for (PermissionRule rule : settings.rules()) {
+            rules.add(rule(settings, rule, actions, Optional.empty()));
+        }
+        for (PermissionRule rule : caller.storedRules()) {
+            rules.add(rule(settings, rule, actions, Optional.of("registry")));
+        }
         PublicPage page = settings.page();
         return new Rules(
                 settings.secured(),
                 settings.denyByDefault() ? "deny" : "roles",
                 List.copyOf(settings.roles()),
-                Stream.concat(
-                                settings.rules().stream()
-                                        .map(
-                                                rule ->
-                                                        rule(
-                                                                settings,
-                                                                rule,
-                                                                actions,
-                                                                Optional.empty())),
-                                stored.stream()
-                                        .map(
-                                                rule ->
-                                                        rule(
-                                                                settings,
-                                                                rule,
-                                                                actions,
-                                                                Optional.of("registry"))))
-                        .toList(),
+                rules,
                 new Page(
                         texts(page.members()),
                         texts(page.subscribe()),

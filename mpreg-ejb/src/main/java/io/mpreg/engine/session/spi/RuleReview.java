@@ -20,6 +20,15 @@ public final class RuleReview {
     private static final Subject EVERYONE = new Subject(Subject.Kind.EVERYONE, "");
     private static final Subject PAGES = new Subject(Subject.Kind.ROLE, RoleNames.PUBLIC_PAGE);
 
+    /** The names of {@link Action#TRANSPORT} that are no operations of the protocol. */
+    private static final List<String> REST_TASKS =
+            List.of(
+                    Permissions.CHANGE,
+                    ClusterForms.DRAIN,
+                    "backup.create",
+                    "backup.restore",
+                    "outbox.retry");
+
     private RuleReview() {}
 
     /**
@@ -107,7 +116,7 @@ public final class RuleReview {
                 action == Action.MONITOR
                         ? Stream.of(Permissions.OTHERS)
                         : Stream.concat(
-                                Stream.of(Permissions.CHANGE, ClusterForms.DRAIN),
+                                REST_TASKS.stream(),
                                 Stream.of("list", "get", "commit", "rollback")
                                         .map("transaction."::concat));
         return Stream.concat(
