@@ -32,7 +32,7 @@ const putRule = (verb, known) =>
 /** The button that limits a user; it asks for the name if none is given. */
 export const limitUser = (user) =>
   action("Limit", {
-    question: `Each node refuses the requests of ${user ?? "the user"} beyond this rate, until further notice.`,
+    question: `The cluster refuses the requests of ${user ?? "the user"} beyond this rate, until further notice.`,
     fields: [
       !user && field("User", "user", required),
       field("Requests a second", "perSecond", { ...required, type: "number", min: 1 }),

@@ -5,7 +5,6 @@ import io.mpreg.api.MpregException;
 import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.gate.Gate;
 import io.mpreg.engine.gate.Permissions;
-import io.mpreg.engine.gate.RoleNames;
 import io.mpreg.engine.session.Session;
 import io.mpreg.engine.session.Sessions;
 import io.mpreg.engine.session.spi.Dialect;
@@ -20,7 +19,6 @@ import jakarta.enterprise.context.ApplicationScoped;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,15 +33,10 @@ public class SessionAcceptor implements SessionPort {
     private volatile SocketSettings settings = SocketSettings.defaults();
     private volatile @Nullable Sessions sessions;
     private volatile @Nullable Gate gate;
-    private volatile Set<String> listedRoles = Set.of();
 
     /** Starts accepting connections. */
     public void open(Sessions to, SocketSettings how, Gate by) {
         gate = by;
-        listedRoles =
-                by.configured().roles().stream()
-                        .filter(role -> !RoleNames.ALL.contains(role))
-                        .collect(Collectors.toUnmodifiableSet());
         settings = how;
         sessions = to;
     }
@@ -92,7 +85,7 @@ public class SessionAcceptor implements SessionPort {
 
     @Override
     public Set<String> listedRoles() {
-        return listedRoles;
+        return Optional.ofNullable(gate).map(Gate::listedRoles).orElse(Set.of());
     }
 
     @Override

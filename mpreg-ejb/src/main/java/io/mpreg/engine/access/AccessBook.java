@@ -3,13 +3,19 @@ package io.mpreg.engine.access;
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.engine.access.AccessEntry.Kind;
+import io.mpreg.engine.gate.AccessSettings;
+import io.mpreg.engine.gate.Action;
 import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.gate.PermissionRule;
+import io.mpreg.engine.gate.RoleNames;
 import io.mpreg.engine.gate.StoredAccess;
+import io.mpreg.engine.gate.Subject;
 import io.mpreg.engine.registry.spi.Definition;
 import io.mpreg.engine.registry.spi.DefinitionKind;
+import io.mpreg.engine.topic.TopicPattern;
 import io.mpreg.wire.form.Form;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -28,11 +34,7 @@ import java.util.stream.Stream;
 record AccessBook(List<AccessEntry> entries) {
     static final String KEY = "rules";
 
-    /** The kind of the definition. Of two entries that were made apart, the later one stays. */
-    static final DefinitionKind KIND =
-            new DefinitionKind(
-                    "access",
-                    (present, arriving) -> of(present).mergedWith(of(arriving).entries).toBytes());
+    static final DefinitionKind KIND = new DefinitionKind("access", AccessBook::merge);
 
     /** The limit of rules, of limits and of blocks. */
     static final int MAX_ENTRIES = 1_000;
@@ -55,6 +57,37 @@ record AccessBook(List<AccessEntry> entries) {
 
     private static AccessBook of(Definition stored) {
         return FORM.fromBytes(stored.value());
+    }
+
+    /* Of two changes of one book the later one stays. Books without a common id have no common past. */
+    private static byte[] merge(Definition present, Definition arriving) {
+        AccessBook book = of(present);
+        List<AccessEntry> others = of(arriving).entries;
+        return book.mergedWith(
+                        Collections.disjoint(present.ids(), arriving.ids())
+                                ? book.adopted(others)
+                                : others)
+                .toBytes();
+    }
+
+    /**
+     * Returns the entries of an unrelated book in a form that only adds to this one, since their
+     * authors have never seen it. The winner of a shared key gets the later time, so that it also
+     * wins if the merge is repeated.
+     */
+    private List<AccessEntry> adopted(List<AccessEntry> foreign) {
+        Map<String, AccessEntry> own =
+                entries.stream().collect(Collectors.toMap(AccessEntry::key, entry -> entry));
+        return foreign.stream()
+                .map(
+                        other -> {
+                            AccessEntry mine = own.get(other.key());
+                            if (mine == null) {
+                                return other;
+                            }
+                            return mine.removed() ? other.laterThan(mine) : mine.laterThan(other);
+                        })
+                .toList();
     }
 
     byte[] toBytes() {
@@ -127,9 +160,18 @@ record AccessBook(List<AccessEntry> entries) {
     }
 
     /** Returns the book as the gate takes it. */
-    StoredAccess access(List<String> roles) {
+    StoredAccess access(AccessSettings configured) {
         return new StoredAccess(
-                living(Kind.RULE).flatMap(entry -> rule(entry, roles).stream()).toList(),
+                living(Kind.RULE)
+                        .map(
+                                entry ->
+                                        rule(entry, configured.roles())
+                                                .orElseGet(
+                                                        () ->
+                                                                denialOfAll(
+                                                                        entry.name(),
+                                                                        configured.secured())))
+                        .toList(),
                 living(Kind.LIMIT)
                         .collect(
                                 Collectors.toMap(
@@ -138,6 +180,26 @@ record AccessBook(List<AccessEntry> entries) {
                 living(Kind.BLOCK)
                         .map(entry -> Caller.folded(entry.name()))
                         .collect(Collectors.toSet()));
+    }
+
+    /**
+     * Returns the substitute for an unreadable rule. That rule may restrict anything, even if it
+     * allows, so only the rights to remove it remain.
+     */
+    private static PermissionRule denialOfAll(String name, boolean secured) {
+        return new PermissionRule(
+                name,
+                false,
+                Stream.of(Action.values())
+                        .filter(
+                                action ->
+                                        secured
+                                                || (action != Action.MONITOR
+                                                        && action != Action.TRANSPORT))
+                        .toList(),
+                List.of(TopicPattern.of("#")),
+                List.of(new Subject(Subject.Kind.EVERYONE, "")),
+                List.of(new Subject(Subject.Kind.ROLE, RoleNames.ADMIN)));
     }
 
     /** Reads a stored rule; empty if it is in the grammar of a later release. */

@@ -49,4 +49,8 @@ public record AccessEntry(
     AccessEntry madeBy(String user, long time) {
         return new AccessEntry(kind, name, text, perSecond, user, time, removed);
     }
+
+    AccessEntry laterThan(AccessEntry other) {
+        return madeBy(by, Math.max(changed, other.changed + 1));
+    }
 }

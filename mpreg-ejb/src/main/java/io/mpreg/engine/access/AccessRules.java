@@ -8,7 +8,6 @@ import io.mpreg.engine.gate.Gate;
 import io.mpreg.engine.gate.Permissions;
 import io.mpreg.engine.registry.spi.Definition;
 import io.mpreg.engine.registry.spi.Registry;
-import io.mpreg.engine.registry.spi.SharedRegistry;
 import io.mpreg.engine.time.Clock;
 import io.mpreg.engine.time.Platform;
 import java.util.List;
@@ -26,7 +25,7 @@ import java.util.stream.Stream;
  * <p><b>Failure.</b> A refused change changes nothing. An error about one rule has its name in the
  * detail {@code rule}.
  *
- * <p><b>Threads.</b> Thread-safe. A change blocks until it is in force on all nodes.
+ * <p><b>Threads.</b> Thread-safe. A change blocks until it is in force on all nodes that answer.
  */
 public final class AccessRules implements AutoCloseable {
     /** The name on which {@link Action#MONITOR} shows the rules, limits and blocks. */
@@ -51,6 +50,7 @@ public final class AccessRules implements AutoCloseable {
 
     /** Puts the stored rules in force. Call it before the systems open and the cluster starts. */
     public AccessRules(Gate gate, Registry registry, Questions questions, Platform platform) {
+
         this.gate = gate;
         this.registry = registry;
         this.clock = platform.clock();
@@ -133,7 +133,7 @@ public final class AccessRules implements AutoCloseable {
         return found(outcome, "rule", rule);
     }
 
-    /** Limits the requests that a user makes on each node, over connections and REST. */
+    /** Limits the requests that a user makes on all nodes together, over connections and REST. */
     public Outcome limit(Permissions by, String user, long perSecond, String reason) {
         if (perSecond < 1 || perSecond > ChangeCheck.MAX_RATE) {
             throw MpregRequestException.field(
@@ -177,19 +177,13 @@ public final class AccessRules implements AutoCloseable {
                                 .or(() -> present.map(Definition::value));
         Registry.Update update =
                 registry.await(registry.update(AccessBook.KIND, AccessBook.KEY, edit));
-        Set<String> known =
-                AccessBook.of(update.before())
-                        .living()
-                        .map(AccessEntry::key)
-                        .collect(Collectors.toSet());
+        AccessBook before = AccessBook.of(update.before());
+        Set<String> known = before.living().map(AccessEntry::key).collect(Collectors.toSet());
         return new Outcome(
                 update.changed(),
                 wanted.stream().anyMatch(entry -> !entry.removed() && !known.contains(entry.key())),
-                registry instanceof SharedRegistry
-                        && registry.find(AccessBook.KIND, AccessBook.KEY)
-                                .filter(Definition::isProvisional)
-                                .isPresent(),
-                enforcement.settle());
+                enforcement.isProvisional(),
+                enforcement.settle(before.changed() + (update.changed() ? 1 : 0)));
     }
 
     /** Returns the book after a change that has passed all checks; empty if it stays. */

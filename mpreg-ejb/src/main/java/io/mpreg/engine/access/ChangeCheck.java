@@ -147,9 +147,9 @@ record ChangeCheck(Gate gate, Permissions by) {
                 .map(AccessEntry::kind)
                 .distinct()
                 .forEach(to::checkSize);
-        List<String> roles = gate.configured().roles();
-        StoredAccess before = from.access(roles);
-        StoredAccess after = to.access(roles);
+
+        StoredAccess before = from.access(gate.configured());
+        StoredAccess after = to.access(gate.configured());
         Caller caller = by.caller();
         // The caller was authorized by this node's rules, which another change may have overtaken.
         if (!gate.configured().exempts(caller) && !mayChange(gate.preview(before, caller))) {
@@ -178,7 +178,7 @@ record ChangeCheck(Gate gate, Permissions by) {
             Caller caller,
             String who,
             List<AccessEntry> changes) {
-        if (administers(before, caller) && !administers(after, caller)) {
+        if (loses(caller, before, after)) {
             Optional<String> rule = culprit(after, caller, changes);
             throw lockout(
                     rule.map(name -> "rule '" + name + "'").orElse("it")
@@ -196,9 +196,13 @@ record ChangeCheck(Gate gate, Permissions by) {
         }
     }
 
-    private boolean administers(StoredAccess stored, Caller caller) {
-        Permissions rights = gate.preview(stored, caller);
-        return mayChange(rights) && rights.allows(Action.MONITOR, AccessRules.LIST);
+    /* Each right counts by itself, because a caller can change rules without listing them. */
+    private boolean loses(Caller caller, StoredAccess before, StoredAccess after) {
+        Permissions had = gate.preview(before, caller);
+        Permissions has = gate.preview(after, caller);
+        return (mayChange(had) && !mayChange(has))
+                || (had.allows(Action.MONITOR, AccessRules.LIST)
+                        && !has.allows(Action.MONITOR, AccessRules.LIST));
     }
 
     /** Returns a changed rule that locks a caller out by itself. */
@@ -212,9 +216,10 @@ record ChangeCheck(Gate gate, Permissions by) {
                 .filter(rule -> changed.contains(rule.name()))
                 .filter(
                         rule ->
-                                !administers(
-                                        new StoredAccess(List.of(rule), Map.of(), Set.of()),
-                                        caller))
+                                loses(
+                                        caller,
+                                        StoredAccess.NONE,
+                                        new StoredAccess(List.of(rule), Map.of(), Set.of())))
                 .map(PermissionRule::name)
                 .findFirst();
     }

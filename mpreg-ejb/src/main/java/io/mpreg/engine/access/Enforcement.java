@@ -7,12 +7,14 @@ import io.mpreg.engine.cluster.spi.MemberAnswers;
 import io.mpreg.engine.cluster.spi.MemberQuestion;
 import io.mpreg.engine.gate.Gate;
 import io.mpreg.engine.gate.StoredAccess;
+import io.mpreg.engine.registry.spi.Definition;
 import io.mpreg.engine.registry.spi.Registry;
 import io.mpreg.engine.registry.spi.SharedRegistry;
 import io.mpreg.engine.time.Platform;
 import io.mpreg.engine.time.Scheduler;
 import io.mpreg.engine.time.Timers;
 import io.mpreg.wire.form.FieldTypes;
+import io.mpreg.wire.text.LogText;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -47,15 +49,18 @@ final class Enforcement implements AutoCloseable {
     private final Registry registry;
     private final Questions questions;
     private final Scheduler workers;
+    private final SharedRates rates;
     private final Runnable reviewLater;
     private volatile AccessBook book = AccessBook.of(Optional.empty());
     private volatile boolean closed;
 
     Enforcement(Gate gate, Registry registry, Questions questions, Platform platform) {
+
         this.gate = gate;
         this.registry = registry;
         this.questions = questions;
         this.workers = new Scheduler(platform.workers(), platform, () -> closed);
+        this.rates = new SharedRates(gate, questions, workers);
         this.reviewLater =
                 workers.loop()
                         .coalescing(
@@ -64,9 +69,14 @@ final class Enforcement implements AutoCloseable {
                                 });
         gate.openRights().whenDue(reviewLater);
         if (registry instanceof SharedRegistry shared) {
-            gate.awaitRulesWhile(shared::isStarting);
+            // A node without a copy has no rules to fall back on, however long it has waited.
+            boolean fresh = shared.isFresh();
+            gate.awaitRulesWhile(() -> shared.isStarting() || (fresh && !shared.isReady()));
         }
-        questions.answerLater(SETTLE, workers, (from, time) -> settleHere(time));
+        questions.answerLater(
+                SETTLE,
+                workers,
+                (from, time) -> settleHere(time).thenApply(done -> done && !isProvisional()));
         registry.watch(AccessBook.KIND, key -> changed());
     }
 
@@ -75,14 +85,41 @@ final class Enforcement implements AutoCloseable {
         return book;
     }
 
+    /** Returns whether the book has changes that the other nodes lack, and may lack theirs. */
+    boolean isProvisional() {
+        return registry instanceof SharedRegistry
+                && registry.find(AccessBook.KIND, AccessBook.KEY)
+                        .filter(Definition::isProvisional)
+                        .isPresent();
+    }
+
+    /* An unreadable book counts as one more unreadable rule. */
+    private AccessBook read() {
+        try {
+            return AccessBook.of(registry.find(AccessBook.KIND, AccessBook.KEY));
+        } catch (RuntimeException e) {
+            LOG.log(
+                    System.Logger.Level.ERROR,
+                    "MPREG-1500: the stored rules have an unknown format",
+                    LogText.of(e));
+            return book.with(
+                    List.of(AccessEntry.of(AccessEntry.Kind.RULE, "(unknown format)", "", 0)),
+                    "",
+                    0);
+        }
+    }
+
     private void changed() {
-        AccessBook next = AccessBook.of(registry.find(AccessBook.KIND, AccessBook.KEY));
+        AccessBook next = read();
         if (next.equals(book)) {
             return;
         }
-        StoredAccess stored = next.access(gate.configured().roles());
+        StoredAccess stored = next.access(gate.configured());
         gate.enforce(stored);
         book = next;
+        if (registry instanceof SharedRegistry) {
+            rates.watch();
+        }
         if (gate.openRights().size() > 0) {
             reviewLater.run();
         }
@@ -92,19 +129,29 @@ final class Enforcement implements AutoCloseable {
                 stored.rules().size(),
                 stored.rates().size(),
                 stored.blocked().size());
-        if (stored.rules().size() < next.living(AccessEntry.Kind.RULE).count()) {
+        List<String> unreadable =
+                next.living(AccessEntry.Kind.RULE)
+                        .filter(
+                                entry ->
+                                        AccessBook.rule(entry, gate.configured().roles()).isEmpty())
+                        .map(AccessEntry::name)
+                        .toList();
+        if (!unreadable.isEmpty()) {
             LOG.log(
-                    System.Logger.Level.WARNING,
-                    "this node cannot read some stored rules, and ignores them; 'mpreg rule ls' names them. Upgrade the node");
+                    System.Logger.Level.ERROR,
+                    "MPREG-1403: this node cannot read the stored rules {0}, so it serves only administrators; upgrade the node, or remove them",
+                    LogText.of(unreadable.toString()));
         }
     }
 
     /**
      * Blocks until the nodes have ended what has lost its right, and returns those that do not
      * confirm it.
+     *
+     * @param earliest the least time of the change, which even this node may lack
      */
-    List<String> settle() {
-        long time = book.changed();
+    List<String> settle(long earliest) {
+        long time = Math.max(earliest, book.changed());
         CompletableFuture<MemberAnswers<Boolean>> others = questions.askOthers(SETTLE, time);
         boolean here = questions.await(settleHere(time));
         MemberAnswers<Boolean> all = questions.await(others).with(questions.self().node(), here);
@@ -133,5 +180,6 @@ final class Enforcement implements AutoCloseable {
     @Override
     public void close() {
         closed = true;
+        rates.close();
     }
 }

@@ -42,7 +42,7 @@ public record RuleInfo(
                         problem ->
                                 warnings.add(
                                         (parsed.isEmpty()
-                                                        ? "is ignored on this node: "
+                                                        ? "cannot be read by this node, and so denies everything here: "
                                                         : "does not fit this node: ")
                                                 + problem))
                 .rule(entry.name());

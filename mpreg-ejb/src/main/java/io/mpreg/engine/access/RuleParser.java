@@ -51,7 +51,7 @@ public final class RuleParser {
     /**
      * Creates a parser.
      *
-     * @param lenient whether unknown roles and actions pass, because another node has accepted them
+     * @param lenient whether unknown roles pass, because another node has accepted them
      */
     RuleParser(String text, List<String> roles, Consumer<String> problems, boolean lenient) {
         this.problems = problems;
@@ -112,7 +112,7 @@ public final class RuleParser {
                     Arrays.stream(Action.values())
                             .filter(action -> word.equals("all") || action.word().equals(spelled))
                             .toList();
-            if (meant.isEmpty() && !lenient) {
+            if (meant.isEmpty()) {
                 problem(
                         "the action '"
                                 + word

@@ -80,6 +80,10 @@ final class AccessPolicy {
         return inForce.stored;
     }
 
+    Map<String, TokenBucket> rates() {
+        return inForce.rates;
+    }
+
     /* An identity that the loop misses is compiled after the assignment. */
     synchronized void enforce(StoredAccess stored) {
         Map<String, TokenBucket> rates = new HashMap<>(inForce.rates);
@@ -92,7 +96,7 @@ final class AccessPolicy {
                 .forEach(
                         (user, rate) ->
                                 rates.computeIfAbsent(user, any -> new TokenBucket(rate, clock)));
-        inForce = new InForce(stored, rates);
+        inForce = new InForce(stored, Map.copyOf(rates));
         rights.asMap().values().forEach(Rights::outdate);
     }
 

@@ -7,12 +7,16 @@ import io.mpreg.api.MpregRequestException;
 import io.mpreg.api.Payload;
 import io.mpreg.api.queue.temporary.TemporaryQueue;
 import io.mpreg.engine.time.Clock;
+import io.mpreg.engine.time.TokenBucket;
 import io.mpreg.engine.topic.TopicName;
 import io.mpreg.wire.json.Utf8;
 import io.mpreg.wire.name.NameGrammar;
+import java.util.HashSet;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /**
  * The admission checks that every request passes before it reaches a system.
@@ -83,6 +87,30 @@ public final class Gate {
     public boolean isBlocked(Caller caller) {
         return !configured().exempts(caller)
                 && policy.stored().blocked().contains(Caller.folded(caller.principal()));
+    }
+
+    /** Returns the buckets of the limited users, by their folded names. */
+    public Map<String, TokenBucket> userRates() {
+        return policy.rates();
+    }
+
+    /**
+     * Returns the groups that count as roles, beside the node's own; empty if all do. Those of
+     * stored rules are among them, or a denial would miss its subjects.
+     */
+    public Set<String> listedRoles() {
+        Set<String> roles = new HashSet<>(configured().roles());
+        if (!RoleNames.ALL.containsAll(roles)) {
+            policy.stored().rules().stream()
+                    .flatMap(
+                            rule ->
+                                    Stream.concat(
+                                            rule.subjects().stream(), rule.exceptions().stream()))
+                    .filter(subject -> subject.kind() == Subject.Kind.ROLE)
+                    .forEach(subject -> roles.add(subject.name()));
+        }
+        RoleNames.ALL.forEach(roles::remove);
+        return roles;
     }
 
     /** Sets the condition under which the node expects to learn of rules that it has missed. */

@@ -18,7 +18,7 @@ final class Rights {
      *
      * @param grants the grants in the order of the actions
      * @param total whether every action is allowed on every name
-     * @param rate the rate of a limited user on this node
+     * @param rate the rate of a limited user
      */
     record Compiled(
             List<Grant> grants, boolean total, boolean blocked, @Nullable TokenBucket rate) {}

@@ -149,7 +149,7 @@ public final class UserLimits {
                             + caller.label()
                             + " to "
                             + bucket.rate()
-                            + " requests a second on each node; send fewer",
+                            + " requests a second; send fewer",
                     bucket.rate(),
                     wait);
         }

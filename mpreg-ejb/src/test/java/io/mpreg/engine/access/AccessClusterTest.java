@@ -4,17 +4,21 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.mpreg.api.MpregAccessException;
+import io.mpreg.api.MpregLimitException;
 import io.mpreg.api.MpregUnavailableException;
 import io.mpreg.api.codec.Codecs;
 import io.mpreg.api.queue.ConsumerSpec;
 import io.mpreg.api.queue.QueueMessage;
 import io.mpreg.api.queue.QueueSpec;
+import io.mpreg.api.rpc.FunctionSpec;
 import io.mpreg.api.topic.SubscriptionSpec;
 import io.mpreg.config.NodeConfiguration;
+import io.mpreg.engine.access.AccessEntry.Kind;
 import io.mpreg.engine.gate.Action;
 import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.gate.Permissions;
 import io.mpreg.engine.node.SimulatedNodes;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -209,6 +213,118 @@ class AccessClusterTest {
         for (String node : List.of("a", "b", "c")) {
             assertThat(carlPublishes(node)).isTrue();
             assertThat(user(node, "eve", "mpreg-client").isBlocked()).isTrue();
+        }
+    }
+
+    @Test
+    void aNodeThatWasExcludedLongAgoIsNamedAsUnanswered() {
+        start("auto");
+        nodes.network().isolate("c");
+        pass(20);
+        assertThat(at("a").put(ada("a"), "r", DENIAL).unanswered()).containsExactly("c");
+    }
+
+    @Test
+    void aNodeWithAnEmptyDiskAdmitsNoClientUntilItHasTheRules() {
+        start("auto");
+        at("a").block(ada("a"), "eve", "");
+        var group = nodes.network().group("d");
+        nodes.network().isolate("d");
+        nodes.start(group);
+        pass(20);
+        assertThatThrownBy(user("d", "eve", "mpreg-client")::admit)
+                .isInstanceOf(MpregUnavailableException.class);
+
+        nodes.network().heal();
+        pass(10);
+        assertThatThrownBy(user("d", "eve", "mpreg-client")::admit)
+                .isInstanceOf(MpregAccessException.class);
+        user("d", "carl", "mpreg-client").admit();
+    }
+
+    private void storeAsALaterRelease(byte[] book) {
+        nodes.await(
+                nodes.node("a")
+                        .registry()
+                        .orElseThrow()
+                        .update(AccessBook.KIND, AccessBook.KEY, present -> Optional.of(book)));
+    }
+
+    @Test
+    void anUnreadableRuleDeniesEverythingButItsRemoval() {
+        start("auto");
+        for (String text :
+                List.of(
+                        "deny publish on pay.# to network:guests",
+                        "deny write on pay.# to user:carl",
+                        "allow publish on news.# to network:guests")) {
+            storeAsALaterRelease(
+                    new AccessBook(List.of(AccessEntry.of(Kind.RULE, "r", text, 0))).toBytes());
+            assertThat(carlPublishes("b")).as(text).isFalse();
+            assertThat(at("b").rules(ada("b")).get(0).warnings())
+                    .singleElement()
+                    .asString()
+                    .contains("denies everything");
+            at("b").remove(ada("b"), "r");
+            assertThat(carlPublishes("b")).isTrue();
+        }
+    }
+
+    @Test
+    void anUnreadableBookDeniesEverything() {
+        start("auto");
+        storeAsALaterRelease(
+                "{\"entries\":[{\"kind\":\"QUOTA\"}]}".getBytes(StandardCharsets.UTF_8));
+        assertThat(carlPublishes("b")).isFalse();
+    }
+
+    /** Sends 400 requests a second to each of some nodes for 10 s, and counts the admitted ones. */
+    private int flood(String... targets) {
+        int admitted = 0;
+        for (int step = 0; step < 200; step++) {
+            for (String node : targets) {
+                Permissions carl = user(node, "carl", "mpreg-client");
+                try {
+                    for (int i = 0; i < 20; i++) {
+                        carl.admitRequest();
+                        admitted++;
+                    }
+                } catch (MpregLimitException refusal) {
+                    assertThat(refusal.details()).containsKey("retryAfterMs");
+                }
+            }
+            nodes.advance(Duration.ofMillis(50));
+        }
+        return admitted;
+    }
+
+    @Test
+    void aLimitIsTheSameOnOneNodeAndOnThree() {
+        start("auto");
+        at("a").limit(ada("a"), "carl", 100, "");
+        assertThat(flood("a", "b", "c")).isBetween(1_000, 1_200);
+        pass(3);
+        assertThat(flood("b")).isBetween(1_000, 1_200);
+    }
+
+    @Test
+    void aFunctionOfARemoteClientReturnsWithItsRightUnlessItWasClosed() {
+        start("auto");
+        var provider = nodes.remoteClient("b").rpc();
+        nodes.blocking(() -> provider.register(FunctionSpec.named("pay.kept"), call -> 7));
+        var closed = nodes.client("b").rpc().register(FunctionSpec.named("pay.closed"), call -> 8);
+        var caller = nodes.client("c").rpc();
+        for (int round = 0; round < 2; round++) {
+            at("a").put(ada("a"), "r", "deny register on pay.# to everyone");
+            pass(1);
+            assertThat(caller.functions("pay.#")).isEmpty();
+            closed.close();
+
+            at("a").remove(ada("a"), "r");
+            pass(1);
+            assertThat(caller.functions("pay.#")).hasSize(1);
+            assertThat(nodes.blocking(() -> caller.call("pay.kept")).as(Integer.class))
+                    .isEqualTo(7);
         }
     }
 }

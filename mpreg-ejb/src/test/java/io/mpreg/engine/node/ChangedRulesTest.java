@@ -374,4 +374,50 @@ class ChangedRulesTest {
         start();
         assertThat(access.storedRules(ada)).isEqualTo(many);
     }
+
+    @Test
+    void anAdministratorWhoMayNotListTheRulesCannotGiveUpTheRightToChangeThem() {
+        start("deny monitor on security.rules to user:ada");
+        refused(ErrorCode.CONFLICT, "lock out", () -> access.block(ada, "ada", ""));
+        refused(
+                ErrorCode.CONFLICT,
+                "rule 'r' would take",
+                () -> access.put(ada, "r", "deny all on # to user:ada"));
+    }
+
+    @Test
+    void theTopicsOfAFunctionCallItAgainWhenItsRightReturns() {
+        start();
+        WirePeer carl = ruled.connect("carl");
+        expect(carl, "ok rpc.register 'function':'pay','topics':['orders.#']");
+        access.put(ada, "r", "deny subscribe on orders.# to user:carl");
+        access.remove(ada, "r");
+        expect(ruled.connect("dora"), "ok publish 'topic':'orders.new','payload':1");
+        assertThat(carl.push("rpc.invoke")).containsEntry("function", "pay");
+    }
+
+    @Test
+    void otherPatternsDoNotFetchWhatANameHasCollectedOnADeniedTopic() {
+        start();
+        WirePeer carl = ruled.connect("carl");
+        WirePeer dora = ruled.connect("dora");
+        expect(
+                carl,
+                "ok subscribe 'subscription':'s','patterns':['pay.#'],'durable':'n','persistent':true");
+        access.put(ada, "r", "deny subscribe on pay.# to user:carl");
+        expect(dora, "ok publish 'topic':'pay.out','payload':1,'guarantee':'AT_LEAST_ONCE'");
+        expect(
+                carl,
+                "ok subscribe 'subscription':'t','patterns':['news'],'durable':'n','persistent':true");
+        expect(dora, "ok publish 'topic':'news','payload':2,'guarantee':'AT_LEAST_ONCE'");
+        assertThat(carl.push("message")).containsEntry("topic", "news");
+    }
+
+    @Test
+    void theRoleOfAStoredRuleCountsOnANodeThatListsOthers() {
+        start("security.roles=hr");
+        access.put(ada, "r", "deny publish on a to role:hr");
+        start("security.roles=sales");
+        assertThat(ruled.node.gate().listedRoles()).containsExactlyInAnyOrder("hr", "sales");
+    }
 }

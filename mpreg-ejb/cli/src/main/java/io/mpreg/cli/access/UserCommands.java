@@ -41,7 +41,7 @@ public final class UserCommands extends BaseCommand {
                 : "limited to " + restriction.text("perSecond") + "/s";
     }
 
-    @Command(description = "Limits the requests of a user on each node.")
+    @Command(description = "Limits the requests of a user, on all nodes together.")
     void limit(
             @Parameters(index = "0", paramLabel = "USER") String user,
             @Parameters(index = "1", paramLabel = "PER_SECOND") long perSecond,
@@ -52,7 +52,7 @@ public final class UserCommands extends BaseCommand {
                                 "PUT",
                                 path("users", user, "limit"),
                                 Row.of("perSecond", perSecond, "reason", reason)),
-                "Limited " + user + " to " + perSecond + " requests a second on each node.");
+                "Limited " + user + " to " + perSecond + " requests a second.");
     }
 
     @Command(description = "Lifts the limit of a user.")
