@@ -13,8 +13,10 @@ import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
@@ -32,6 +34,7 @@ public final class MonitorLoop {
 
     private static final System.Logger LOG = System.getLogger(MonitorLoop.class.getName());
     private static final long PATIENCE_MS = 10_000;
+    private static final long WITHDRAWAL_MS = 1000;
 
     /** A monitor that may also describe an outbox. */
     public interface Source extends ApplicationMonitor {
@@ -185,14 +188,33 @@ public final class MonitorLoop {
     }
 
     /**
-     * Ends the readings, and withdraws the monitor without waiting. A node that misses the
-     * withdrawal drops the monitor when its last report is too old.
+     * Ends the readings, and withdraws the monitor. It waits briefly for that, because the
+     * application closes its client next. A node that misses the withdrawal drops the monitor when
+     * its last report is too old.
      */
     public void stop() {
         stopped = true;
         Optional.ofNullable(timer).ifPresent(Runnable::run);
-        if (reported) {
-            runApart(() -> report(Optional.empty()));
+        CountDownLatch withdrawn = new CountDownLatch(1);
+        try {
+            if (reported
+                    && runApart(() -> withdraw(withdrawn))
+                    && !withdrawn.await(WITHDRAWAL_MS, TimeUnit.MILLISECONDS)) {
+                LOG.log(Level.DEBUG, "monitor ''{0}'' is not withdrawn yet", name);
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    /* Unlike a reading, a withdrawal waits for an earlier report. */
+    private void withdraw(CountDownLatch withdrawn) {
+        reporting.lock();
+        try {
+            report(Optional.empty());
+        } finally {
+            reporting.unlock();
+            withdrawn.countDown();
         }
     }
 }

@@ -13,7 +13,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.Executor;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
 /** A monitor that misbehaves is reported, and harms nothing. */
@@ -23,11 +27,12 @@ class MonitorLoopTest {
     private long now;
     private int readings;
     private boolean refusing;
+    private Executor executor = Runnable::run;
 
     private final class Threads implements ClientThreads {
         @Override
         public Executor callbacks() {
-            return Runnable::run;
+            return executor;
         }
 
         @Override
@@ -132,5 +137,42 @@ class MonitorLoopTest {
         refusing = false;
         tick();
         assertThat(reports).hasSize(1);
+    }
+
+    @Test
+    void aWithdrawalFollowsAReportThatIsUnderWay() throws InterruptedException {
+        Semaphore answers = new Semaphore(0);
+        BlockingQueue<MonitorReport> received = new LinkedBlockingQueue<>();
+        executor = task -> new Thread(task).start();
+        MonitorLoop loop =
+                new MonitorLoop(
+                        "shop",
+                        "till",
+                        MonitorReading::healthy,
+                        new Threads(),
+                        Runnable::run,
+                        report -> {
+                            received.add(report);
+                            answers.acquireUninterruptibly();
+                            return Optional.empty();
+                        });
+        loop.start();
+        tick();
+        assertThat(received.take().reading()).isPresent();
+
+        executor =
+                task -> {
+                    Thread withdrawing = new Thread(task);
+                    withdrawing.start();
+                    while (withdrawing.isAlive()
+                            && withdrawing.getState() != Thread.State.WAITING) {
+                        Thread.onSpinWait();
+                    }
+                    answers.release(2);
+                };
+        loop.stop();
+        assertThat(received.poll(10, TimeUnit.SECONDS))
+                .isNotNull()
+                .matches(last -> last.reading().isEmpty());
     }
 }
