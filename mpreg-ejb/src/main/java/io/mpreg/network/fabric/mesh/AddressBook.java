@@ -28,6 +28,7 @@ final class AddressBook {
     private static final long MAX_RETRY = Duration.ofSeconds(1).toNanos();
 
     private static final long RECHECK = Duration.ofSeconds(10).toNanos();
+    private static final long RESTART = Duration.ofMinutes(5).toNanos();
     private static final long FORGET = Duration.ofMinutes(10).toNanos();
 
     private final Clock clock;
@@ -43,12 +44,16 @@ final class AddressBook {
         private boolean busy;
         private boolean tried;
 
+        /** The time until which a node that has said goodbye need not answer. */
+        private long excused;
+
         /** The node that answered last. */
         private @Nullable Member member;
 
         Entry(long now) {
             due = now;
             alive = now;
+            excused = now;
         }
     }
 
@@ -110,6 +115,7 @@ final class AddressBook {
         entry.member = member;
         entry.tried = true;
         entry.pause = 0;
+        entry.excused = clock.nanos();
         entry.due = clock.nanos() + MAX_RETRY;
     }
 
@@ -134,8 +140,14 @@ final class AddressBook {
         for (Entry entry : entries.values()) {
             if (member.equals(entry.member)) {
                 entry.due = clock.nanos() + redialDelay.toNanos();
+                entry.excused = clock.nanos() + RESTART;
             }
         }
+    }
+
+    /** Returns whether the node of an address has said goodbye, and may still be restarting. */
+    synchronized boolean isExcused(Seed seed) {
+        return clock.nanos() - Objects.requireNonNull(entries.get(seed)).excused < 0;
     }
 
     /** Returns the node that has last answered at an address, unless a dial has failed since. */

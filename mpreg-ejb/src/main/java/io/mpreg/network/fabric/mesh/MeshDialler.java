@@ -13,6 +13,7 @@ import java.net.URI;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import javax.net.ssl.SSLException;
 
 /**
  * The dialling side of the mesh: it asks the seed sources, and dials every address that is due on a
@@ -144,6 +145,10 @@ final class MeshDialler {
 
     private void failed(Seed seed, Exception failure) {
         context.counters().failedDials.increment();
+        if (book.isExcused(seed) && !(failure instanceof SSLException)) {
+            log.debug(seed + " has stopped in order, and is not back yet", failure);
+            return;
+        }
         String reason;
         if (failure instanceof MpregException refused
                 && (refused.code() != ErrorCode.UNAVAILABLE
@@ -158,8 +163,7 @@ final class MeshDialler {
             reason = ReadingSocket.explain(seed.url(), failure);
         }
         // A server that starts later than this one must not hide a wrong trust store.
-        String key =
-                failure instanceof javax.net.ssl.SSLException ? "TLS " + seed : seed.toString();
+        String key = failure instanceof SSLException ? "TLS " + seed : seed.toString();
         log.warn(
                 key,
                 seed

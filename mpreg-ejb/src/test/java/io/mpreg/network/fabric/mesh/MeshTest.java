@@ -264,6 +264,22 @@ class MeshTest {
     }
 
     @Test
+    void aNodeThatSaidGoodbyeIsExcusedUntilItIsBackOrOverdue() {
+        AddressBook book = new AddressBook(time, caller, Duration.ZERO);
+        Seed seed = Seed.of(URL);
+        book.add(seed);
+        book.answered(seed, new Member("a", 1));
+        book.hasLeft(new Member("a", 1));
+        book.ended(seed, false);
+        assertThat(book.isExcused(seed)).isTrue();
+        book.answered(seed, new Member("a", 2));
+        assertThat(book.isExcused(seed)).isFalse();
+        book.hasLeft(new Member("a", 2));
+        time.advance(Duration.ofMinutes(5));
+        assertThat(book.isExcused(seed)).isFalse();
+    }
+
+    @Test
     void aStalledLinkIsBoundedAndReleasesItsSenderWhenItEnds() {
         LinkWriter writer =
                 new LinkWriter(
