@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** The monitors and outboxes of applications in health, metrics and alerts. */
@@ -116,5 +117,24 @@ class RestApplicationsTest extends RestFixture {
         assertThat(scrape())
                 .contains("mpreg_replicas_behind{holder=\"c\"} 1")
                 .anyMatch(line -> line.matches("mpreg_disk_free_bytes [1-9]\\d+"));
+    }
+
+    @Test
+    void aRefusedRowIsHiddenFromAReaderWhoMayNotSeeItsTarget() {
+        keys.put("mpreg.security.rule.payroll", "deny all on payroll.# to user:vera");
+        start("a");
+        var rows =
+                Stream.of("SEND", "SEND_VIA", "PUBLISH", "INVALIDATE")
+                        .flatMap(kind -> Stream.of(kind + " payroll.run", kind + " mail"))
+                        .map(to -> new OutboxState.RefusedRow("1", to, "no"))
+                        .toList();
+        var state = Optional.of(new OutboxState(List.of(), rows, ""));
+        report("a", CLIENT, new MonitorReport("shop", "1", "outbox", outbox("").reading(), state));
+        assertThat(only("/outboxes").rows("refusals")).hasSize(8);
+
+        caller = VIEWER;
+        assertThat(only("/outboxes").rows("refusals"))
+                .hasSize(4)
+                .allMatch(row -> row.text("destination").endsWith(" mail"));
     }
 }

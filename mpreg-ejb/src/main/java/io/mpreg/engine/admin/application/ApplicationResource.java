@@ -9,6 +9,7 @@ import io.mpreg.engine.admin.inquiry.Paging;
 import io.mpreg.engine.admin.inquiry.RouteTable;
 import io.mpreg.engine.admin.inquiry.Row;
 import io.mpreg.engine.gate.Action;
+import io.mpreg.engine.gate.Permissions;
 import io.mpreg.engine.monitor.ApplicationReports;
 import io.mpreg.engine.monitor.ApplicationReports.Current;
 import io.mpreg.wire.form.FieldTypes;
@@ -106,8 +107,15 @@ public final class ApplicationResource {
 
     /* A destination is the kind of the operation, a blank, and its target. */
     private static boolean sees(Inquiry in, OutboxState.RefusedRow row) {
-        return !row.destination().startsWith("SEND ")
-                || in.permissions().seesQueue(row.destination().substring("SEND ".length()));
+        String[] parts = row.destination().split(" ", 2);
+        String target = parts[parts.length - 1];
+        Permissions reader = in.permissions();
+        return switch (parts[0]) {
+            case "SEND" -> reader.seesQueue(target);
+            case "PUBLISH", "SEND_VIA" -> reader.allows(Action.SUBSCRIBE, target);
+            case "INVALIDATE" -> reader.seesRegion(target);
+            default -> reader.overseesAllCalls();
+        };
     }
 
     private Row retry(Inquiry in) {
