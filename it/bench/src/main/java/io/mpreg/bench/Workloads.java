@@ -62,7 +62,7 @@ public final class Workloads {
                     WorkloadSpec.of("pubsub", SocketWorkload::pubsub)
                             .on("liberty", StartMode.ARCHIVED)
                             .beside("nats jnats redis artemis rabbitmq")
-                            .takes("rounds seconds warm-up bytes window streams ways"),
+                            .takes("rounds seconds warm-up bytes window streams ways counting"),
                     WorkloadSpec.of("fanout", SocketWorkload::fanout)
                             .on("liberty", StartMode.ARCHIVED)
                             .beside("nats jnats redis artemis rabbitmq")

@@ -24,6 +24,7 @@ import io.mpreg.engine.time.Clock;
 import io.mpreg.engine.time.Platform;
 import io.mpreg.engine.time.ThreadTimers;
 import io.mpreg.engine.time.UlidSource;
+import io.mpreg.engine.traffic.ClientTraffic;
 import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.ExecutorService;
@@ -36,6 +37,7 @@ final class RegionSubject implements CacheSubject {
 
     private final ThreadTimers timers = new ThreadTimers(RegionSubject::thread);
     private final ExecutorService workers = Executors.newFixedThreadPool(2, RegionSubject::thread);
+    private final ClientTraffic traffic = new ClientTraffic(Clock.system(), timers);
     private final Optional<Cluster> cluster;
     private final CacheEngine engine;
     private final CacheClients clients;
@@ -77,10 +79,11 @@ final class RegionSubject implements CacheSubject {
         clients =
                 engine.clients(
                         new ClientContext(
-                                Caller.local("bench"),
-                                Codecs.plain(),
-                                new Gate(GateSettings.defaults()),
-                                Runnable::run));
+                                        Caller.local("bench"),
+                                        Codecs.plain(),
+                                        new Gate(GateSettings.defaults()),
+                                        Runnable::run)
+                                .countedBy(traffic.shared(Caller.local("bench").source())));
         clients.region("bench")
                 .configure(
                         RegionSpec.defaults()
@@ -120,6 +123,7 @@ final class RegionSubject implements CacheSubject {
     @Override
     public void close() {
         engine.close();
+        traffic.close();
         cluster.ifPresent(Cluster::close);
         timers.close();
         workers.shutdownNow();

@@ -68,6 +68,7 @@ public final class SocketWorkload implements Workload {
                         connections == 1
                                 ? List.of(Variant.values())
                                 : List.of(Variant.WEBSOCKET, Variant.TCP));
+        boolean counting = options.choice("counting", "false", "true").equals("true");
         lines.progress("starting " + product.label());
         String streams = options.settings().getOrDefault("streams", "true");
         RunningNode node = start(product, streams);
@@ -81,6 +82,15 @@ public final class SocketWorkload implements Workload {
             lineup.rabbitMq(root, servers.fresh("rabbitmq"));
             rounds(options, lines, ways.size(), lineup.contenders());
             print(options, lines, product, bytes, ways, lineup.contenders());
+            if (counting) {
+                double fastest =
+                        lineup.contenders().stream()
+                                .limit(ways.size())
+                                .mapToDouble(way -> way.rates().median())
+                                .max()
+                                .orElseThrow();
+                CountingCost.print(lines, fastest, bytes);
+            }
         } finally {
             servers.stop(node);
         }
