@@ -63,4 +63,11 @@ public record ClientContext(
         gate.admitPayload(payload);
         return payload;
     }
+
+    /** Encodes a value like {@link #encode}, and counts its bytes as the caller's traffic. */
+    public Payload encodeCounted(@Nullable Object value) {
+        Payload payload = encode(value);
+        traffic.payloadIn(payload.weight());
+        return payload;
+    }
 }

@@ -73,8 +73,7 @@ final class ExchangeClient implements TopicClient, OrderedPublisher {
         try {
             return publishAndWait(publication);
         } catch (MpregException e) {
-            context.traffic().refused();
-            throw e;
+            throw context.traffic().publicationRefused(e);
         }
     }
 
@@ -105,8 +104,7 @@ final class ExchangeClient implements TopicClient, OrderedPublisher {
                             : publisher.publishAsync(context, publication);
             return outcome.isDone() ? outcome : onCallbacks(outcome);
         } catch (MpregException e) {
-            context.traffic().refused();
-            return CompletableFuture.failedFuture(e);
+            return CompletableFuture.failedFuture(context.traffic().publicationRefused(e));
         }
     }
 
@@ -127,8 +125,7 @@ final class ExchangeClient implements TopicClient, OrderedPublisher {
                     try {
                         onCallbacks.complete(Futures.join(outcome));
                     } catch (RuntimeException e) {
-                        context.traffic().refused();
-                        onCallbacks.completeExceptionally(e);
+                        onCallbacks.completeExceptionally(context.traffic().publicationRefused(e));
                     }
                 };
         outcome.whenComplete(

@@ -78,16 +78,12 @@ final class ClientSends {
     }
 
     SendReceipt send(String queue, QueueMessage given) {
+        context.traffic().sent();
         try {
             return sendAndWait(queue, given);
         } catch (MpregException e) {
-            throw counted(e);
+            throw context.traffic().refused(e);
         }
-    }
-
-    private MpregException counted(MpregException refusal) {
-        context.traffic().refused();
-        return refusal;
     }
 
     private SendReceipt sendAndWait(String queue, QueueMessage given) {
@@ -107,6 +103,7 @@ final class ClientSends {
     }
 
     CompletionStage<SendReceipt> sendAsync(String queue, QueueMessage given) {
+        context.traffic().sent();
         QueueMessage message = withEffectiveTerms(given);
         try {
             authorize(context, queue);
@@ -115,13 +112,15 @@ final class ClientSends {
                 context.traffic().refused();
                 return refused;
             }
-            return completions.forApplication(begin(queue, message, false));
+            return completions.forApplication(
+                    context.traffic().watch(begin(queue, message, false)));
         } catch (MpregException e) {
-            return new RefusedStage<>(counted(e));
+            return new RefusedStage<>(context.traffic().refused(e));
         }
     }
 
     RoutedReceipt sendVia(String topic, QueueMessage message, SendStrategy strategy) {
+        context.traffic().sent();
         topicSending.awaitBindings();
         try {
             CompletableFuture<RoutedReceipt> outcome = route(topic, message, strategy);
@@ -130,16 +129,18 @@ final class ClientSends {
             }
             return placement.awaitSend(outcome);
         } catch (MpregException e) {
-            throw counted(e);
+            throw context.traffic().refused(e);
         }
     }
 
     CompletionStage<RoutedReceipt> sendViaAsync(
             String topic, QueueMessage message, SendStrategy strategy) {
+        context.traffic().sent();
         try {
-            return completions.forApplication(route(topic, message, strategy));
+            return completions.forApplication(
+                    context.traffic().watch(route(topic, message, strategy)));
         } catch (MpregException e) {
-            return CompletableFuture.failedFuture(counted(e));
+            return CompletableFuture.failedFuture(context.traffic().refused(e));
         }
     }
 
@@ -217,7 +218,7 @@ final class ClientSends {
                         content(message.topic(), message),
                         terms,
                         message.timeToLive().isPresent());
-        context.traffic().sent(send.content().payload().weight());
+        context.traffic().payloadIn(send.content().payload().weight());
         if (isAdditional(name, message)) {
             return sendAdditional(name, message, send);
         }
@@ -273,7 +274,7 @@ final class ClientSends {
         permissions.authorize(Action.SEND, topic);
         DeliveryTerms terms = terms(withEffectiveTerms(message));
         MessageContent content = content(Optional.of(topic), message);
-        context.traffic().sent(content.payload().weight());
+        context.traffic().payloadIn(content.payload().weight());
         Ulid id = id(message);
         Supplier<CompletableFuture<RoutedReceipt>> here =
                 () -> routeHere(topic, message, strategy, terms, content, id);

@@ -30,6 +30,7 @@ import io.mpreg.engine.rpc.spi.KnownRequest;
 import io.mpreg.engine.rpc.spi.SessionRpc;
 import io.mpreg.engine.topic.TopicName;
 import io.mpreg.engine.topic.TopicPattern;
+import io.mpreg.engine.traffic.TrafficMeter;
 import io.mpreg.wire.rpc.CallScope;
 import java.util.List;
 import java.util.Map;
@@ -96,7 +97,7 @@ final class NodeRpcClient implements SessionRpc {
         if (request.delivery() == Guarantee.AT_LEAST_ONCE) {
             return await(executeDurable(request), () -> {});
         }
-        OpenRequest execution = requests.accept(authorized(request, false), context);
+        OpenRequest execution = accept(request);
         return await(
                 execution.result(), () -> execution.cancel("the calling thread was interrupted"));
     }
@@ -128,7 +129,7 @@ final class NodeRpcClient implements SessionRpc {
         }
         OpenRequest execution;
         try {
-            execution = requests.accept(authorized(request, false), context);
+            execution = accept(request);
         } catch (MpregException e) {
             return CompletableFuture.failedFuture(e);
         }
@@ -288,15 +289,39 @@ final class NodeRpcClient implements SessionRpc {
                 .toList();
     }
 
-    private RpcRequest authorized(RpcRequest request, boolean stored) {
+    private OpenRequest accept(RpcRequest given) {
+        OpenRequest open = counted(given, false, request -> requests.accept(request, context));
+        countResult(open.result());
+        return open;
+    }
+
+    /** Checks and begins a request, and counts it and its refusal. */
+    private <T> T counted(RpcRequest request, boolean stored, Function<RpcRequest, T> begin) {
+        context.traffic().called();
         try {
-            RpcRequest allowed = checked(request, stored);
-            context.traffic().called();
-            return allowed;
+            return begin.apply(checked(request, stored));
         } catch (MpregException e) {
-            context.traffic().refused();
-            throw e;
+            throw context.traffic().refused(e);
         }
+    }
+
+    private CompletableFuture<RpcResult> countResult(CompletableFuture<RpcResult> outcome) {
+        TrafficMeter traffic = context.traffic();
+        if (traffic.isDirect()) {
+            outcome.whenComplete(
+                    (result, failure) -> {
+                        if (result == null || !result.succeeded()) {
+                            traffic.refused();
+                        }
+                        if (result != null) {
+                            result.results()
+                                    .forEach(
+                                            (name, value) ->
+                                                    traffic.payloadOut(value.payload().weight()));
+                        }
+                    });
+        }
+        return outcome;
     }
 
     private RpcRequest checked(RpcRequest request, boolean stored) {
@@ -304,15 +329,21 @@ final class NodeRpcClient implements SessionRpc {
         return CallScope.traced(request);
     }
 
-    private CompletableFuture<String> submitDurable(RpcRequest given) {
-        RpcRequest request = authorized(given, true);
+    private CompletableFuture<String> submitDurable(RpcRequest request) {
+        return context.traffic().watch(counted(request, true, this::store));
+    }
+
+    private CompletableFuture<String> store(RpcRequest request) {
         return cluster == null || request.requestId().isEmpty()
                 ? durable().submit(request, context, Optional.empty())
                 : cluster.requests().submit(request, context);
     }
 
-    private CompletableFuture<RpcResult> executeDurable(RpcRequest given) {
-        RpcRequest request = authorized(given, true);
+    private CompletableFuture<RpcResult> executeDurable(RpcRequest request) {
+        return countResult(counted(request, true, this::storeAndRun));
+    }
+
+    private CompletableFuture<RpcResult> storeAndRun(RpcRequest request) {
         return cluster == null || request.requestId().isEmpty()
                 ? durable().execute(request, context)
                 : cluster.requests().execute(request, context);

@@ -44,19 +44,20 @@ final class TopicSummary {
     private int size;
     private long error;
 
+    /** Counts a number of messages of one size. */
     @SuppressWarnings("ReferenceEquality") // a meter keeps its source
-    void add(String topic, int bytes, TrafficSource publisher) {
+    void add(String topic, int messages, long bytes, TrafficSource publisher) {
         int position = index[slot(topic)];
         Entry entry = position == 0 ? insert(topic) : entries.get(position - 1);
-        entry.messages++;
-        entry.bytes += bytes;
+        entry.messages += messages;
+        entry.bytes += messages * bytes;
         if (entry.publisher == publisher) {
-            entry.votes++;
-        } else if (entry.votes > 0) {
-            entry.votes--;
+            entry.votes += messages;
+        } else if (entry.votes >= messages) {
+            entry.votes -= messages;
         } else {
             entry.publisher = publisher;
-            entry.votes = 1;
+            entry.votes = messages - entry.votes;
         }
     }
 

@@ -2,6 +2,7 @@ package io.mpreg.engine.traffic;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.SplittableRandom;
 
 /**
  * The rates of the busiest topics among a node's own publications, over the current interval and
@@ -11,6 +12,14 @@ import java.util.List;
  */
 public final class TopicTraffic {
     private static final long INTERVAL = ClientTraffic.INTERVAL.toMillis();
+
+    /**
+     * The error of a summary from which on its interval is sampled; it takes at least 25,000
+     * publications.
+     */
+    private static final int SAMPLED_FROM_ERROR = 100;
+
+    private static final int SAMPLE = 16;
 
     /**
      * A topic's share of the rates in one interval.
@@ -30,18 +39,30 @@ public final class TopicTraffic {
      */
     public record Reading(List<Share> shares, double errorPerSecond) {}
 
+    private final SplittableRandom random = new SplittableRandom(0);
     private TopicSummary previous = new TopicSummary();
     private TopicSummary current = new TopicSummary();
     private long begun;
+
+    /** The publications before the next sample. */
+    private int skips;
 
     public TopicTraffic(long now) {
         this.begun = now;
     }
 
-    /** Counts a publication. */
+    /**
+     * Counts a publication. A flood of distinct topics is sampled, because each one replaces an
+     * entry.
+     */
     public void add(String topic, int bytes, TrafficSource publisher, long now) {
         advance(now);
-        current.add(topic, bytes, publisher);
+        if (current.error() < SAMPLED_FROM_ERROR) {
+            current.add(topic, 1, bytes, publisher);
+        } else if (--skips < 0) {
+            skips = random.nextInt(2 * SAMPLE - 1);
+            current.add(topic, SAMPLE, bytes, publisher);
+        }
     }
 
     /* A message may be a little older than its interval; a clock that was set back begins anew. */

@@ -12,9 +12,11 @@ import static io.mpreg.engine.traffic.TrafficCount.REFUSALS;
 import static io.mpreg.engine.traffic.TrafficCount.SENDS;
 import static java.lang.invoke.MethodHandles.lookup;
 
+import io.mpreg.api.Payload;
 import io.mpreg.engine.memory.FieldHandles;
 import java.lang.invoke.VarHandle;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.concurrent.atomic.LongAdder;
@@ -31,10 +33,10 @@ public final class TrafficMeter {
     public static final TrafficMeter NONE =
             new TrafficMeter(null, new TrafficSource("", "", "", "", ""));
 
-    /** The cache requests between two collections from which on they are sampled. */
-    static final int SAMPLED_FROM = 100_000;
+    /** The cache requests and payloads after a collection from which on they are sampled. */
+    static final int SAMPLED_FROM = 20_000;
 
-    private static final int SAMPLE = 64;
+    private static final int SAMPLE = 256;
 
     /** The counts of publications: an object apart, because delivering threads read the meter. */
     private static final class Publications {
@@ -53,8 +55,12 @@ public final class TrafficMeter {
     private final AtomicReferenceArray<@Nullable LongAdder> counts =
             new AtomicReferenceArray<>(TrafficCount.ALL);
     private volatile TrafficSource source;
-    private volatile boolean sampling;
     private volatile @Nullable Described described;
+
+    /**
+     * The exact counts since the last collection. A lost update only shifts the start of sampling.
+     */
+    private int exact;
 
     /** Whether it is listed without traffic. */
     volatile boolean present;
@@ -138,39 +144,90 @@ public final class TrafficMeter {
         Publications.BYTES.setOpaque(own, own.bytes + bytes);
     }
 
-    /** Counts a message for queues. */
-    public void sent(int bytes) {
-        add(SENDS, 1);
-        if (weighsPayloads) {
-            add(BYTES_IN, bytes);
+    /** Counts a publication that has failed, and returns the failure. */
+    public <E extends Exception> E publicationRefused(E failure) {
+        if (direct) {
+            add(MESSAGES_IN, 1);
         }
+        return refused(failure);
     }
 
+    /** Counts a send to queues, whatever its outcome. */
+    public void sent() {
+        add(SENDS, 1);
+    }
+
+    /** Counts a call, whatever its outcome. */
     public void called() {
         add(CALLS, 1);
     }
 
-    /** Counts a cache request. Those of a busy client are sampled, as a read takes nanoseconds. */
-    public void cacheRequest() {
-        if (!sampling) {
-            add(CACHE_REQUESTS, 1);
-        } else if (ThreadLocalRandom.current().nextInt(SAMPLE) == 0) {
-            add(CACHE_REQUESTS, SAMPLE);
+    /** Counts a cache request, whatever its outcome, and the value that it has read. */
+    public void cacheRequest(@Nullable Payload read) {
+        int share = share();
+        if (share > 0) {
+            cacheRequests(share, read);
         }
     }
 
-    /** Counts the bytes of a value for the cache. */
-    public void stored(int bytes) {
-        if (weighsPayloads) {
-            add(BYTES_IN, bytes);
+    private void cacheRequests(long requests, @Nullable Payload read) {
+        add(CACHE_REQUESTS, requests);
+        if (read != null) {
+            payloadOut(requests * read.weight());
         }
     }
 
-    /** Counts a refusal by a system. Sessions and REST count theirs in {@link #answered}. */
+    /** Counts a payload from the client, unless its frames are counted. */
+    public void payloadIn(long bytes) {
+        int share = weighsPayloads ? share() : 0;
+        if (share > 0) {
+            add(BYTES_IN, share * bytes);
+        }
+    }
+
+    /** Counts a payload for the client, unless its frames or responses are counted. */
+    public void payloadOut(long bytes) {
+        if (direct) {
+            add(BYTES_OUT, bytes);
+        }
+    }
+
+    /* An atomic addition costs as much as a read of the cache, so a busy client is sampled. */
+    private int share() {
+        if (exact < SAMPLED_FROM) {
+            exact++;
+            return 1;
+        }
+        return (ThreadLocalRandom.current().nextInt() & (SAMPLE - 1)) == 0 ? SAMPLE : 0;
+    }
+
+    /**
+     * Counts the failure of a send, call or cache request. Sessions and REST count theirs in {@link
+     * #answered}.
+     */
     public void refused() {
         if (direct) {
-            answered(1, true);
+            add(REFUSALS, 1);
         }
+    }
+
+    /** Counts a failure like {@link #refused()}, and returns it. */
+    public <E extends Exception> E refused(E failure) {
+        refused();
+        return failure;
+    }
+
+    /** Counts the failure of a request that is under way, if it comes to one. */
+    public <T> CompletableFuture<T> watch(CompletableFuture<T> outcome) {
+        if (direct) {
+            outcome.whenComplete(
+                    (value, failure) -> {
+                        if (failure != null) {
+                            refused();
+                        }
+                    });
+        }
+        return outcome;
     }
 
     /** Counts requests of a session or of REST. */
@@ -215,7 +272,7 @@ public final class TrafficMeter {
             any |= fresh[i] != 0;
         }
         collected = totals;
-        sampling = fresh[CACHE_REQUESTS.index()] >= SAMPLED_FROM;
+        exact = 0;
         return any ? fresh : null;
     }
 

@@ -5,10 +5,15 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.mpreg.api.MpregClient;
 import io.mpreg.api.MpregException;
+import io.mpreg.api.Payload;
+import io.mpreg.api.cache.PutOptions;
 import io.mpreg.api.codec.Codecs;
 import io.mpreg.api.queue.QueueMessage;
+import io.mpreg.api.rpc.FunctionSpec;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletionStage;
 import org.junit.jupiter.api.Test;
 
 class RestTrafficTest extends RestFixture {
@@ -56,7 +61,7 @@ class RestTrafficTest extends RestFixture {
                                 "refusals",
                                 "messagesOut"))
                 .map(what -> count(row, what, 11))
-                .containsExactly(2L, 3L, 1L, 4L, 1L, 5L);
+                .containsExactly(2L, 3L, 1L, 4L, 2L, 5L);
         assertThat(row.number("bytesInPerSecond")).isPositive();
         assertThat(row.number("bytesOutPerSecond")).isPositive();
 
@@ -182,5 +187,48 @@ class RestTrafficTest extends RestFixture {
         caller = CLIENT;
         assertThat(only(timeline).row("details")).isEmpty();
         assertThat(only("/events?topic=news").row("details")).isEmpty();
+    }
+
+    @Test
+    void everyFailureOfAnApplicationIsOneRequestAndOneRefusal() {
+        start("a", "b");
+        pass(9_500);
+        send(201, "PUT /queues/mail {'maxDepth':1}");
+        send(200, "POST /queues/mail/messages {'payload':1}");
+        List<CompletionStage<?>> failed = new ArrayList<>();
+        for (String node : List.of("a", "b")) {
+            failed.add(shop(node).queues().sendAsync("mail", QueueMessage.of(1)));
+        }
+        MpregClient shop = shop("a");
+        failed.add(shop.rpc().callAsync("absent"));
+        assertThatThrownBy(() -> shop.cache("prices").get("")).isInstanceOf(MpregException.class);
+        assertThatThrownBy(() -> shop.cache("prices").put("", 1))
+                .isInstanceOf(MpregException.class);
+        pass(500);
+
+        assertThat(failed)
+                .allMatch(stage -> stage.toCompletableFuture().isCompletedExceptionally());
+        RestObject row = only("/traffic/applications?filter=shop");
+        assertThat(List.of("sends", "calls", "cacheRequests", "refusals"))
+                .map(what -> count(row, what, 5))
+                .containsExactly(2L, 1L, 2L, 5L);
+    }
+
+    @Test
+    void theBytesOfAnApplicationIncludeItsCallsLoadsAndReads() {
+        start("a");
+        String text = "x".repeat(9_998);
+        Payload value = Payload.json('"' + text + '"');
+        MpregClient shop = shop("a");
+        shop.rpc().register(FunctionSpec.named("echo"), call -> value);
+        var unused = shop.rpc().callAsync("echo", value);
+        shop.cache("prices").getOrLoad("k", Payload.class, key -> value, PutOptions.NONE);
+        shop.cache("prices").get("k");
+        shop.cache("prices").get("k", String.class);
+        pass(500);
+
+        RestObject row = only("/traffic/clients?filter=shop");
+        assertThat(count(row, "bytesIn", 4)).as("argument, result, load").isEqualTo(30_000);
+        assertThat(count(row, "bytesOut", 4)).as("argument, result, two reads").isEqualTo(40_000);
     }
 }

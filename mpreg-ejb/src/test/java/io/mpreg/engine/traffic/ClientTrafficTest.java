@@ -34,14 +34,14 @@ class ClientTrafficTest {
     void theSampledCacheRequestsOfABusyClientAddUp() {
         TrafficMeter meter = traffic.shared(TrafficSource.local("shop", ""));
         for (int round = 0; round < 2; round++) {
-            for (int i = 0; i < 10 * TrafficMeter.SAMPLED_FROM; i++) {
-                meter.cacheRequest();
+            for (int i = 0; i < 100 * TrafficMeter.SAMPLED_FROM; i++) {
+                meter.cacheRequest(null);
             }
             traffic.read();
         }
         // The tolerance is twelve standard deviations.
         assertThat(traffic.read().get(0).perSecond().get(TrafficCount.CACHE_REQUESTS))
-                .isCloseTo(20.0 * TrafficMeter.SAMPLED_FROM, withinPercentage(5));
+                .isCloseTo(200.0 * TrafficMeter.SAMPLED_FROM, withinPercentage(10));
     }
 
     @Test

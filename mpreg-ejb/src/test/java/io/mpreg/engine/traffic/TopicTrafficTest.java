@@ -25,7 +25,7 @@ class TopicTrafficTest {
                     i > 290_000 && i % 3 == 0
                             ? "late"
                             : "t" + (int) (topics * Math.pow(random.nextDouble(), 4));
-            summary.add(topic, 1, SHOP);
+            summary.add(topic, 1, 1, SHOP);
             truth.merge(topic, 1L, Long::sum);
         }
 
@@ -65,5 +65,20 @@ class TopicTrafficTest {
 
         traffic.add("t", 80, SHOP, 110_000);
         assertThat(traffic.read(50_000).shares()).isEmpty();
+    }
+
+    @Test
+    void aBusyTopicKeepsItsRateInASampledFloodOfOthers() {
+        TopicTraffic traffic = new TopicTraffic(0);
+        for (int i = 0; i < 800_000; i++) {
+            traffic.add(i % 16 == 0 ? "busy" : "rare." + i, 3, SHOP, 0);
+        }
+        TopicTraffic.Share busy =
+                traffic.read(0).shares().stream()
+                        .filter(share -> share.topic().equals("busy"))
+                        .findAny()
+                        .orElseThrow();
+        assertThat(busy.messagesPerSecond()).isBetween(9_500.0, 10_500.0);
+        assertThat(busy.bytesPerSecond()).isBetween(28_500.0, 31_500.0);
     }
 }

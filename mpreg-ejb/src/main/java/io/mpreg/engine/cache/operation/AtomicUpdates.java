@@ -93,7 +93,7 @@ final class AtomicUpdates {
             @Nullable Object value,
             PutOptions created) {
         Payload wanted = context.encode(expected);
-        Payload given = context.encode(value);
+        Payload given = context.encodeCounted(value);
         return change(
                 region,
                 key,
@@ -150,7 +150,7 @@ final class AtomicUpdates {
 
     ChangeResult apply(Region region, String key, EntryChange change) {
         Payload expected = context.encode(change.expected());
-        Payload given = context.encode(change.value());
+        Payload given = context.encodeCounted(change.value());
         return change(
                 region,
                 key,

@@ -36,7 +36,7 @@ record ClientReservation(
     @Override
     public boolean keep(@Nullable Object value, PutOptions options) {
         CacheNames.options(options);
-        boolean kept = load.keep(context.encode(value), options) != null;
+        boolean kept = load.keep(context.encodeCounted(value), options) != null;
         cascade.processEvictions();
         return kept;
     }

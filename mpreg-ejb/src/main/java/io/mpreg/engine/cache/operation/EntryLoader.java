@@ -264,7 +264,7 @@ public final class EntryLoader {
             long start = shared.clock().nanos();
             T loaded = run(load.id(), request.loader());
             long took = shared.clock().nanos() - start;
-            Payload value = request.context().encode(loaded);
+            Payload value = request.context().encodeCounted(loaded);
             RegionEntry kept =
                     request.region()
                             .writer()

@@ -30,7 +30,7 @@ public final class StructureArguments {
         Map<String, @Nullable Object> trees = new HashMap<>();
         int size = ENVELOPE;
         for (Map.Entry<String, ?> argument : given.entrySet()) {
-            Payload payload = context.encode(argument.getValue());
+            Payload payload = context.encodeCounted(argument.getValue());
             size += payload.size();
             trees.put(argument.getKey(), JsonTrees.tree(payload));
         }

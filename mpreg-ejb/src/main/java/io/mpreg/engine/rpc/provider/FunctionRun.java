@@ -10,8 +10,10 @@ import io.mpreg.api.rpc.CommandOutcome;
 import io.mpreg.concurrent.Gatherer;
 import io.mpreg.engine.gate.AwaitedCallback;
 import io.mpreg.engine.monitor.Spans;
+import io.mpreg.engine.rpc.graph.CallArguments;
 import io.mpreg.engine.rpc.graph.FailureType;
 import io.mpreg.engine.rpc.spi.ReportedFailure;
+import io.mpreg.engine.traffic.TrafficMeter;
 import io.mpreg.wire.rpc.CallDenial;
 import io.mpreg.wire.rpc.CallScope;
 import io.mpreg.wire.rpc.FunctionFailure;
@@ -143,6 +145,7 @@ final class FunctionRun implements AwaitedCallback {
         if (provider.isClosed()) {
             return LocalProvider.UNREGISTERED;
         }
+        countInvocation();
         Object result;
         FunctionContext context = new FunctionContext(provider, attempt);
         Headers headers = context.headers();
@@ -175,6 +178,14 @@ final class FunctionRun implements AwaitedCallback {
             return null;
         }
         return encode(result);
+    }
+
+    private void countInvocation() {
+        TrafficMeter traffic = provider.owner.traffic();
+        if (traffic.isDirect()) {
+            Invocation call = attempt.invocation();
+            traffic.delivered(1, new CallArguments(call.args(), call.kwargs()).weight());
+        }
     }
 
     private @Nullable Object measure(FunctionContext context) throws Exception {
@@ -219,6 +230,7 @@ final class FunctionRun implements AwaitedCallback {
         try {
             Payload payload =
                     value instanceof Value ready ? ready.payload() : provider.owner.encode(value);
+            provider.owner.traffic().payloadIn(payload.weight());
             return new AttemptEnd.Returned(payload);
         } catch (MpregException e) {
             return unsendable(e);

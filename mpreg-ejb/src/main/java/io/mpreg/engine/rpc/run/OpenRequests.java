@@ -171,6 +171,7 @@ public final class OpenRequests {
         checkTerms(request, caller);
         Graph graph = GraphBuilder.of(services.settings(), request.commands(), caller);
         ProgressTerms.of(request, caller).authorize(graph, caller);
+        caller.traffic().payloadIn(graph.weight());
         return graph;
     }
 

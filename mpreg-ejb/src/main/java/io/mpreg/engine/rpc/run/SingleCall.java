@@ -38,6 +38,7 @@ final class SingleCall extends OpenRequest {
         super(services, caller, request, onEnd);
         this.arguments = arguments;
         this.weight = arguments.weight();
+        caller.traffic().payloadIn(weight);
         this.memory =
                 weight < RequestMemory.MIN_BYTES
                         ? null
