@@ -7,6 +7,7 @@ import io.mpreg.api.Ulid;
 import io.mpreg.api.queue.ConsumerSpec;
 import io.mpreg.api.queue.Delivery;
 import io.mpreg.api.queue.QueueMessage;
+import io.mpreg.api.queue.Refusal;
 import io.mpreg.engine.queue.cluster.OwnerLab;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -41,6 +42,31 @@ class BrokenHandOverTest {
     void aBatchWhoseReceiverCrashesBeforeItsAnswerIsKeptOnce() {
         lab.create("a", "q");
         lab.send("a", "q", 0, 10);
+        crashTheReceiver();
+        assertThat(lab.holders("q")).hasSize(1);
+        assertThat(lab.waiting("c", "q")).isEqualTo(numbers(0, 10));
+    }
+
+    @Test
+    void suchABatchIsKeptOnceForEachGroupAndWithItsDeadLetters() {
+        lab.create("a", "q");
+        ConsumerSpec idle = ConsumerSpec.of("q").group("idle");
+        lab.at("a").consume(idle, Integer.class, one -> {}).close();
+        lab.at("a")
+                .<Integer>consume(
+                        idle.group("failing"),
+                        Integer.class,
+                        one -> one.nack(Refusal.deadLetter("bad")));
+        lab.send("a", "q", 0, 10);
+        lab.pass(100);
+
+        crashTheReceiver();
+
+        assertThat(lab.consume("c", idle)).isEqualTo(numbers(0, 10));
+        assertThat(lab.at("c").deadLetters("q", 99)).hasSize(10);
+    }
+
+    private void crashTheReceiver() {
         silenceOnArrival();
         lab.nodes.stop("a");
         assertThat(lab.nodes.node("b").queues().gauges()).containsKey("q");
@@ -49,8 +75,6 @@ class BrokenHandOverTest {
         lab.start("b");
         lab.start("a");
         lab.pass(7_000);
-        assertThat(lab.holders("q")).hasSize(1);
-        assertThat(lab.waiting("c", "q")).isEqualTo(numbers(0, 10));
     }
 
     private void silenceOnArrival() {

@@ -341,11 +341,10 @@ class StreamMovesTest {
     }
 
     private static void assertGroupsGoOn(OwnerLab lab) {
-        // A crash between the store of a batch and its release leaves it on both nodes.
+
         assertThat(lab.at("c").deadLetters("q", 9))
-                .hasSizeBetween(1, 2)
                 .extracting(DeadLetter::reason)
-                .containsOnly("bad");
+                .containsExactly("bad");
         List<Long> offsets = new ArrayList<>();
         lab.at("c")
                 .<Object>consume(

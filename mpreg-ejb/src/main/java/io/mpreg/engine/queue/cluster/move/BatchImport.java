@@ -29,6 +29,7 @@ import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.LongToIntFunction;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -80,7 +81,7 @@ final class BatchImport {
         if (isMergeOfSubscription()) {
             ahead = queue.call(state -> state.subscription().priorityByAge());
         }
-        Map<Ulid, Long> present = present();
+        Map<Ulid, List<QueueContents.Held>> present = present();
         List<StoredMark> marks =
                 batch.marks().stream()
                         .map(
@@ -96,8 +97,7 @@ final class BatchImport {
         }
         batch.messages().stream()
                 .filter(one -> !known.contains(one.message().head().id()))
-                .filter(one -> !isPresent(one, present))
-                .forEach(this::split);
+                .forEach(one -> split(one, twins(one.message(), present)));
         store.drive();
         return Futures.forAll(
                         parts,
@@ -142,26 +142,37 @@ final class BatchImport {
 
     /*
      * A batch whose receiver has crashed before confirming it is on two disks, at an end of each
-     * part of the queue. With several groups, the message here may be for other groups.
+     * part of the queue.
      */
-    private Map<Ulid, Long> present() {
+    private Map<Ulid, List<QueueContents.Held>> present() {
         boolean atAnEnd = batch.first() || (batch.last() && !batch.handOver());
         // Each part of a durable name may have collected any of the messages.
-        if (!(atAnEnd || isMergeOfSubscription()) || Long.bitCount(queue.receivers()) != 1) {
+        if (!(atAnEnd || isMergeOfSubscription())) {
             return Map.of();
         }
         Set<Ulid> ids = batch.ids();
-        return queue.call(state -> QueueContents.held(state, ids));
+        return queue
+                .call(
+                        state ->
+                                QueueContents.list(
+                                        state, queue.number(), copy -> ids.contains(copy.id())))
+                .stream()
+                .collect(Collectors.groupingBy(held -> held.head().id()));
     }
 
-    /* A sender may have given two different messages one id. */
-    private boolean isPresent(TransferBatch.Moved one, Map<Ulid, Long> present) {
-        Long ref = present.get(one.message().head().id());
+    /** Returns the stored messages that are the same one. A sender may give two messages one id. */
+    private List<QueueContents.Held> twins(
+            StoredMessage message, Map<Ulid, List<QueueContents.Held>> present) {
+        List<QueueContents.Held> alike = present.get(message.head().id());
+        return alike == null
+                ? List.of()
+                : alike.stream().filter(held -> isSame(held, message)).toList();
+    }
+
+    private boolean isSame(QueueContents.Held held, StoredMessage message) {
         try {
-            return ref != null
-                    && one.copies().dead().isEmpty()
-                    && !one.message().head().terms().isDirected()
-                    && queue.read(ref).equals(one.message().content());
+            return held.head().terms().isDirected() == message.head().terms().isDirected()
+                    && queue.read(held.ref()).equals(message.content());
         } catch (MpregException e) {
             // It has just been consumed, so it cannot be compared.
             return false;
@@ -172,10 +183,16 @@ final class BatchImport {
         return groups.getOrDefault(group, queue.receivers());
     }
 
-    private void split(TransferBatch.Moved one) {
+    private void split(TransferBatch.Moved one, List<QueueContents.Held> twins) {
         StoredHead head = one.message().head();
         if (head.terms().isDirected()) {
-            put(one.message(), queue.receivers(), one.copies());
+            if (twins.stream()
+                    .noneMatch(
+                            twin ->
+                                    twin.head().addressees().equals(head.addressees())
+                                            && twin.copies().dead().equals(one.copies().dead()))) {
+                put(one.message(), queue.receivers(), one.copies());
+            }
             return;
         }
         long waiting = 0;
@@ -185,15 +202,20 @@ final class BatchImport {
             int bit = Long.numberOfTrailingZeros(here(group));
             DeadLetterCause cause = one.copies().dead().get(group);
             Failures failed = one.copies().failed().get(group);
-            if (cause != null) {
-                put(one.message(), 1L << bit, StoredCopies.FRESH.dead(bit, cause));
-            } else {
+            if (cause == null) {
                 waiting |= here(group);
                 failures = failed == null ? failures : failures.failed(bit, failed);
+            } else if (twins.stream()
+                    .noneMatch(twin -> cause.equals(twin.copies().dead().get(bit)))) {
+                put(one.message(), 1L << bit, StoredCopies.FRESH.dead(bit, cause));
             }
         }
-        if (waiting != 0 && !isDuplicate(head)) {
-            put(one.message(), waiting | others, failures);
+        long lacking = waiting == 0 ? 0 : waiting | others;
+        for (QueueContents.Held twin : twins) {
+            lacking &= ~twin.head().groups();
+        }
+        if (lacking != 0 && !isDuplicate(head)) {
+            put(one.message(), lacking, failures);
         }
     }
 
