@@ -87,7 +87,7 @@ record LocalClusterAdministration(Systems systems, Permissions permissions)
         return name.isEmpty() ? "an operator" : "user '" + LogText.of(name) + "'";
     }
 
-    /* A voter that stops in order hands over its seat, so the registry's seats are no reason. */
+    /* A voter that stops in order hands over its seat, so its seat is a reason only once it has tried. */
     @Override
     public List<String> reasonsToStay(String node) {
         RegistryStatus status = registry();
@@ -107,6 +107,16 @@ record LocalClusterAdministration(Systems systems, Permissions permissions)
                     reasons.add("node '" + one.node() + "' is stopping");
                 }
             }
+        }
+        long otherVoters =
+                status.voters().stream()
+                        .filter(voter -> !voter.equals(node) && states.get(voter) == State.CURRENT)
+                        .count();
+        if (reasons.isEmpty()
+                && states.get(node) == State.STOPPING
+                && status.voters().contains(node)
+                && otherVoters <= status.voters().size() / 2) {
+            reasons.add("the registry still needs its vote");
         }
         for (ReplicaGroup group : systems.replicas().inUse()) {
             List<String> others =

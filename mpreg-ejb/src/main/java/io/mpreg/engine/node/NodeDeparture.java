@@ -87,13 +87,13 @@ public final class NodeDeparture {
      *     drains
      */
     public void drain() {
+        if (isDraining()) {
+            return;
+        }
         Cluster cluster =
                 systems.cluster()
                         .filter(one -> one.members().size() > 1)
                         .orElseThrow(() -> conflict("no other node could take its work"));
-        if (isDraining()) {
-            return;
-        }
         // Of two nodes that begin together, at least one sees the other.
         cluster.catalog().names(DRAINING).accept("", true);
         cluster.await(cluster.catalog().propagated());

@@ -11,6 +11,7 @@ import io.mpreg.wire.bin.BinaryWriter;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -44,29 +45,6 @@ public record QueueDefinition(
     private static final int AT_GROUP = 1;
     private static final int TENTATIVELY_AT_GROUP = 2;
 
-    private QueueDefinition(
-            String name,
-            QueueHome home,
-            QueueSettings settings,
-            List<String> groups,
-            List<String> inheriting,
-            List<QueueBinding> bindings,
-            String maker,
-            Optional<QueueSubscription> subscription,
-            ReplicaChange change) {
-        this(
-                name,
-                home,
-                settings,
-                groups,
-                inheriting,
-                bindings,
-                maker,
-                subscription,
-                false,
-                change);
-    }
-
     /** Returns the definition of a stored queue. */
     public static QueueDefinition of(QueueHome home, StoredQueue queue) {
         return new QueueDefinition(
@@ -78,6 +56,7 @@ public record QueueDefinition(
                 queue.bindings(),
                 queue.owner(),
                 queue.subscription(),
+                false,
                 ReplicaChange.NONE);
     }
 
@@ -104,27 +83,15 @@ public record QueueDefinition(
     }
 
     QueueDefinition asTentative(boolean value) {
-        return new QueueDefinition(
-                name,
-                home,
-                settings,
-                groups,
-                inheriting,
-                bindings,
-                maker,
-                subscription,
-                value,
-                change);
+        return changed(draft -> draft.tentative = value);
     }
 
     public QueueDefinition at(QueueHome next) {
-        return new QueueDefinition(
-                name, next, settings, groups, inheriting, bindings, maker, subscription, change);
+        return changed(draft -> draft.home = next);
     }
 
     public QueueDefinition with(QueueSettings next) {
-        return new QueueDefinition(
-                name, home, next, groups, inheriting, bindings, maker, subscription, change);
+        return changed(draft -> draft.settings = next);
     }
 
     /**
@@ -132,80 +99,52 @@ public record QueueDefinition(
      */
     public QueueDefinition withSubscription(UnaryOperator<QueueSubscription> edit) {
         QueueSubscription next = edit.apply(subscription.orElseThrow());
-        return new QueueDefinition(
-                name,
-                home,
-                next.settings(settings.replicas()),
-                groups,
-                inheriting,
-                bindings,
-                maker,
-                Optional.of(next),
-                change);
+        return with(next.settings(settings.replicas()))
+                .changed(draft -> draft.subscription = Optional.of(next));
     }
 
     public QueueDefinition withChange(UnaryOperator<ReplicaChange> edit) {
-        return new QueueDefinition(
-                name,
-                home,
-                settings,
-                groups,
-                inheriting,
-                bindings,
-                maker,
-                subscription,
-                edit.apply(change));
+        return changed(draft -> draft.change = edit.apply(change));
     }
 
     /**
      * Makes the copy of an attempt the queue, unless that attempt has ended or the queue has left
      * its home.
      */
-    public QueueDefinition switched(long attempt, QueueHome from, QueueHome to) {
+    public QueueDefinition switched(long attempt, QueueHome from, QueueHome to, int replicas) {
         return change.open() == attempt && home.equals(from)
-                ? at(to).with(settings.withReplicas(change.wanted()))
-                        .withChange(ReplicaChange::switching)
+                ? at(to).with(settings.withReplicas(replicas))
+                        .withChange(state -> state.switching(replicas))
                 : this;
     }
 
     public QueueDefinition withBindings(List<QueueBinding> next) {
-        return new QueueDefinition(
-                name, home, settings, groups, inheriting, next, maker, subscription, change);
+        return changed(draft -> draft.bindings = next);
     }
 
     /** Returns the definition with further groups, as far as a queue can have them. */
     public QueueDefinition withGroups(Collection<String> more, boolean inherit) {
         List<String> all =
                 Stream.concat(groups.stream(), more.stream()).distinct().limit(Long.SIZE).toList();
-        return new QueueDefinition(
-                name,
-                home,
-                settings,
-                all,
-                inherit
-                        ? Stream.concat(inheriting.stream(), all.stream().skip(groups.size()))
-                                .toList()
-                        : inheriting,
-                bindings,
-                maker,
-                subscription,
-                change);
+        Stream<String> heirs = inherit ? all.stream().skip(groups.size()) : Stream.empty();
+        return changed(
+                draft -> {
+                    draft.groups = all;
+                    draft.inheriting = Stream.concat(inheriting.stream(), heirs).toList();
+                });
     }
 
     /** Returns the definition without some groups, and with others that have inherited. */
     public QueueDefinition without(Collection<String> abandoned, Collection<String> inherited) {
-        return new QueueDefinition(
-                name,
-                home,
-                settings,
-                groups.stream().filter(group -> !abandoned.contains(group)).toList(),
-                inheriting.stream()
-                        .filter(group -> !abandoned.contains(group) && !inherited.contains(group))
-                        .toList(),
-                bindings,
-                maker,
-                subscription,
-                change);
+        return changed(
+                draft -> {
+                    draft.groups = except(groups, abandoned);
+                    draft.inheriting = except(except(inheriting, abandoned), inherited);
+                });
+    }
+
+    private static List<String> except(List<String> all, Collection<String> some) {
+        return all.stream().filter(one -> !some.contains(one)).toList();
     }
 
     public byte[] toBytes() {
@@ -244,5 +183,44 @@ public record QueueDefinition(
                 queue.subscription(),
                 homeKind == TENTATIVELY_AT_GROUP,
                 in.hasMoreFields() ? ReplicaChange.read(in) : ReplicaChange.NONE);
+    }
+
+    /** Returns a changed copy, which is not tentative unless the edit says so. */
+    private QueueDefinition changed(Consumer<Draft> edit) {
+        Draft next = new Draft(this);
+        edit.accept(next);
+        return new QueueDefinition(
+                name,
+                next.home,
+                next.settings,
+                next.groups,
+                next.inheriting,
+                next.bindings,
+                maker,
+                next.subscription,
+                next.tentative,
+                next.change);
+    }
+
+    /** The components that change. */
+    private static final class Draft {
+        QueueHome home;
+        QueueSettings settings;
+        List<String> groups;
+        List<String> inheriting;
+        List<QueueBinding> bindings;
+        Optional<QueueSubscription> subscription;
+        boolean tentative;
+        ReplicaChange change;
+
+        Draft(QueueDefinition from) {
+            home = from.home;
+            settings = from.settings;
+            groups = from.groups;
+            inheriting = from.inheriting;
+            bindings = from.bindings;
+            subscription = from.subscription;
+            change = from.change;
+        }
     }
 }

@@ -6,7 +6,8 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * The state of a queue's change to another number of replicas, as the registry has it.
+ * The state of a queue's change to another number of replicas, and of the attempts to relocate it
+ * for that or for a drain, as the registry has it.
  *
  * @param wanted the number that is asked for; 0 if the queue has it
  * @param open the attempt that may still succeed; 0 for none
@@ -34,7 +35,7 @@ public record ReplicaChange(
         return replicas == wanted ? this : new ReplicaChange(replicas, 0, switched, finished, "");
     }
 
-    /** Opens an attempt in place of any other, if its number of replicas is still wanted. */
+    /** Opens an attempt in place of any other, unless the wanted number has changed. */
     public ReplicaChange opening(long attempt, int replicas) {
         return replicas == wanted && switched == 0
                 ? new ReplicaChange(wanted, attempt, 0, finished, obstacle)
@@ -58,8 +59,8 @@ public record ReplicaChange(
                 : this;
     }
 
-    ReplicaChange switching() {
-        return new ReplicaChange(0, 0, open, finished, "");
+    ReplicaChange switching(int replicas) {
+        return new ReplicaChange(wanted == replicas ? 0 : wanted, 0, open, finished, "");
     }
 
     /**

@@ -486,7 +486,7 @@ public final class LiveQueue implements StreamHost, RecordHost {
     }
 
     int take(LocalConsumer consumer, LocalDelivery[] into) {
-        if (!shared.store.mayDeliver() && !consumer.isGone()) {
+        if (!pins.mayDeliver() && !consumer.isGone()) {
             refused(consumer);
             return 0;
         }
@@ -499,8 +499,8 @@ public final class LiveQueue implements StreamHost, RecordHost {
     }
 
     /**
-     * Suspends a consumer for a moment, because its executor has refused a task or the lease is
-     * over.
+     * Suspends a consumer for a moment, because its executor has refused a task, the lease is over,
+     * or a move is near.
      */
     void refused(LocalConsumer consumer) {
         run(s -> s.groups().refused(consumer));

@@ -18,6 +18,8 @@ public final class QueuePins {
     private final AtomicInteger jobs = new AtomicInteger();
     private final AtomicReference<CompletableFuture<Void>> betweenJobs =
             new AtomicReference<>(new CompletableFuture<>());
+    private final AtomicInteger edits = new AtomicInteger();
+    private volatile boolean withheld;
     private volatile boolean leaving;
 
     public QueuePins(BooleanSupplier hasLease) {
@@ -88,6 +90,29 @@ public final class QueuePins {
 
     public boolean isPinned() {
         return pins.get() > 0;
+    }
+
+    /**
+     * Counts the end of a message's edit, within its job. A copy that began earlier is outdated.
+     */
+    public void edited() {
+        edits.incrementAndGet();
+    }
+
+    public int edits() {
+        return edits.get();
+    }
+
+    /**
+     * Sets whether consumers get nothing new, so that they settle before a move. Requests go on.
+     */
+    public void withhold(boolean now) {
+        withheld = now;
+    }
+
+    /** Returns whether a consumer may take further messages. */
+    public boolean mayDeliver() {
+        return !withheld && hasLease.getAsBoolean();
     }
 
     /** Refuses further pins, because the queue moves to another node. */

@@ -6,6 +6,7 @@ import io.mpreg.engine.queue.spi.subscription.QueueSubscription;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /**
  * The stored definition of a queue.
@@ -18,7 +19,7 @@ import java.util.Optional;
  * @param movedTo in such data, the node that has the queue; empty if it is here
  * @param id its id in the registry, which a name that is made again does not share; 0 in such data
  * @param subscription the durable name that it collects for, if any
- * @param transit its part in a change of the number of replicas
+ * @param transit its part in a relocation
  */
 public record StoredQueue(
         int number,
@@ -40,60 +41,6 @@ public record StoredQueue(
      */
     public static final int TEMPORARY = 1 << 30;
 
-    /** Creates a queue whose replicas do not change. */
-    public StoredQueue(
-            int number,
-            String name,
-            QueueSettings settings,
-            boolean paused,
-            List<StoredGroup> groups,
-            List<QueueBinding> bindings,
-            String owner,
-            long created,
-            String movedTo,
-            long id,
-            Optional<QueueSubscription> subscription) {
-        this(
-                number,
-                name,
-                settings,
-                paused,
-                groups,
-                bindings,
-                owner,
-                created,
-                movedTo,
-                id,
-                subscription,
-                Transit.NONE);
-    }
-
-    /** Creates a queue that collects for no durable name. */
-    public StoredQueue(
-            int number,
-            String name,
-            QueueSettings settings,
-            boolean paused,
-            List<StoredGroup> groups,
-            List<QueueBinding> bindings,
-            String owner,
-            long created,
-            String movedTo,
-            long id) {
-        this(
-                number,
-                name,
-                settings,
-                paused,
-                groups,
-                bindings,
-                owner,
-                created,
-                movedTo,
-                id,
-                Optional.empty());
-    }
-
     /** Creates a queue that is here and has no id. */
     public StoredQueue(
             int number,
@@ -103,7 +50,19 @@ public record StoredQueue(
             List<StoredGroup> groups,
             List<QueueBinding> bindings,
             String owner) {
-        this(number, name, settings, paused, groups, bindings, owner, 0, "", 0);
+        this(
+                number,
+                name,
+                settings,
+                paused,
+                groups,
+                bindings,
+                owner,
+                0,
+                "",
+                0,
+                Optional.empty(),
+                Transit.NONE);
     }
 
     public StoredQueue {
@@ -140,36 +99,16 @@ public record StoredQueue(
 
     /** Returns this definition for a store in which it has a number. */
     public StoredQueue numbered(int newNumber) {
-        return new StoredQueue(
-                newNumber,
-                name,
-                settings,
-                paused,
-                groups,
-                bindings,
-                owner,
-                created,
-                "",
-                id,
-                subscription,
-                transit);
+        return changed(
+                draft -> {
+                    draft.number = newNumber;
+                    draft.movedTo = "";
+                });
     }
 
     /** Returns this definition with an id. */
     public StoredQueue identified(long newId) {
-        return new StoredQueue(
-                number,
-                name,
-                settings,
-                paused,
-                groups,
-                bindings,
-                owner,
-                created,
-                movedTo,
-                newId,
-                subscription,
-                transit);
+        return changed(draft -> draft.id = newId);
     }
 
     public StoredQueue withReplicas(int replicas) {
@@ -177,41 +116,15 @@ public record StoredQueue(
     }
 
     public StoredQueue withSettings(QueueSettings changed) {
-        return new StoredQueue(
-                number,
-                name,
-                changed,
-                paused,
-                groups,
-                bindings,
-                owner,
-                created,
-                movedTo,
-                id,
-                subscription,
-                transit);
+        return changed(draft -> draft.settings = changed);
     }
 
     public StoredQueue withSubscription(Optional<QueueSubscription> changed) {
-        return new StoredQueue(
-                number, name, settings, paused, groups, bindings, owner, created, movedTo, id,
-                changed, transit);
+        return changed(draft -> draft.subscription = changed);
     }
 
     public StoredQueue withTransit(Transit changed) {
-        return new StoredQueue(
-                number,
-                name,
-                settings,
-                paused,
-                groups,
-                bindings,
-                owner,
-                created,
-                movedTo,
-                id,
-                subscription,
-                changed);
+        return changed(draft -> draft.transit = changed);
     }
 
     /** Returns whether this is one of two copies, between which the registry has to decide. */
@@ -238,7 +151,7 @@ public record StoredQueue(
     public record StoredGroup(int bit, Optional<String> name) {}
 
     /**
-     * The part of a stored queue in one attempt to change the number of its replicas.
+     * The part of a stored queue in one attempt to relocate it.
      *
      * @param attempt the random number of that attempt
      */
@@ -254,6 +167,44 @@ public record StoredQueue(
             STAGED,
             /** The copy after the success. */
             ARRIVED
+        }
+    }
+
+    /** Returns a changed copy. */
+    private StoredQueue changed(Consumer<Draft> edit) {
+        Draft next = new Draft(this);
+        edit.accept(next);
+        return new StoredQueue(
+                next.number,
+                name,
+                next.settings,
+                paused,
+                groups,
+                bindings,
+                owner,
+                created,
+                next.movedTo,
+                next.id,
+                next.subscription,
+                next.transit);
+    }
+
+    /** The components that change. */
+    private static final class Draft {
+        int number;
+        QueueSettings settings;
+        String movedTo;
+        long id;
+        Optional<QueueSubscription> subscription;
+        Transit transit;
+
+        Draft(StoredQueue from) {
+            number = from.number;
+            settings = from.settings;
+            movedTo = from.movedTo;
+            id = from.id;
+            subscription = from.subscription;
+            transit = from.transit;
         }
     }
 }

@@ -5,12 +5,30 @@ import static io.mpreg.engine.queue.cluster.OwnerLab.numbers;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.mpreg.api.ErrorCode;
+import io.mpreg.api.Ulid;
+import io.mpreg.api.queue.Consumer;
+import io.mpreg.api.queue.Delivery;
+import io.mpreg.api.queue.Durability;
 import io.mpreg.api.queue.QueueSpec;
+import io.mpreg.api.topic.SubscriptionSpec;
+import io.mpreg.api.topic.TopicClient;
+import io.mpreg.api.transaction.Acknowledgement;
+import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.node.LocalNode;
 import io.mpreg.engine.node.NodeDeparture;
+import io.mpreg.engine.queue.spi.hold.HoldId;
+import io.mpreg.engine.queue.spi.hold.HoldOutcome;
+import io.mpreg.engine.queue.spi.hold.HoldPart;
+import io.mpreg.engine.queue.spi.hold.QueueHolds;
+import io.mpreg.engine.registry.ClusterRegistry;
+import io.mpreg.engine.session.spi.ClusterAdministration;
+import io.mpreg.engine.session.spi.SessionClient;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
@@ -67,5 +85,155 @@ class DrainTest {
 
         assertThat(lab.nodes.node("a").isReady()).isTrue();
         lab.nodes.node("b").departure().drain();
+    }
+
+    @Test
+    void aSuccessorWithoutRoomTakesNoPartOfAQueue() {
+        lab.create("a", "q");
+        lab.send("a", "q", 0, 2_100);
+        lab.disk("b").capacity = 1;
+
+        lab.nodes.node("a").departure().drain();
+        lab.pass(8_000);
+
+        assertThat(lab.holders("q")).containsExactly("c");
+        assertThat(lab.waiting("c", "q")).isEqualTo(numbers(0, 2_100));
+        assertThat(lab.disk("b").size()).isZero();
+    }
+
+    @Test
+    void aMemoryQueueWaitsForItsTransactions() {
+        lab.at("a").create(QueueSpec.builder("q").durability(Durability.MEMORY).build());
+        lab.send("a", "q", 0, 1);
+        List<Delivery<Integer>> got = new ArrayList<>();
+        Consumer consumer = lab.at("b").consume("q", Integer.class, got::add);
+        lab.pass(100);
+        QueueHolds holds = lab.nodes.node("c").queues().holds();
+        HoldId id = new HoldId(new Ulid(1, 1), "c");
+        HoldPart part = holds.locate(List.of(Acknowledgement.of(got.get(0)))).get(0);
+        lab.nodes.await(holds.hold(Caller.local("test"), id, part));
+        consumer.close();
+
+        lab.nodes.node("a").departure().drain();
+        lab.pass(7_000);
+        lab.nodes.await(holds.settle(Caller.local("test"), id, part, HoldOutcome.ROLLBACK));
+        lab.pass(10_000);
+
+        assertThat(lab.owner("c", "q")).isNotEqualTo("a");
+        assertThat(lab.waiting("c", "q")).containsExactly(0);
+    }
+
+    @Test
+    void persistentNamesMoveWithTheirMessages() {
+        List<SubscriptionSpec> names =
+                numbers(0, 20).stream()
+                        .map(n -> SubscriptionSpec.of("t").durable("d" + n).persistent(true))
+                        .toList();
+        TopicClient topics = lab.nodes.client("a").topics();
+        names.forEach(name -> topics.subscribe(name, Integer.class, one -> {}).close());
+        lab.pass(100);
+
+        lab.nodes.node("a").departure().drain();
+        for (int n = 0; n < 30; n++) {
+            topics.publish("t", n);
+            lab.pass(100);
+        }
+        assertThat(lab.nodes.node("a").departure().remains().queues()).isEmpty();
+        lab.kill("a");
+
+        for (SubscriptionSpec name : names) {
+            List<Integer> got = new ArrayList<>();
+            lab.nodes
+                    .client("b")
+                    .topics()
+                    .<Integer>subscribe(name, Integer.class, one -> got.add(one.body()));
+            lab.pass(200);
+            assertThat(got).isEqualTo(numbers(0, 30));
+        }
+    }
+
+    @Test
+    void theLastNodeSaysWhyItsQueuesStay() {
+        lab.create("a", "q");
+        lab.nodes.node("b").queues().ownership().announceLeaving();
+        lab.nodes.node("c").queues().ownership().announceLeaving();
+
+        lab.nodes.node("a").departure().drain();
+        lab.pass(3_000);
+
+        assertThat(lab.nodes.node("a").departure().remains().queues())
+                .containsEntry("q", "no other node takes queues");
+    }
+
+    @Test
+    void aNodeMayStopOnlyIfTheRegistryKeepsItsMajority() {
+        lab.nodes.node("a").departure().drain();
+        lab.pass(4_000);
+        ClusterAdministration cluster =
+                ((SessionClient) lab.nodes.client("a")).clusterAdministration();
+        assertThat(cluster.reasonsToStay("a")).isEmpty();
+        String leader = cluster.registry().leader().orElseThrow();
+
+        lab.nodes.kill(leader.equals("b") ? "c" : "b");
+        for (int i = 0;
+                i < 5_000 && lab.nodes.node("a").cluster().orElseThrow().members().size() == 3;
+                i++) {
+            lab.pass(1);
+        }
+        for (int i = 0; i < 500 && !cluster.reasonsToStay("a").isEmpty(); i++) {
+            lab.pass(20);
+        }
+
+        assertThat(cluster.registry().voters()).containsExactly(leader);
+        assertThat(cluster.reasonsToStay("a")).isEmpty();
+    }
+
+    @Test
+    void theOriginalServesAgainIfTheNodeOfItsCopyIsGivenUp() {
+        lab.send("a", "p", 0, 3);
+        // Node c leads the registry, so it learns of the switch before node b.
+        List<ClusterRegistry> followers =
+                Stream.of("a", "b").map(id -> lab.nodes.node(id).registry().orElseThrow()).toList();
+        followers.forEach(ClusterRegistry::leave);
+        followers.forEach(ClusterRegistry::stay);
+        lab.pass(3_000);
+        LocalNode node = lab.nodes.node("a");
+        crashAtTheSwitch();
+        node.departure().drain();
+        lab.pass(500);
+        lab.nodes.kill("b");
+        node.departure().resume();
+        lab.pass(8_000);
+
+        assertThat(node.repair().orElseThrow().forget("b").emptied()).containsExactly("p");
+        lab.pass(3_000);
+
+        assertThat(lab.owner("c", "p")).isEqualTo("a");
+        assertThat(lab.waiting("c", "p")).isEqualTo(numbers(0, 3));
+    }
+
+    private void crashAtTheSwitch() {
+        if (lab.nodes.node("c").queues().ownership().ownedBy("b").isEmpty()) {
+            lab.nodes.network().time().schedule(Duration.ofNanos(100_000), this::crashAtTheSwitch);
+        } else {
+            lab.crash("b");
+        }
+    }
+
+    @Test
+    void aStopDuringADrainHandsTheRestOver() {
+        try (OwnerLab usual = new OwnerLab(1)) {
+            usual.send("a", "q", 0, 3);
+            usual.at("c").consume("q", Integer.class, unsettled -> {});
+            usual.pass(100);
+            usual.nodes.node("a").departure().drain();
+            usual.pass(1_000);
+
+            usual.nodes.stop("a");
+            usual.pass(1_000);
+
+            assertThat(usual.disk("a").size()).isZero();
+            assertThat(usual.disk(usual.owner("c", "q")).size()).isEqualTo(3);
+        }
     }
 }

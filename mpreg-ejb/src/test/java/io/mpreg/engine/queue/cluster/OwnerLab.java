@@ -58,6 +58,11 @@ public class OwnerLab implements AutoCloseable {
                         s ->
                                 RecordCopy.of(s)
                                         .with("gate", read.gate())
+                                        .with(
+                                                "memory",
+                                                values.containsKey("mpreg.node.memory")
+                                                        ? read.memory()
+                                                        : s.memory())
                                         .with("queue", read.queue())
                                         .with("monitor", read.monitor())
                                         .with("cluster", read.cluster())

@@ -7,6 +7,7 @@ import io.mpreg.api.queue.QueueMessage;
 import io.mpreg.api.queue.QueueSpec;
 import io.mpreg.api.queue.SendReceipt;
 import io.mpreg.engine.cluster.SeedRun;
+import io.mpreg.engine.node.NodeDeparture;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -15,8 +16,8 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 /**
- * A queue or stream with a backlog, a sender and two groups changes its replicas, while a node is
- * killed at a random point.
+ * A queue or stream with a backlog, a sender and two groups changes its replicas and is drained,
+ * while a node is killed at a random point.
  */
 class ReplicaChangeSimulationTest {
 
@@ -33,6 +34,7 @@ class ReplicaChangeSimulationTest {
                         for (int replicas : seed % 3 == 0 ? List.of(3, 5, 1) : List.of(3, 1)) {
                             run.change(replicas, report);
                         }
+                        run.drain(report);
                         run.finish();
                         report.count("confirmed", run.confirmed.size());
                     }
@@ -151,6 +153,27 @@ class ReplicaChangeSimulationTest {
             assertThat(lab.nodes.node(client).queues().ownership().replicaChange("q")).isEmpty();
             assertThat(lab.at(client).info("q").orElseThrow().settings().replicas())
                     .isEqualTo(replicas);
+        }
+
+        void drain(SeedRun report) {
+            String owner = lab.owner(client, "q");
+            List<String> others = ids.stream().filter(id -> !id.equals(client)).toList();
+            String victim = others.get(random.nextInt(others.size()));
+            lab.nodes.node(owner).departure().drain();
+            sending = true;
+            tick(40);
+            lab.pass(random.nextInt(30));
+            boolean done = lab.nodes.node(owner).departure().remains().queues().isEmpty();
+            report.count(done ? "kills after a drain" : "kills during a drain", 1);
+            lab.nodes.kill(victim);
+            lab.pass(200 + random.nextInt(3_000));
+            lab.start(victim);
+            NodeDeparture departure = lab.nodes.node(owner).departure();
+            departure.drain();
+            for (int i = 0; i < 120 && !departure.remains().queues().isEmpty(); i++) {
+                lab.pass(500);
+            }
+            assertThat(departure.remains().queues()).isEmpty();
         }
 
         void finish() {

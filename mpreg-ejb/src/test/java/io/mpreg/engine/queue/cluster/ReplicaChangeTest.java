@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.queue.ConsumerSpec;
 import io.mpreg.api.queue.Dedupe;
+import io.mpreg.api.queue.Delivery;
 import io.mpreg.api.queue.Durability;
 import io.mpreg.api.queue.QueueMessage;
 import io.mpreg.api.queue.QueueSpec;
@@ -135,5 +136,86 @@ class ReplicaChangeTest {
         lab.pass(4_000);
 
         assertThat(lab.at(other).info("q").orElseThrow().settings().replicas()).isEqualTo(1);
+    }
+
+    @Test
+    void aSlowConsumerFinishesItsDeliveryWhileSendsGoOn() {
+        lab.create("a", "q");
+        lab.send("a", "q", 0, 1);
+        List<Delivery<Integer>> got = new ArrayList<>();
+        lab.at("b").consume("q", Integer.class, got::add);
+        lab.pass(100);
+
+        assertThat(replicas("c", 3)).as("after the wait of the request").isOne();
+        lab.send("c", "q", 1, 2);
+        assertThat(lab.nodes.await(got.get(0).ack())).isTrue();
+        lab.pass(1_000);
+
+        assertThat(lab.at("c").info("q").orElseThrow().settings().replicas()).isEqualTo(3);
+        assertThat(got).extracting(Delivery::body).containsExactly(0, 1);
+    }
+
+    /** Leaves a change after its first round, where it waits for the returned delivery. */
+    private Delivery<Integer> copyUpToADelivery() {
+        List<Delivery<Integer>> got = new ArrayList<>();
+        lab.at("b").<Integer>consume(ConsumerSpec.of("q").prefetch(1), Integer.class, got::add);
+        lab.pass(100);
+        lab.at("b").pause("q");
+        assertThat(replicas("c", 3)).isOne();
+        return got.get(0);
+    }
+
+    @Test
+    void aQueueThatIsDeletedDuringItsCopyLeavesNothingBehind() {
+        lab.send("a", "q", 0, 5);
+        copyUpToADelivery();
+
+        lab.at("c").delete("q");
+        lab.at("c").create(QueueSpec.builder("q").replicas(3).build());
+        lab.send("c", "q", 7, 8);
+        lab.pass(3_000);
+
+        assertThat(lab.waiting("b", "q")).containsExactly(7);
+        assertThat(lab.disk("a").size()).isZero();
+    }
+
+    @Test
+    void aDrainDuringAChangeLeavesItToTheNextOwner() {
+        lab.send("a", "q", 0, 5);
+        Delivery<Integer> open = copyUpToADelivery();
+
+        lab.nodes.node("a").departure().drain();
+        lab.pass(100);
+        lab.nodes.await(open.ack());
+        lab.pass(8_000);
+
+        assertThat(lab.at("c").info("q").orElseThrow().settings().replicas()).isEqualTo(3);
+        assertThat(lab.waiting("b", "q")).isEqualTo(numbers(1, 5));
+        assertThat(lab.disk("a").size()).isZero();
+    }
+
+    @Test
+    void aCopyWaitsForMemory() {
+        try (OwnerLab small = new OwnerLab(1, "mpreg.node.memory", "4MiB")) {
+            for (int i = 0; i < 9; i++) {
+                small.send("a", "q", 0, 1_000);
+            }
+            QueueSpec three = QueueSpec.builder("q").replicas(3).build();
+
+            assertThat(small.at("b").configure(three).replicas()).isOne();
+            assertThat(
+                            small.nodes
+                                    .node("b")
+                                    .queues()
+                                    .ownership()
+                                    .replicaChange("q")
+                                    .orElseThrow()
+                                    .obstacle())
+                    .contains("the copy", "mpreg.node.memory");
+            small.at("b").purge("q");
+            small.pass(10_000);
+
+            assertThat(small.at("c").info("q").orElseThrow().settings().replicas()).isEqualTo(3);
+        }
     }
 }

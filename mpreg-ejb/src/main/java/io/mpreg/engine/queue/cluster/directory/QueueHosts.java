@@ -18,7 +18,7 @@ import java.util.function.Consumer;
 public final class QueueHosts {
     private static final String KIND = "queue-host";
 
-    /** The entry of a member whose release can change the replicas of a queue. */
+    /** The entry of a member whose release can relocate a queue. */
     private static final String COPIES = "copies";
 
     private final Cluster cluster;
@@ -94,7 +94,7 @@ public final class QueueHosts {
             if (cluster.catalog().entries(member, COPIES).isEmpty()) {
                 throw MpregException.of(
                         ErrorCode.UNAVAILABLE,
-                        "no queue changes its replicas while node '"
+                        "no queue is copied to another home while node '"
                                 + member.node()
                                 + "' is joining or runs an earlier release; wait, or upgrade it",
                         Map.of("node", member.node(), "field", "replicas"));

@@ -93,11 +93,15 @@ final class CopyArrivals {
         if (directory.hosts().isLeaving()) {
             return QueueArrivals.refuse(context);
         }
+        if (!home.replicated() && definition.settings().isStream()) {
+            // The store refuses a log that would leave too little room for its other queues.
+            context.shared().store.stage(definition.settings(), step.offset()).discard();
+        }
         CompletableFuture<Boolean> created =
                 home.replicated()
                         ? context.host().replication().create(home.id(), definition)
                         : CompletableFuture.completedFuture(
-                                context.host().own().create(definition, null));
+                                context.host().own().create(definition.withReplicas(1), null));
         return created.thenApply(
                 fresh ->
                         directory.held(definition.name()).stream()

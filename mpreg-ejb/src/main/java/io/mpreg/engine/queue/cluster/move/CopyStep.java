@@ -15,8 +15,8 @@ import java.util.List;
  * A step in the copy of a queue to the store that is to be its home. The batch is that of a
  * hand-over, and its sender keeps all.
  *
- * @param offset of a retained batch, that of its first message; of the last batch, the stream's
- *     first
+ * @param offset of the first batch, the bytes of the stream's log; of a retained batch, that of its
+ *     first message; of the last batch, the stream's first
  * @param updates the changes of messages that were copied before
  */
 record CopyStep(

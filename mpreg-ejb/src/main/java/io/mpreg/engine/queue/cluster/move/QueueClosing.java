@@ -14,10 +14,7 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 
-/**
- * The steps by which a queue leaves its store, in a hand-over, a merge and a change of its
- * replicas.
- */
+/** The steps by which a queue leaves its store, in a hand-over, a merge and a relocation. */
 record QueueClosing(OwnerContext context, HeldQueue source) {
 
     /** The time that consumers get to settle, and transactions to end. */

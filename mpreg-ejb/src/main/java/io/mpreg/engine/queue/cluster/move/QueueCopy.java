@@ -35,6 +35,9 @@ final class QueueCopy {
     /** The rounds after which a queue closes although its senders are as fast as the copy. */
     private static final int MAX_ROUNDS = 6;
 
+    /** The estimated heap for each message: its entry here, and those of a listing of the queue. */
+    private static final long MESSAGE_BYTES = 512;
+
     private final OwnerContext context;
     private final HeldQueue source;
     private final LiveQueue queue;
@@ -43,6 +46,7 @@ final class QueueCopy {
     private final MoveCarrier carrier;
     private final Runnable check;
     private final boolean isStream;
+    private final int edits;
 
     /** The copied messages by reference, in their order. */
     private final Map<Long, QueueContents.Held> copied = new LinkedHashMap<>();
@@ -52,6 +56,7 @@ final class QueueCopy {
 
     private long nextOffset;
     private long steps;
+    private long booked;
 
     /**
      * Prepares a copy.
@@ -73,15 +78,34 @@ final class QueueCopy {
         this.carrier = carrier;
         this.check = check;
         this.isStream = queue.stream().isPresent();
+        this.edits = queue.pins().edits();
+    }
+
+    /** Has the receiver create the empty copy. */
+    CompletableFuture<Void> begin() {
+        return send(isStream ? log().bytes() : 0, List.of(), batch(List.of(), List.of(), false));
     }
 
     /** Copies the serving queue until little is left. */
     CompletableFuture<Void> catchUp() {
-        return send(0, List.of(), batch(List.of(), List.of(), false))
-                .thenCompose(begun -> round(1));
+        return round(1);
+    }
+
+    /** Releases the memory of the copy. */
+    void close() {
+        context.shared().account.release(booked);
+    }
+
+    private void book() {
+        long messages = queue.load() + queue.call(state -> state.deadLetters().all().size());
+        long more = Math.max(0, Math.max(messages, copied.size()) * MESSAGE_BYTES - booked);
+        StagedCopy.reserve(context, more);
+        booked += more;
     }
 
     private CompletableFuture<Void> round(int number) {
+        check.run();
+        book();
         long before = steps;
         List<QueueContents.Held> fresh =
                 queue.call(
@@ -90,9 +114,7 @@ final class QueueCopy {
                                         state,
                                         queue.number(),
                                         copy -> !copied.containsKey(copy.ref())));
-        // The addressees of a message are part of its head, and may still change.
-        List<QueueContents.Held> stable =
-                fresh.stream().takeWhile(one -> !one.head().terms().isDirected()).toList();
+        List<QueueContents.Held> stable = fresh.stream().takeWhile(QueueCopy::isStable).toList();
         return copyMessages(stable, false)
                 .thenCompose(done -> copyLog())
                 .thenCompose(
@@ -100,6 +122,11 @@ final class QueueCopy {
                                 steps - before <= 2 || number == MAX_ROUNDS
                                         ? CompletableFuture.completedFuture(null)
                                         : round(number + 1));
+    }
+
+    /* The addressees of a message are part of its head, and may change until it is dead. */
+    private static boolean isStable(QueueContents.Held one) {
+        return !one.head().terms().isDirected() || !one.copies().dead().isEmpty();
     }
 
     /** Copies the rest of the closed queue. Then the receiver has stored all of it. */
@@ -250,6 +277,9 @@ final class QueueCopy {
     private CompletableFuture<Void> send(
             long offset, List<CopyStep.Update> updates, TransferBatch batch) {
         check.run();
+        if (queue.pins().edits() != edits) {
+            throw MpregException.of(ErrorCode.UNAVAILABLE, "a message was edited during the copy");
+        }
         steps++;
         byte[] step =
                 new CopyStep(attempt, home, offset, updates, batch)

@@ -15,7 +15,6 @@ import java.lang.System.Logger;
 import java.time.Duration;
 import java.util.Iterator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -48,7 +47,7 @@ public final class QueueMoves {
     private final QueueDirectory directory;
     private final QueueArrivals arrivals;
     private final QueueKeeper keeper;
-    private final ReplicaChanges replicas;
+    private final Relocations relocations;
     private final SerialLoop.Step loop;
 
     /** The names to look at. */
@@ -63,14 +62,10 @@ public final class QueueMoves {
     /** The queues of which the log says that their merge waits for transactions. */
     private final Set<LiveQueue> tied = ConcurrentHashMap.newKeySet();
 
-    private final Map<String, String> obstacles = new ConcurrentHashMap<>();
     private final AtomicInteger moving = new AtomicInteger();
     private final LongAdder merged = new LongAdder();
     private final LongAdder handedOver = new LongAdder();
     private volatile CompletableFuture<Boolean> handOver = CompletableFuture.completedFuture(true);
-
-    /** Whether the queues leave without a limit of time. */
-    private volatile boolean draining;
 
     private int turn;
 
@@ -79,7 +74,7 @@ public final class QueueMoves {
         this.context = context;
         this.directory = directory;
         this.arrivals = new QueueArrivals(context, directory, keeper);
-        this.replicas = new ReplicaChanges(context, directory);
+        this.relocations = new Relocations(context, directory, this::isHandingOver, handedOver);
         this.loop = context.workers().loop().step(this::step);
         keeper.onMerge(this::check);
     }
@@ -133,18 +128,20 @@ public final class QueueMoves {
                 .toList();
     }
 
-    /** Sets whether this node's queues go to the other members, however long that takes. */
+    /**
+     * Sets whether this node's queues are relocated to the other members, however long that takes.
+     */
     public void drain(boolean now) {
-        draining = now;
+        relocations.drain(now);
     }
 
-    /** Returns why the last move of a queue has failed, if it has. */
+    /** Returns why the last relocation of a queue has failed, if it has. */
     public Optional<String> obstacle(String name) {
-        return Optional.ofNullable(obstacles.get(name));
+        return relocations.obstacle(name);
     }
 
     private boolean isHandingOver() {
-        return !handOver.isDone() || (draining && directory.hosts().isLeaving());
+        return !handOver.isDone();
     }
 
     private static void warnOfStay(String stream) {
@@ -157,11 +154,7 @@ public final class QueueMoves {
     /** Ends the hand-overs of other nodes that have broken off. */
     public void tidy() {
         arrivals.tidy();
-        replicas.retry();
-        obstacles.keySet().removeIf(name -> context.host().own().find(name) == null);
-        if (draining && context.registry().isWritable()) {
-            movable().forEach(this::check);
-        }
+        relocations.retry();
         tied.removeIf(LiveQueue::isClosed);
     }
 
@@ -184,7 +177,7 @@ public final class QueueMoves {
             if (copying.size() >= PARALLEL_COPIES && isStream(name)) {
                 continue;
             }
-            if (isHandingOver() && replicas.isRunning(name)) {
+            if (relocations.isRunning(name)) {
                 // That attempt ends at its next step.
                 loop.wakeAfter(Scheduler.POLL);
                 continue;
@@ -268,9 +261,7 @@ public final class QueueMoves {
                                         LogText.of(to.node()));
                                 again.run();
                             } else {
-                                obstacles.put(
-                                        name,
-                                        String.valueOf(ErrorCodec.typed(failure).getMessage()));
+
                                 LOG.log(
                                         Logger.Level.WARNING,
                                         "queue ''{0}'' has not moved to node ''{1}'', and its remaining messages stay here: {2}",

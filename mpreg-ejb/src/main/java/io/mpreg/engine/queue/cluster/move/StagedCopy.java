@@ -8,6 +8,7 @@ import io.mpreg.engine.queue.cluster.directory.OwnerContext;
 import io.mpreg.engine.queue.host.HeldQueue;
 import io.mpreg.engine.queue.live.LiveQueue;
 import io.mpreg.engine.queue.live.WriteResult;
+import io.mpreg.engine.queue.spi.Failures;
 import io.mpreg.engine.queue.spi.QueueStore;
 import io.mpreg.engine.queue.spi.SendOrigin;
 import io.mpreg.engine.queue.spi.StoredCopies;
@@ -38,10 +39,14 @@ final class StagedCopy {
      */
     private static final SendOrigin ORIGIN = new SendOrigin("/copies", false);
 
+    /** The estimated heap for each message until the queue is built. */
+    private static final long MESSAGE_BYTES = 192;
+
     private final OwnerContext context;
     private final HeldQueue held;
     private final LiveQueue queue;
     private final QueueStore store;
+    private final Durability level;
 
     /** The stored messages in their order; null for one that is gone. */
     private final List<QueueContents.@Nullable Held> messages = new ArrayList<>();
@@ -49,6 +54,7 @@ final class StagedCopy {
     private final List<StoredMark> marks = new ArrayList<>();
 
     private boolean complete;
+    private long booked;
 
     /** Closes a new, empty queue that is marked as staged. */
     StagedCopy(OwnerContext context, HeldQueue held) {
@@ -56,8 +62,19 @@ final class StagedCopy {
         this.held = held;
         this.queue = held.queue();
         this.store = queue.shared().store;
+        this.level =
+                queue.settings().durability() == Durability.MEMORY
+                        ? Durability.MEMORY
+                        : Durability.DISK;
         queue.freeze();
         queue.depose(queue.moving());
+    }
+
+    /** Books memory for either end of a copy, or throws. */
+    static void reserve(OwnerContext context, long bytes) {
+        if (bytes > 0 && !context.shared().account.reserve(bytes)) {
+            throw context.shared().memory.refusal("the index of the copy");
+        }
     }
 
     /** Stores a step. After a failure the copy is of no use. */
@@ -89,16 +106,14 @@ final class StagedCopy {
     }
 
     private CompletableFuture<Void> put(List<TransferBatch.Moved> batch) {
+        reserve(context, batch.size() * MESSAGE_BYTES);
+        booked += batch.size() * MESSAGE_BYTES;
         List<WriteResult> refs =
                 batch.stream()
                         .map(
                                 one ->
                                         BatchImport.write(
-                                                result ->
-                                                        store.put(
-                                                                here(one),
-                                                                Durability.DISK,
-                                                                result)))
+                                                result -> store.put(here(one), level, result)))
                         .toList();
         return Futures.allOf(refs)
                 .handleAsync(
@@ -149,10 +164,16 @@ final class StagedCopy {
                         with(before.head(), update.groups()),
                         before.size(),
                         update.copies()));
+        // The note of a move to another queue must not outlast that move.
+        StoredCopies now = update.copies();
+        for (int group : before.copies().failed().keySet()) {
+            if (!now.failed().containsKey(group)
+                    && (update.groups() & ~now.deadGroups() & 1L << group) != 0) {
+                now = now.failed(group, Failures.NONE);
+            }
+        }
         return progress(
-                before.ref(),
-                (before.head().groups() & ~update.groups()) | update.copies().finished(),
-                update.copies());
+                before.ref(), (before.head().groups() & ~update.groups()) | now.finished(), now);
     }
 
     private CompletableFuture<?> progress(long ref, long finished, StoredCopies copies) {
@@ -160,12 +181,12 @@ final class StagedCopy {
         for (long rest = finished; rest != 0; rest &= rest - 1) {
             writes.add(finish(ref, Long.numberOfTrailingZeros(rest)));
         }
-        writes.add(BatchImport.putProgress(store, Durability.DISK, ref, copies));
+        writes.add(BatchImport.putProgress(store, level, ref, copies));
         return Futures.forAll(writes, write -> write);
     }
 
     private WriteResult finish(long ref, int group) {
-        return BatchImport.write(result -> store.finish(ref, group, Durability.DISK, result));
+        return BatchImport.write(result -> store.finish(ref, group, level, result));
     }
 
     /* A later offset means that the sender's retention has removed all before it. */
@@ -184,11 +205,8 @@ final class StagedCopy {
                                             BatchImport.write(
                                                     result ->
                                                             log.append(
-                                                                    here(one),
-                                                                    List.of(),
-                                                                    Durability.DISK,
-                                                                    result,
-                                                                    false)));
+                                                                    here(one), List.of(), level,
+                                                                    result, false)));
                     store.drive();
                     return all;
                 },
@@ -228,6 +246,7 @@ final class StagedCopy {
 
     /** Removes the copy, unless it is complete: then the registry decides. It blocks. */
     void discard() {
+        context.shared().account.release(booked);
         if (complete) {
             return;
         }

@@ -19,7 +19,7 @@ import java.util.function.UnaryOperator;
  * <pre>
  * the attempt is   the sealed original          the staged copy
  * open             ends it, unless its sender is at work
- * switched         waits                        arrives, serves, and finishes the attempt
+ * switched         waits; at the home, ends it  arrives, serves, and finishes the attempt
  * finished         is deleted                   arrives
  * none of these    serves again, or is merged   is deleted
  * </pre>
@@ -72,6 +72,9 @@ final class TransitRules {
             context.host().remove(held);
         } else if (!won) {
             open(held.queue(), StoredQueue.Transit.NONE);
+        } else if (known.orElseThrow().home().equals(held.home())) {
+            // The node of the copy was given up, and no other queue will serve to say so.
+            report(known.orElseThrow(), state -> state.ending(attempt, false));
         }
     }
 

@@ -1,6 +1,7 @@
 /**
- * The move of a queue to another node: the hand-over of a node that stops, and the merge of two
- * queues with one name. The queue engine uses it in a cluster. Start at {@link
+ * The move of a queue to another home. A hand-over of a node that stops, and a merge of two queues
+ * with one name, move batches. A relocation, for a drain or another number of replicas, switches to
+ * a whole copy. The queue engine uses it in a cluster. Start at {@link
  * io.mpreg.engine.queue.cluster.move.QueueMoves}.
  */
 @NullMarked

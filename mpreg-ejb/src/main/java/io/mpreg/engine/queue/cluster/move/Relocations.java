@@ -1,10 +1,13 @@
 package io.mpreg.engine.queue.cluster.move;
 
+import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.engine.cluster.spi.ErrorCodec;
+import io.mpreg.engine.cluster.spi.Member;
 import io.mpreg.engine.queue.cluster.directory.OwnerContext;
 import io.mpreg.engine.queue.cluster.directory.QueueDirectory;
 import io.mpreg.engine.queue.definition.KnownQueue;
+import io.mpreg.engine.queue.definition.QueueHome;
 import io.mpreg.engine.queue.definition.ReplicaChange;
 import io.mpreg.engine.queue.host.HeldQueue;
 import io.mpreg.engine.queue.live.LiveQueue;
@@ -15,20 +18,25 @@ import java.lang.System.Logger;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.function.BooleanSupplier;
 
 /**
- * Carries out the changes of the number of replicas that the registry asks for, at the node that
- * serves each queue. A failed attempt is repeated after a pause that grows.
+ * Relocates the queues that this node serves: each one for which the registry wants another number
+ * of replicas, and in a drain all of its own store. A failed attempt is repeated after a pause that
+ * grows.
  *
  * <p><b>Threads.</b> Thread-safe. One loop decides.
  */
-final class ReplicaChanges {
+final class Relocations {
 
-    private static final Logger LOG = System.getLogger(ReplicaChanges.class.getName());
+    private static final Logger LOG = System.getLogger(Relocations.class.getName());
 
     private static final int PARALLEL = 4;
     private static final long FIRST_PAUSE_MS = 1_000;
@@ -42,6 +50,8 @@ final class ReplicaChanges {
     private final CopyArrivals arrivals;
     private final TransitRules rules;
     private final SerialLoop.Step loop;
+    private final BooleanSupplier handingOver;
+    private final LongAdder drained;
 
     /** The names with unfinished work, which each round looks at. */
     private final Set<String> watched = new ConcurrentSkipListSet<>();
@@ -51,9 +61,28 @@ final class ReplicaChanges {
     private final Map<String, Failure> failures = new ConcurrentHashMap<>();
     private final Map<String, Long> arrivedAt = new HashMap<>();
 
-    private record Failure(int replicas, int count, long retryAt, String reason) {}
+    /** The names that wait for one of the running attempts to end. */
+    private final NavigableSet<String> queued = new TreeSet<>();
 
-    ReplicaChanges(OwnerContext context, QueueDirectory directory) {
+    private volatile boolean draining;
+    private int turn;
+
+    /** The last failure of a queue. Its turn chooses the successor in a drain. */
+    private record Failure(int replicas, int count, int turn, long retryAt, String reason) {}
+
+    /**
+     * Follows the directory.
+     *
+     * @param handingOver whether the node's stop is moving its queues, which ends all attempts
+     * @param drained counts the queues that have left in a drain
+     */
+    Relocations(
+            OwnerContext context,
+            QueueDirectory directory,
+            BooleanSupplier handingOver,
+            LongAdder drained) {
+        this.handingOver = handingOver;
+        this.drained = drained;
         this.context = context;
         this.directory = directory;
         this.arrivals = new CopyArrivals(context, directory);
@@ -69,6 +98,18 @@ final class ReplicaChanges {
     /** Returns whether this node is copying a queue. */
     boolean isRunning(String name) {
         return running.containsKey(name);
+    }
+
+    /** Sets whether the queues of this node's own store go to the other members. */
+    void drain(boolean now) {
+        draining = now;
+        failures.clear();
+        context.host().own().all().forEach(queue -> check(queue.name()));
+    }
+
+    /** Returns why the last attempt of a queue has failed, if it has. */
+    Optional<String> obstacle(String name) {
+        return Optional.ofNullable(failures.get(name)).map(Failure::reason);
     }
 
     /** Looks again at all that has had to wait. */
@@ -95,6 +136,7 @@ final class ReplicaChanges {
                         held ->
                                 change.wanted() != 0
                                         || change.switched() != 0
+                                        || (draining && !held.home().replicated())
                                         || !held.queue()
                                                 .definition()
                                                 .transit()
@@ -105,18 +147,27 @@ final class ReplicaChanges {
         arrivals.tidy();
         for (String name : List.copyOf(due)) {
             due.remove(name);
-            try {
-                look(name);
-            } catch (MpregException e) {
-                LOG.log(Logger.Level.DEBUG, "the change of a queue's replicas is put off", e);
-            }
-            if (!hasWork(name)) {
-                watched.remove(name);
-                failures.remove(name);
-                arrivedAt.remove(name);
-                // It may have got work meanwhile.
-                check(name);
-            }
+            visit(name);
+        }
+        while (running.size() < PARALLEL && !queued.isEmpty()) {
+            String name = queued.first();
+            queued.remove(name);
+            visit(name);
+        }
+    }
+
+    private void visit(String name) {
+        try {
+            look(name);
+        } catch (MpregException e) {
+            LOG.log(Logger.Level.DEBUG, "the relocation of a queue is put off", e);
+        }
+        if (!hasWork(name)) {
+            watched.remove(name);
+            failures.remove(name);
+            arrivedAt.remove(name);
+            // It may have got work meanwhile.
+            check(name);
         }
     }
 
@@ -139,8 +190,10 @@ final class ReplicaChanges {
         ReplicaChange change = known.definition().change();
         if (change.switched() != 0) {
             rules.finish(known, queue);
+        } else if (draining && !known.home().replicated()) {
+            beginIfDue(known, queue, true);
         } else if (change.wanted() != 0) {
-            beginIfDue(known, queue);
+            beginIfDue(known, queue, false);
         } else if (queue.definition().transit().stage() == StoredQueue.Transit.Stage.ARRIVED
                 && context.now() - arrivedAt.computeIfAbsent(name, any -> context.now())
                         >= REPEATS_MS) {
@@ -148,60 +201,80 @@ final class ReplicaChanges {
         }
     }
 
-    private void beginIfDue(KnownQueue known, LiveQueue queue) {
+    private void beginIfDue(KnownQueue known, LiveQueue queue, boolean drains) {
         String name = known.name();
-        int replicas = known.definition().change().wanted();
+        int replicas = drains ? 1 : known.definition().change().wanted();
+        BooleanSupplier wanted =
+                drains
+                        ? () -> draining && !handingOver.getAsBoolean()
+                        : () -> !directory.hosts().isLeaving();
         Optional<Failure> last =
                 Optional.ofNullable(failures.get(name)).filter(one -> one.replicas == replicas);
-        if (running.size() >= PARALLEL
-                || directory.hosts().isLeaving()
-                || last.filter(one -> context.now() < one.retryAt).isPresent()) {
+        if (!wanted.getAsBoolean() || last.filter(one -> context.now() < one.retryAt).isPresent()) {
             return;
         }
-        ReplicaAttempt attempt =
-                new ReplicaAttempt(
-                        context, directory, known, queue, context.shared().random.nextLong() | 1);
+        if (running.size() >= PARALLEL) {
+            queued.add(name);
+            return;
+        }
+        int next = last.isPresent() ? last.get().turn + 1 : turn++;
+        RelocationAttempt attempt =
+                new RelocationAttempt(context, directory, known, queue, replicas, wanted);
         running.put(name, attempt.number);
         arrivedAt.remove(name);
         var unused =
-                attempt.run()
+                attempt.run(() -> drains ? successor(next) : homeFor(name, replicas))
                         .whenComplete(
-                                (done, failure) -> {
+                                (home, failure) -> {
                                     if (failure == null) {
-                                        failures.remove(name);
-                                        LOG.log(
-                                                Logger.Level.INFO,
-                                                "queue ''{0}'' has {1} replicas now",
-                                                LogText.of(name),
-                                                replicas);
+                                        arrived(name, home, drains);
                                     } else {
-                                        failed(
-                                                name,
-                                                replicas,
-                                                last,
-                                                String.valueOf(
-                                                        ErrorCodec.typed(failure).getMessage()));
+                                        failed(name, replicas, next, last, failure);
                                     }
                                     running.remove(name);
-                                    retry();
+                                    due.add(name);
+                                    loop.wake();
                                 });
     }
 
-    private void failed(String name, int replicas, Optional<Failure> last, String reason) {
+    private QueueHome successor(int index) {
+        List<Member> all = directory.hosts().successors();
+        if (all.isEmpty()) {
+            throw MpregException.of(ErrorCode.UNAVAILABLE, "no other node takes queues");
+        }
+        return QueueHome.node(all.get(Math.floorMod(index, all.size())).node());
+    }
+
+    private QueueHome homeFor(String name, int replicas) {
+        return replicas == 1
+                ? context.here()
+                : QueueHome.group(context.host().replication().chooseGroup(name, replicas));
+    }
+
+    private void arrived(String name, QueueHome home, boolean drains) {
+        failures.remove(name);
+        if (drains) {
+            drained.increment();
+        }
+        LOG.log(
+                Logger.Level.INFO,
+                "queue ''{0}'' has moved to {1} ''{2}''",
+                LogText.of(name),
+                home.replicated() ? "replica group" : "node",
+                LogText.of(home.id()));
+    }
+
+    private void failed(
+            String name, int replicas, int tried, Optional<Failure> last, Throwable failure) {
+        String reason = String.valueOf(ErrorCodec.typed(failure).getMessage());
         int count = last.map(Failure::count).orElse(0);
-        failures.put(
-                name,
-                new Failure(
-                        replicas,
-                        count + 1,
-                        context.now() + (FIRST_PAUSE_MS << Math.min(count, MAX_DOUBLINGS)),
-                        reason));
+        long retryAt = context.now() + (FIRST_PAUSE_MS << Math.min(count, MAX_DOUBLINGS));
+        failures.put(name, new Failure(replicas, count + 1, tried, retryAt, reason));
         if (last.filter(one -> one.reason.equals(reason)).isEmpty()) {
             LOG.log(
                     Logger.Level.WARNING,
-                    "queue ''{0}'' does not have {1} replicas yet, and the node tries again while they are wanted: {2}",
+                    "queue ''{0}'' has not moved, and the node tries again while its drain or the change of replicas lasts: {1}",
                     LogText.of(name),
-                    replicas,
                     LogText.of(reason));
         }
     }

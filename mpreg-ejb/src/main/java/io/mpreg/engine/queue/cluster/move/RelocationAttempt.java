@@ -1,0 +1,258 @@
+package io.mpreg.engine.queue.cluster.move;
+
+import io.mpreg.api.ErrorCode;
+import io.mpreg.api.MpregException;
+import io.mpreg.engine.cluster.spi.ErrorCodec;
+import io.mpreg.engine.cluster.spi.Member;
+import io.mpreg.engine.queue.cluster.directory.OwnerContext;
+import io.mpreg.engine.queue.cluster.directory.QueueDirectory;
+import io.mpreg.engine.queue.definition.KnownQueue;
+import io.mpreg.engine.queue.definition.QueueHome;
+import io.mpreg.engine.queue.definition.ReplicaChange;
+import io.mpreg.engine.queue.host.HeldQueue;
+import io.mpreg.engine.queue.live.LiveQueue;
+import io.mpreg.engine.queue.spi.StoredQueue;
+import io.mpreg.engine.queue.state.QueueContents;
+import java.lang.System.Logger;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One attempt to give a queue of this node another home. It opens the attempt in the registry,
+ * copies the queue to a new home, seals the original, copies the rest, and switches the home. The
+ * original stays whole, and {@link TransitRules} take over from any point at which the attempt
+ * ends.
+ *
+ * <p><b>Threads.</b> Used by one worker at a time.
+ */
+final class RelocationAttempt {
+
+    private static final Logger LOG = System.getLogger(RelocationAttempt.class.getName());
+
+    /** The time for which a queue refuses requests while earlier ones go on. */
+    private static final Duration PINS = Duration.ofSeconds(2);
+
+    /** The time that consumers get to settle before that, while sends go on. */
+    private static final Duration SETTLING = Duration.ofSeconds(10);
+
+    final long number;
+    private final OwnerContext context;
+    private final QueueDirectory directory;
+    private final KnownQueue known;
+    private final HeldQueue source;
+    private final LiveQueue queue;
+    private final QueueClosing closing;
+    private final int replicas;
+    private final BooleanSupplier wanted;
+
+    /** Null until the queue is closed. */
+    private @Nullable QueueContents contents;
+
+    private List<byte[]> cursors = List.of();
+
+    /** Whether the registry may have switched the home. */
+    private boolean proposed;
+
+    /**
+     * Prepares an attempt.
+     *
+     * @param replicas the number that the next home has
+     * @param wanted false once this node has no reason for the move any more
+     */
+    RelocationAttempt(
+            OwnerContext context,
+            QueueDirectory directory,
+            KnownQueue known,
+            LiveQueue queue,
+            int replicas,
+            BooleanSupplier wanted) {
+        this.context = context;
+        this.directory = directory;
+        this.known = known;
+        this.queue = queue;
+        this.number = context.shared().random.nextLong() | 1;
+        this.source = new HeldQueue(known.home(), queue);
+        this.closing = new QueueClosing(context, source);
+        this.replicas = replicas;
+        this.wanted = wanted;
+    }
+
+    /**
+     * Makes the attempt. The result fails with the obstacle, after that is in the registry if it
+     * can be.
+     *
+     * @param choice chooses the home on a worker
+     */
+    CompletableFuture<QueueHome> run(Supplier<QueueHome> choice) {
+        return CompletableFuture.runAsync(this::admit, context.workers())
+                .thenApplyAsync(admitted -> choice.get(), context.workers())
+                .thenCompose(this::open)
+                .thenComposeAsync(this::copyTo, context.workers())
+                .exceptionallyCompose(failure -> abort(ErrorCodec.typed(failure)));
+    }
+
+    private void admit() {
+        directory.hosts().checkAllCopy();
+        long old = context.shared().millis() - QueueClosing.SETTLING.toMillis();
+        // The queue would stop for nothing.
+        if (queue.call(state -> state.holds().all()).stream()
+                .anyMatch(one -> one.hold().since() < old)) {
+            throw QueueClosing.held();
+        }
+    }
+
+    private CompletableFuture<QueueHome> open(QueueHome home) {
+        int asked = known.definition().change().wanted();
+        return note(state -> state.opening(number, asked)).thenApply(opened -> home);
+    }
+
+    private CompletableFuture<QueueHome> abort(MpregException obstacle) {
+        String reason = String.valueOf(obstacle.getMessage());
+        return note(state -> state.aborting(number).hindered(replicas, reason))
+                .handle(
+                        (noted, unnoted) -> {
+                            throw obstacle;
+                        });
+    }
+
+    private Member receiver(QueueHome home) {
+        return home.replicated()
+                ? context.host()
+                        .replication()
+                        .leaderOf(home.id())
+                        .orElseThrow(() -> unavailable("group " + home.id() + " has no leader"))
+                : context.cluster()
+                        .member(home.id())
+                        .orElseThrow(() -> unavailable("node '" + home.id() + "' has left"));
+    }
+
+    private CompletableFuture<QueueHome> copyTo(QueueHome home) {
+        MoveCarrier carrier = new MoveCarrier(context, receiver(home));
+        QueueCopy copy = new QueueCopy(context, source, number, home, carrier, this::check);
+        return copy.begin()
+                .thenCompose(begun -> copy.catchUp())
+                .thenCompose(nearlyDone -> settle())
+                .thenCompose(settled -> copy.catchUp())
+                .thenCompose(
+                        nearlyDone -> {
+                            check();
+                            return closing.quieten(PINS, this::isTied);
+                        })
+                .thenCompose(quiet -> copy.finish(seal(), cursors))
+                .thenCompose(copied -> switchTo(home))
+                .whenCompleteAsync(
+                        (done, failure) -> {
+                            queue.pins().withhold(false);
+                            copy.close();
+                            reopen();
+                        },
+                        context.workers());
+    }
+
+    private CompletableFuture<?> settle() {
+        queue.pins().withhold(true);
+        return context.workers()
+                .until(
+                        () ->
+                                isCalledOff()
+                                        || queue.call(state -> state.deliveries().unsettled()) == 0,
+                        SETTLING);
+    }
+
+    private CompletableFuture<QueueHome> switchTo(QueueHome home) {
+        proposed = true;
+        return context.definitions()
+                .maintain(known, present -> present.switched(number, source.home(), home, replicas))
+                .thenApply(
+                        changed -> {
+                            if (latest().filter(now -> now.home().equals(home)).isEmpty()) {
+                                throw calledOff();
+                            }
+                            return home;
+                        });
+    }
+
+    private boolean isTied() {
+        return queue.call(state -> state.holds().size()) > 0;
+    }
+
+    private boolean isCalledOff() {
+        return latest().filter(
+                                now ->
+                                        now.definition().change().open() == number
+                                                && now.home().equals(source.home()))
+                        .isEmpty()
+                || (contents == null && !(source.isOpen() && wanted.getAsBoolean()));
+    }
+
+    private void check() {
+        if (isCalledOff()) {
+            throw calledOff();
+        }
+    }
+
+    private static MpregException calledOff() {
+        return unavailable("the attempt was called off");
+    }
+
+    private QueueContents seal() {
+        closing.close(isTied());
+        QueueContents all =
+                queue.call(
+                        state -> {
+                            QueueContents listed =
+                                    QueueContents.of(
+                                            state, queue.number(), context.shared().millis(), true);
+                            cursors =
+                                    queue.stream().isPresent()
+                                            ? state.streamGroups().export()
+                                            : List.of();
+                            return listed;
+                        });
+        contents = all;
+        // The definition is frozen, so this only waits for a save that is under way.
+        queue.save();
+        queue.shared().store.save(sealed());
+        return all;
+    }
+
+    private StoredQueue sealed() {
+        return queue.definition()
+                .withTransit(new StoredQueue.Transit(StoredQueue.Transit.Stage.SEALED, number));
+    }
+
+    /* Before the proposal nobody else can switch the home, so the queue needs no registry to serve again. */
+    private void reopen() {
+        if (contents == null) {
+            return;
+        }
+        StoredQueue definition = sealed();
+        if (!proposed) {
+            try {
+                queue.shared().store.save(queue.definition());
+                definition = queue.definition();
+            } catch (MpregException e) {
+                LOG.log(Logger.Level.DEBUG, "a queue stays sealed for the moment", e);
+            }
+        }
+        var unused = closing.reopen(definition, contents, cursors);
+    }
+
+    private Optional<KnownQueue> latest() {
+        return context.definitions().inRegistry(queue.name());
+    }
+
+    private CompletableFuture<Boolean> note(UnaryOperator<ReplicaChange> edit) {
+        return context.definitions().maintain(known, present -> present.withChange(edit));
+    }
+
+    private static MpregException unavailable(String reason) {
+        return MpregException.of(ErrorCode.UNAVAILABLE, reason);
+    }
+}
