@@ -125,8 +125,10 @@ public final class MessageRepair {
                         stored.completeExceptionally(refused);
                     }
                     return stored.whenComplete(
-                                    (ref, failure) ->
-                                            queue.run(at -> at.repairs().endEdit(editing)))
+                                    (ref, failure) -> {
+                                        queue.pins().edited();
+                                        queue.run(at -> at.repairs().endEdit(editing));
+                                    })
                             .thenApply(ref -> Objects.requireNonNull(found.get(copy)));
                 });
     }
