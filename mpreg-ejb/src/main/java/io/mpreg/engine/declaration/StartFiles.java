@@ -53,6 +53,11 @@ public final class StartFiles {
                 .orElse(new History(List.of(), List.of()));
     }
 
+    /** Returns the file that was imported last; empty if the cluster has had none. */
+    public Optional<String> newest() {
+        return history(registry.find(KIND, KEY)).files.stream().reduce((earlier, later) -> later);
+    }
+
     /** Returns the age of this node's file, by its copy of the registry. */
     public Age age(String file) {
         History history = history(registry.find(KIND, KEY));

@@ -19,13 +19,19 @@ import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The import of a node's own file. A node that is alone makes it before it serves. A member makes
- * it in the background once the registry has a leader, repeats it until it succeeds, and is not
- * ready meanwhile.
+ * it in the background once the registry has a leader, and repeats it until it succeeds or another
+ * file is imported.
+ *
+ * <p>A member is not ready before its first attempt. After a failure it serves, degraded, with the
+ * definitions of the earlier file, so that a restart takes no cluster down. Without an earlier file
+ * it stays unready, because clients would find neither rules nor bindings.
  *
  * <pre>
  * the file is   the node
@@ -38,10 +44,18 @@ import java.util.Set;
  */
 public final class StartImport implements AutoCloseable {
 
+    /**
+     * The latest failed import.
+     *
+     * @param newest the file that the cluster had then
+     */
+    private record Failure(ErrorCode code, Optional<String> newest) {}
+
     private static final Logger LOG = System.getLogger(StartImport.class.getName());
 
     private static final Duration POLL = Duration.ofMillis(250);
     private static final Duration RETRY = Duration.ofSeconds(2);
+    private static final Duration RETRY_REFUSED = Duration.ofSeconds(10);
 
     private final LocalNode node;
     private final StartFile file;
@@ -51,6 +65,7 @@ public final class StartImport implements AutoCloseable {
     private volatile boolean done;
     private volatile boolean closed;
     private volatile String logged = "";
+    private volatile @Nullable Failure failed;
 
     private StartImport(LocalNode node, Platform platform, StartFile file) {
         this.node = node;
@@ -68,6 +83,7 @@ public final class StartImport implements AutoCloseable {
         StartImport start = new StartImport(node, platform, file);
         node.declarations().startsWith(names(file.content()), start::letsServe);
         if (node.registry().isPresent()) {
+            node.monitor().outage(start::healthReasons);
             start.workers.after(POLL, start::attempt);
             return start;
         }
@@ -95,11 +111,30 @@ public final class StartImport implements AutoCloseable {
     private boolean letsServe() {
         return done
                 || age() != Age.NEW
+                || (failed != null && history.newest().isPresent())
                 || node.registry().filter(ClusterRegistry::actsAlone).isPresent();
     }
 
+    /* Health needs no login on some servers, so the problems themselves are only in the log. */
+    private List<String> healthReasons() {
+        Failure failure = failed;
+        return done || failure == null
+                ? List.of()
+                : List.of(
+                        "The file of "
+                                + StartFile.KEY
+                                + " is not imported; see "
+                                + failure.code.id()
+                                + " in the node's log");
+    }
+
+    /* A file that was imported after this one had failed is its correction. */
     private Age age() {
-        return history.age(file.content().fingerprint());
+        Age age = history.age(file.content().fingerprint());
+        Failure failure = failed;
+        return age == Age.NEW && failure != null && !failure.newest.equals(history.newest())
+                ? Age.OLD
+                : age;
     }
 
     private void attempt() {
@@ -112,7 +147,8 @@ public final class StartImport implements AutoCloseable {
             }
         } catch (RuntimeException e) {
             report(e);
-            workers.upkeep(RETRY, this::attempt);
+            workers.upkeep(
+                    codeOf(e) == ErrorCode.UNAVAILABLE ? RETRY : RETRY_REFUSED, this::attempt);
         }
     }
 
@@ -139,12 +175,21 @@ public final class StartImport implements AutoCloseable {
                     StartFile.KEY,
                     file.path());
         } else if (age == Age.NEW) {
-            apply(definitions().plan(file.content()), guard);
+            importNew(guard);
         } else {
             complete(guard);
         }
         history.record(file.content().fingerprint(), age);
         done = true;
+    }
+
+    private void importNew(Runnable guard) {
+        try {
+            apply(definitions().plan(file.content()), guard);
+        } catch (RuntimeException e) {
+            failed = new Failure(codeOf(e), history.newest());
+            throw e;
+        }
     }
 
     /* The node has served with this file before, so only an outage is worth another attempt. */
@@ -164,7 +209,7 @@ public final class StartImport implements AutoCloseable {
                 guard,
                 change ->
                         LOG.log(
-                                Level.INFO,
+                                change.destroys() ? Level.WARNING : Level.INFO,
                                 "{0}: {1}",
                                 StartFile.KEY,
                                 LogText.message(change.text())));
@@ -176,8 +221,7 @@ public final class StartImport implements AutoCloseable {
             return;
         }
         logged = message;
-        ErrorCode code =
-                failure instanceof MpregException known ? known.code() : ErrorCode.INTERNAL;
+        ErrorCode code = codeOf(failure);
         LOG.log(
                 code == ErrorCode.UNAVAILABLE ? Level.WARNING : Level.ERROR,
                 "{0}: {1}: {2} is not imported{3}. The node keeps trying: {4}",
@@ -186,6 +230,10 @@ public final class StartImport implements AutoCloseable {
                 file.path(),
                 letsServe() ? "" : ", so the node is not ready",
                 message);
+    }
+
+    private static ErrorCode codeOf(RuntimeException failure) {
+        return failure instanceof MpregException known ? known.code() : ErrorCode.INTERNAL;
     }
 
     @Override

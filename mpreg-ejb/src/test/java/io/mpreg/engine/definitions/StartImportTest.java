@@ -21,6 +21,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.EnumSet;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
@@ -34,6 +35,7 @@ class StartImportTest {
 
     private static final String FIRST = "{'queues':{'q':{'maxRetries':1,'replicas':3}}}";
     private static final String SECOND = "{'queues':{'q':{'maxRetries':2,'replicas':3}}}";
+    private static final String CONFLICTING = "{'queues':{'new':{},'q':{'type':'PRIORITY'}}}";
 
     @TempDir Path data;
 
@@ -154,19 +156,50 @@ class StartImportTest {
     }
 
     @Test
-    void aFileThatTheClusterCannotTakeChangesNothingAndKeepsItsNodeUnready() {
+    void aClusterThatRestartsWithAFileThatItCannotTakeServesAndTellsWhy() {
         start("{'queues':{'q':{}}}", "a", "b", "c");
         pass(8);
 
-        restart("b", "{'queues':{'new':{},'q':{'type':'PRIORITY'}}}");
+        List.of("a", "b", "c").forEach(id -> restart(id, CONFLICTING));
 
         QueueClient queues = nodes.client("a").queues();
-        assertThat(nodes.node("b").isReady()).isFalse();
+        assertThat(imports.keySet()).allMatch(id -> nodes.node(id).isReady());
+        assertThat(healthReasons("b"))
+                .contains("is not imported", "MPREG-1409")
+                .doesNotContain("'q'");
         assertThat(queues.list()).containsExactly("q");
         queues.delete("q");
-        pass(4);
-        assertThat(nodes.node("b").isReady()).isTrue();
+        pass(12);
+        assertThat(healthReasons("b")).doesNotContain("is not imported");
         assertThat(queues.list()).containsExactly("new", "q");
+    }
+
+    @Test
+    void aRefusedFileDoesNotUndoItsCorrectionLater() {
+        start("{'queues':{'q':{}}}", "a", "b", "c");
+        pass(8);
+        restart("b", CONFLICTING);
+        restart("c", "{'queues':{'new':{'maxRetries':7}}}");
+
+        nodes.client("a").queues().delete("q");
+        pass(12);
+
+        assertThat(export(nodes.node("a")))
+                .contains("\"maxRetries\": 7")
+                .doesNotContain("PRIORITY");
+    }
+
+    @Test
+    void aClusterDoesNotServeWithoutTheRulesOfItsFirstFile() {
+        start("{'permissionRules':{'hr':'denny send on pay to everyone'}}", "a", "b", "c");
+        pass(8);
+
+        assertThat(imports.keySet()).noneMatch(id -> nodes.node(id).isReady());
+        assertThat(healthReasons("a")).contains("is not imported", "MPREG-1400");
+    }
+
+    private String healthReasons(String id) {
+        return nodes.node(id).monitor().client().health().reasons().toString();
     }
 
     private LocalNode alone(String text) {
