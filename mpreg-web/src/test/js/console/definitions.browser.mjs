@@ -30,13 +30,12 @@ test("a file is refused by line, or compared, applied, downloaded and pruned", a
   await see("No differences");
   assert.deepEqual(JSON.parse(await download()).policies.filed, { maxLatency: "1s", pattern: "filed.#" });
 
-  await upload(JSON.stringify({ policies: { ...before, other: { pattern: "other.#" } } }));
-  await see("1 definition more");
   await upload(JSON.stringify({ policies: before }));
-  await see("No differences");
+  await see("1 definition more");
   await page.getByLabel("Prune what the file lacks").check();
   await see("remove", row("filed"));
   await press("Apply…");
+  await see("1 of them cannot be undone.", dialog);
   await dialog.getByRole("textbox").fill(await dialog.locator("b").textContent());
   await press("Apply", dialog);
   await see("Made 1 change.");

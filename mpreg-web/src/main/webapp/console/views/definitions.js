@@ -50,7 +50,9 @@ function Differences({ plan: { changes, kept, unlisted } }) {
 function apply({ changes, plan }, send, cluster) {
   const destroying = changes.filter(({ destroys }) => destroys).length;
   const messages = changes.reduce((sum, change) => sum + (change.messages ?? 0), 0);
-  const loss = destroying > 0 ? ` ${number(destroying)} of them cannot be undone, and delete ${counted(messages, "message")}.` : "";
+  // Only removed queues have a count. A shorter retention deletes messages too.
+  const deleted = messages > 0 ? `, and delete at least ${counted(messages, "message")}` : "";
+  const loss = destroying > 0 ? ` ${number(destroying)} of them cannot be undone${deleted}.` : "";
   return action("Apply", {
     question: `Makes ${counted(changes.length, "change")} in ${cluster}.${loss}`,
     typeName: destroying > 0 && cluster,

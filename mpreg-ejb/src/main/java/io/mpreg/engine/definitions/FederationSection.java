@@ -44,6 +44,11 @@ record FederationSection(LocalNode node, FederationClient federation, Permission
     }
 
     @Override
+    public boolean mayList() {
+        return permissions.allows(Action.MONITOR, FederationForms.RULES.name());
+    }
+
+    @Override
     public SortedMap<String, Object> export() {
         SortedMap<String, Object> all = new TreeMap<>(present());
         all.keySet().removeAll(configuredIds().toList());

@@ -42,18 +42,22 @@ public final class NodeDefinitions {
     private static final Duration LOCK_WAIT = Duration.ofSeconds(20);
 
     private final LocalNode node;
+    private final SessionClient own;
     private final Permissions permissions;
     private final Map<Section, SectionHandler> sections = new EnumMap<>(Section.class);
 
     public NodeDefinitions(LocalNode node, Caller caller) {
         SessionClient client = node.sessions().detached(caller).client();
         this.node = node;
+        this.own = node.sessions().detached(Caller.NODE).client();
         this.permissions = client.permissions();
-        sections.put(Section.QUEUES, new QueueSection(node, client));
+        sections.put(Section.QUEUES, new QueueSection(node, client, own.queues()));
         sections.put(Section.REGIONS, new RegionSection(node, permissions));
         sections.put(Section.POLICIES, new PolicySection(node, client.routing(), permissions));
         sections.put(Section.SCHEDULES, new ScheduleSection(client.schedules()));
-        sections.put(Section.PERMISSION_RULES, new RuleSection(node.access(), permissions));
+        sections.put(
+                Section.PERMISSION_RULES,
+                new RuleSection(node.access(), permissions, own.permissions()));
         sections.put(
                 Section.FEDERATION_RULES,
                 new FederationSection(node, client.federation(), permissions));
@@ -74,7 +78,7 @@ public final class NodeDefinitions {
 
     /** Returns what this member knows against pruning, about the queues that the caller sees. */
     public Survey survey() {
-        String own = "node " + node.info().node();
+        String self = "node " + node.info().node();
         Map<String, String> kept = new TreeMap<>();
         Map<String, Long> messages = new TreeMap<>();
         node.queues()
@@ -93,7 +97,7 @@ public final class NodeDefinitions {
                 .forEach((name, source) -> kept.put(name, source + " declares it"));
         sections.values().stream()
                 .flatMap(SectionHandler::configured)
-                .forEach(name -> kept.put(name, "the configuration of " + own + " declares it"));
+                .forEach(name -> kept.put(name, "the configuration of " + self + " declares it"));
         return new Survey(kept, messages);
     }
 
@@ -138,7 +142,9 @@ public final class NodeDefinitions {
                 (section, handler) -> {
                     // An empty section asks for nothing, so it needs no right either.
                     if (file.sections().contains(section)
-                            && (pruning.isPresent() || !file.names(section).isEmpty())) {
+                            && (handler.mayList()
+                                    || pruning.isPresent()
+                                    || !file.names(section).isEmpty())) {
                         planning.beginSection();
                         handler.plan(file, planning);
                     }
@@ -166,7 +172,6 @@ public final class NodeDefinitions {
 
     /** Takes the lock of imports. It needs the majority, so no import is provisional. */
     Optional<FencedLock> takeTurn(Duration wait) {
-        SessionClient own = node.sessions().detached(Caller.NODE).client();
         return await(
                 own.locks().acquireAsync(LockSpec.of(LOCK).waitFor(wait)).toCompletableFuture());
     }

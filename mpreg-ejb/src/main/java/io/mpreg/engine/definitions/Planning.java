@@ -53,9 +53,13 @@ final class Planning {
         problems.add(place, refusal);
     }
 
+    boolean onlyCompares() {
+        return purpose == Purpose.COMPARE;
+    }
+
     /** Runs a check of the caller's right to make a change, unless none is made. */
     void authorize(Runnable check) {
-        if (purpose != Purpose.COMPARE) {
+        if (!onlyCompares()) {
             check.run();
         }
     }

@@ -40,6 +40,11 @@ record PolicySection(LocalNode node, RoutingClient routing, Permissions permissi
     }
 
     @Override
+    public boolean mayList() {
+        return permissions.allows(Action.MONITOR, RouteForms.POLICIES.name());
+    }
+
+    @Override
     public SortedMap<String, Object> export() {
         SortedMap<String, Object> all = new TreeMap<>();
         routing.policies().stream()

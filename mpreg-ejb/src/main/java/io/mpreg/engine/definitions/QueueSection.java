@@ -5,8 +5,10 @@ import io.mpreg.api.MpregException;
 import io.mpreg.api.MpregRequestException;
 import io.mpreg.api.queue.QueueBinding;
 import io.mpreg.api.queue.QueueClient;
+import io.mpreg.api.queue.QueueInfo;
 import io.mpreg.api.queue.QueueSettings;
 import io.mpreg.api.queue.QueueSpec;
+import io.mpreg.api.queue.QueueStats;
 import io.mpreg.api.schedule.MpregSchedule;
 import io.mpreg.engine.definitions.spi.DefinitionsFile;
 import io.mpreg.engine.definitions.spi.Entry;
@@ -43,6 +45,7 @@ final class QueueSection implements SectionHandler {
 
     private final LocalNode node;
     private final QueueClient queues;
+    private final QueueClient ofNode;
     private final Permissions permissions;
     private final QueueCatalog catalog;
     private final QueueTerms terms;
@@ -50,9 +53,10 @@ final class QueueSection implements SectionHandler {
     /** The bindings of the node's configuration, by queue, a blank and pattern. */
     private final Map<String, QueueBinding> configured = new TreeMap<>();
 
-    QueueSection(LocalNode node, SessionClient client) {
+    QueueSection(LocalNode node, SessionClient client, QueueClient ofNode) {
         this.node = node;
         this.queues = client.queues();
+        this.ofNode = ofNode;
         this.permissions = client.permissions();
         this.catalog = node.queues().catalog();
         this.terms = new QueueTerms(catalog);
@@ -79,6 +83,11 @@ final class QueueSection implements SectionHandler {
         all.keySet().removeIf(name -> !permissions.seesQueue(name));
         all.keySet().removeIf(QueueEntry::isSubscription);
         return all;
+    }
+
+    @Override
+    public boolean mayList() {
+        return permissions.allows(Action.MONITOR, QueueForms.LIST.name());
     }
 
     @Override
@@ -306,10 +315,30 @@ final class QueueSection implements SectionHandler {
                 reason,
                 () -> {
                     planning.authorize(() -> authorizeChange(queue));
+                    long count = messages == null ? 0 : messages;
                     planning.add(
-                            Change.removal(QUEUE, name)
-                                    .losingMessages(messages == null ? 0 : messages),
-                            () -> queues.delete(name));
+                            Change.removal(QUEUE, name).losingMessages(count),
+                            () -> {
+                                if (count == 0) {
+                                    checkStillEmpty(name);
+                                }
+                                queues.delete(name);
+                            });
                 });
+    }
+
+    /* Removals come late in an import, which can be minutes after the survey. */
+    private void checkStillEmpty(String name) {
+        if (ofNode.info(name).filter(QueueSection::hasMessages).isPresent()) {
+            throw MpregException.of(
+                    ErrorCode.CONFLICT, "it was empty, but has messages now, so it stays");
+        }
+    }
+
+    private static boolean hasMessages(QueueInfo queue) {
+        QueueStats stats = queue.stats();
+        return queue.stream()
+                .map(stream -> stream.nextOffset() > stream.firstOffset())
+                .orElse(stats.depth() + stats.inFlight() + stats.held() > 0);
     }
 }

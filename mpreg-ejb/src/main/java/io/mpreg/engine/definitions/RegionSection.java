@@ -74,6 +74,11 @@ final class RegionSection implements SectionHandler {
     }
 
     @Override
+    public boolean mayList() {
+        return permissions.allows(Action.MONITOR, ClusterForms.CATALOG.name());
+    }
+
+    @Override
     public SortedMap<String, Object> export() {
         SortedMap<String, Object> all = new TreeMap<>();
         present().forEach((name, spec) -> all.put(name, chosen(spec)));

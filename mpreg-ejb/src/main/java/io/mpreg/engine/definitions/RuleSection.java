@@ -6,6 +6,7 @@ import io.mpreg.engine.definitions.spi.DefinitionsFile;
 import io.mpreg.engine.definitions.spi.Entry;
 import io.mpreg.engine.definitions.spi.Place;
 import io.mpreg.engine.definitions.spi.Section;
+import io.mpreg.engine.gate.Action;
 import io.mpreg.engine.gate.Permissions;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,10 +21,18 @@ import java.util.stream.Stream;
 /**
  * The permission rules of a file. They change in one step, and last, because they may take rights
  * from the importer.
+ *
+ * @param ofNode the rights with which a comparison checks the rules, since its caller needs none
  */
-record RuleSection(AccessRules access, Permissions permissions) implements SectionHandler {
+record RuleSection(AccessRules access, Permissions permissions, Permissions ofNode)
+        implements SectionHandler {
 
     private static final String RULE = Section.PERMISSION_RULES.kind();
+
+    @Override
+    public boolean mayList() {
+        return permissions.allows(Action.MONITOR, AccessRules.LIST);
+    }
 
     @Override
     public SortedMap<String, Object> export() {
@@ -67,7 +76,7 @@ record RuleSection(AccessRules access, Permissions permissions) implements Secti
             return;
         }
         try {
-            planning.authorize(() -> access.check(permissions, put, remove));
+            access.check(planning.onlyCompares() ? ofNode : permissions, put, remove);
             planning.addLast(changes, () -> access.change(permissions, put, remove));
         } catch (MpregException e) {
             String name =

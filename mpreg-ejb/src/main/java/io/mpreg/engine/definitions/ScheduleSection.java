@@ -41,6 +41,11 @@ record ScheduleSection(NodeSchedules schedules) implements SectionHandler {
     }
 
     @Override
+    public boolean mayList() {
+        return true;
+    }
+
+    @Override
     public SortedMap<String, Object> export() {
         SortedMap<String, Object> all = new TreeMap<>();
         schedules.list().stream()

@@ -10,6 +10,9 @@ import java.util.stream.Stream;
 /** One section of a file, for one caller on one node. */
 interface SectionHandler {
 
+    /** Returns whether the caller may list the definitions, which an export and a plan need. */
+    boolean mayList();
+
     /** Returns the definitions that the caller may see, as the file has them. */
     SortedMap<String, Object> export();
 

@@ -5,7 +5,9 @@ import io.mpreg.api.lock.LockInfo;
 import io.mpreg.api.lock.LockSpec;
 import io.mpreg.engine.cluster.spi.MemberQuestion;
 import io.mpreg.engine.gate.Action;
+import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.gate.Permissions;
+import io.mpreg.engine.topic.TopicName;
 import io.mpreg.wire.Millis;
 import io.mpreg.wire.form.Nothing;
 import io.mpreg.wire.lock.LeaseService;
@@ -67,6 +69,13 @@ record NodeLeases(LockEngine engine, Permissions permissions, String holder)
     @Override
     public void checkRight(String lock) {
         permissions.authorize(Action.LOCK, Names.normalized("lock", lock));
+        if (lock.startsWith(TopicName.CONTROL_PREFIX)
+                && permissions.caller().origin() != Caller.Origin.NODE) {
+            throw permissions.deny(
+                    Action.LOCK,
+                    lock,
+                    "the locks below 'mpreg.' belong to the node; choose another name");
+        }
     }
 
     @Override

@@ -10,6 +10,7 @@ import io.mpreg.api.cache.RegionSpec;
 import io.mpreg.api.queue.ConsumerSpec;
 import io.mpreg.api.queue.QueueBinding;
 import io.mpreg.api.queue.QueueClient;
+import io.mpreg.api.queue.QueueMessage;
 import io.mpreg.api.queue.QueueSpec;
 import io.mpreg.api.schedule.ScheduleSpec;
 import io.mpreg.engine.gate.Caller;
@@ -18,7 +19,10 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class ImportTest extends DefinitionsFixture {
 
@@ -268,5 +272,86 @@ class ImportTest extends DefinitionsFixture {
         assertThat(apply(schedule.formatted(""))).isEmpty();
         assertThat(apply(schedule.formatted(",'paused':false"))).hasSize(1);
         assertThat(nodes.client("a").schedules().find("s").orElseThrow().paused()).isFalse();
+    }
+
+    @Test
+    void noClientCanHoldTheLockOfImports() {
+        start("a");
+
+        assertThatThrownBy(() -> nodes.client("a").locks().tryAcquire("mpreg.definitions"))
+                .hasMessageContaining("the locks below 'mpreg.' belong to the node");
+        assertThat(apply("{'queues':{'q':{}}}")).hasSize(1);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"{}, PT0S", "{}, PT1H", "{'retainTime':'1d'}, PT0S"})
+    void anEmptyQueueThatGetsAMessageDuringTheImportIsNotPruned(String settings, Duration delay) {
+        start("a", "b");
+        apply("{'queues':{'old':" + settings + "}}");
+        Survey survey = definitions().survey();
+        at = "b";
+        Plan plan = definitions().plan(file("{'queues':{}}"), Optional.of(survey));
+        QueueClient queues = nodes.client("b").queues();
+        queues.send("old", QueueMessage.of(1).delay(delay));
+
+        assertThatThrownBy(() -> definitions().apply(() -> plan, change -> {}))
+                .hasMessageContaining("stopped at remove queue old: it was empty");
+        assertThat(queues.list()).containsExactly("old");
+    }
+
+    @Test
+    void anEmptySectionCountsWhatItLacksIfTheCallerMayListThat() {
+        start("a");
+        apply("{'queues':{'q':{}},'permissionRules':{'hr':'deny send on pay to everyone'}}");
+        String text = "{'queues':{},'permissionRules':{}}";
+
+        assertThat(definitions().compare(file(text), Optional.empty()).unlisted()).isEqualTo(2);
+        caller = user("mpreg-client");
+        assertThat(definitions().plan(file(text)).unlisted()).isEqualTo(1);
+    }
+
+    @Test
+    void aComparisonRefusesAWrongRule() {
+        start("a");
+        caller = VIEWER;
+        String text = "{'permissionRules':{\n'hr':'%s send on pay to everyone'}}";
+
+        assertThatThrownBy(
+                        () ->
+                                definitions()
+                                        .compare(file(text.formatted("denny")), Optional.empty()))
+                .hasMessageStartingWith("line 2: permission rule 'hr'");
+        assertThat(definitions().compare(file(text.formatted("deny")), Optional.empty()).changes())
+                .hasSize(1);
+    }
+
+    @Test
+    void onlyAnAdministratorImportsRulesAndNoneThatLockAdministratorsOut() {
+        keys.put("mpreg.transport.secured", "true");
+        start("a");
+        String text = "{'queues':{'q':{}},'permissionRules':{'r':'deny all on # to %s'}}";
+        String before = export("a");
+
+        assertThatThrownBy(() -> apply(text.formatted("user:bob")))
+                .hasMessageContaining("this needs the role mpreg-admin");
+        caller = user("mpreg-admin");
+        assertThatThrownBy(() -> apply(text.formatted("user:ann")))
+                .hasMessageContaining("lock out");
+        caller = Caller.NODE;
+        assertThatThrownBy(() -> apply(text.formatted("everyone")))
+                .hasMessageContaining("lock out");
+        assertThat(export("a")).isEqualTo(before);
+    }
+
+    private static Caller user(String role) {
+        return new Caller("http", "ann", Set.of(role), Caller.Origin.REMOTE);
+    }
+
+    @Test
+    void aPayloadThatIsANumberIsExportedAsItIs() {
+        start("a");
+        apply("{'schedules':{'s':{'every':'1h','topic':'t','payload':119.00}}}");
+
+        assertThat(export("a")).contains("\"payload\": 119.00,");
     }
 }

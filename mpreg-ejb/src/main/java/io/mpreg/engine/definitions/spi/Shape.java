@@ -83,9 +83,9 @@ public final class Shape<T> {
                 (name, key) -> {
                     Object value = fields.get(key.field);
                     if (value instanceof RawJson payload) {
-                        value = Json.parse(payload.utf8());
-                    }
-                    if (value != null) {
+                        Optional.ofNullable(Json.parse(payload.utf8()))
+                                .ifPresent(tree -> settings.put(name, tree));
+                    } else if (value != null) {
                         settings.put(name, key.unit.written(value));
                     }
                 });
