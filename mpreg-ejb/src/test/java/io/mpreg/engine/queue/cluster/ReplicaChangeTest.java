@@ -5,6 +5,8 @@ import static io.mpreg.engine.queue.cluster.OwnerLab.numbers;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.mpreg.api.ErrorCode;
+import io.mpreg.api.Payload;
+import io.mpreg.api.Ulid;
 import io.mpreg.api.queue.ConsumerSpec;
 import io.mpreg.api.queue.Dedupe;
 import io.mpreg.api.queue.Delivery;
@@ -12,9 +14,14 @@ import io.mpreg.api.queue.Durability;
 import io.mpreg.api.queue.QueueMessage;
 import io.mpreg.api.queue.QueueSpec;
 import io.mpreg.api.stream.StreamPosition;
+import io.mpreg.engine.gate.Caller;
+import io.mpreg.engine.gate.ClientContext;
+import io.mpreg.engine.node.LocalNode;
+import io.mpreg.engine.session.PayloadCodec;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
@@ -217,5 +224,25 @@ class ReplicaChangeTest {
 
             assertThat(small.at("c").info("q").orElseThrow().settings().replicas()).isEqualTo(3);
         }
+    }
+
+    @Test
+    void anEditDuringTheCopyIsKept() {
+        Ulid id = lab.send("a", "q", 0, 2).get(1).messageId();
+        Delivery<Integer> open = copyUpToADelivery();
+        LocalNode node = lab.nodes.node("a");
+        ClientContext operator =
+                new ClientContext(
+                        Caller.local("test"), new PayloadCodec(), node.gate(), Runnable::run);
+
+        node.queues()
+                .administration(operator)
+                .messages()
+                .edit("q", id, same -> same, Optional.of(Payload.json("11")));
+        lab.nodes.await(open.ack());
+        lab.pass(5_000);
+
+        assertThat(lab.at("c").info("q").orElseThrow().settings().replicas()).isEqualTo(3);
+        assertThat(lab.waiting("c", "q")).containsExactly(11);
     }
 }
