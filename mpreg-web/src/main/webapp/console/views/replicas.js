@@ -8,6 +8,8 @@ import { derived, List, numeric, prose, Table, text } from "../ui/table.js";
 
 const SHOWN_QUEUES = 8;
 
+const lagging = (nodes, lag = {}) => list(nodes.map((node) => (Object.hasOwn(lag, node) ? `${node} (lag ${lag[node]})` : node)));
+
 const GROUPS = [
   text("Group", "group"),
   text("Leader", "leader", (leader) => leader ?? html`<b class="bad">none</b>`),
@@ -17,7 +19,7 @@ const GROUPS = [
     (nodes, { size, movingTo }) =>
       html`${list(nodes)} <small>${list([nodes.length !== size && `${nodes.length} of ${size}`, movingTo.length > 0 && `moving to ${list(movingTo)}`])}</small>`,
   ),
-  text("Behind", "behind", (behind) => (behind.length > 0 ? html`<b class="warn">${list(behind)}</b>` : "none")),
+  text("Behind", "behind", (behind, { lag }) => (behind.length > 0 ? html`<b class="warn">${lagging(behind, lag)}</b>` : "none")),
   prose("Queues", "queues", (queues) => [
     queues.slice(0, SHOWN_QUEUES).map((queue) => html`${link("queues", queue)} `),
     queues.length > SHOWN_QUEUES && `and ${queues.length - SHOWN_QUEUES} more`,

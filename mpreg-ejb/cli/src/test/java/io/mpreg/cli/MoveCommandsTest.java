@@ -57,4 +57,11 @@ class MoveCommandsTest extends ScriptedNode {
         assertThat(run("queue", "configure", "q", "replicas=1").exit()).isEqualTo(2);
         assertThat(requests).filteredOn(request -> request.startsWith("PATCH")).hasSize(1);
     }
+
+    @Test
+    void aReplicaThatIsBehindIsListedWithItsLag() {
+        replies.add("{'items':[{'group':'g','behind':['b','c'],'lag':{'c':7}}]}");
+
+        assertThat(run("replica", "ls").out()).contains("b, c (lag 7)");
+    }
 }

@@ -58,6 +58,11 @@ public final class QueueReplicas implements AutoCloseable {
         return queues.map(ReplicatedQueues::damagedFiles).orElse(Map.of());
     }
 
+    /** Returns the log entries that each follower lacks, for each group that this node leads. */
+    public Map<String, Map<String, Long>> lag() {
+        return queues.map(ReplicatedQueues::lag).orElse(Map.of());
+    }
+
     private List<String> groups(Predicate<ReplicaGroup> test) {
         return inUse().stream().filter(test).map(ReplicaGroup::id).toList();
     }

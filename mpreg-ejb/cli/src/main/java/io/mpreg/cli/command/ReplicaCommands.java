@@ -4,6 +4,7 @@ import io.mpreg.cli.connection.Connector;
 import io.mpreg.cli.terminal.Row;
 import io.mpreg.cli.terminal.Table;
 import java.util.List;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -22,7 +23,8 @@ public final class ReplicaCommands extends BaseCommand {
         terminal.table(
                 rest().list("replicas", options.query(), options.limit),
                 new Table()
-                        .texts("group", "leader", "nodes", "behind")
+                        .texts("group", "leader", "nodes")
+                        .text("behind", ReplicaCommands::behind)
                         .text("moving to", row -> row.text("movingTo"))
                         .texts("queues"));
     }
@@ -56,5 +58,16 @@ public final class ReplicaCommands extends BaseCommand {
     @Command(description = "Spreads replicas and leaders evenly.")
     void rebalance() {
         terminal.details(rest().send("POST", "replicas/rebalance", Row.of()));
+    }
+
+    private static String behind(Row group) {
+        Row lag = group.row("lag");
+        return group.texts("behind").stream()
+                .map(
+                        node ->
+                                lag.text(node).isEmpty()
+                                        ? node
+                                        : node + " (lag " + lag.text(node) + ")")
+                .collect(Collectors.joining(", "));
     }
 }

@@ -4,12 +4,14 @@ import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.replica.ReplicaGroup;
 import io.mpreg.engine.admin.inquiry.Inquiry;
+import io.mpreg.engine.admin.inquiry.MemberSteps;
 import io.mpreg.engine.admin.inquiry.Paging;
 import io.mpreg.engine.admin.inquiry.Row;
 import io.mpreg.engine.session.spi.ClusterForms;
 import io.mpreg.wire.replica.ReplicaForms;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 
 /** The registry of the cluster, the placement of replicas, repairs, and whether a node may stop. */
 final class ClusterResource {
@@ -30,11 +32,38 @@ final class ClusterResource {
         return in.reply(ClusterForms.RECOVER, in.client().clusterAdministration()::recover);
     }
 
-    static Row replicas(Inquiry in) {
+    /**
+     * Returns the handler that lists the groups. It asks their leaders only if a replica is behind.
+     */
+    static Function<Inquiry, Row> replicas(MemberSteps steps) {
+        MemberSteps.Step<Row> lag = steps.add("replicas.lag", Row.TYPE, ClusterResource::lag);
+        return in -> replicas(in, lag);
+    }
+
+    private static Row lag(Inquiry in) {
+        in.authorize(ReplicaForms.GROUPS);
+        return Row.of(in.node().queues().replicas().lag());
+    }
+
+    private static Row replicas(Inquiry in, MemberSteps.Step<Row> lag) {
         List<ReplicaGroup> groups =
                 in.perform(ReplicaForms.GROUPS, none -> in.client().replicas().groups());
-        return GROUPS.page(
-                in, groups.stream().map(ReplicaForms.GROUP::json).map(Row::of), List.of());
+        Map<String, Row> byLeader =
+                groups.stream().allMatch(group -> group.behind().isEmpty())
+                        ? Map.of()
+                        : lag.everywhere(in).byNode();
+        return GROUPS.page(in, groups.stream().map(group -> row(group, byLeader)), List.of());
+    }
+
+    private static Row row(ReplicaGroup group, Map<String, Row> byLeader) {
+        Row known =
+                Row.of(
+                        group.leader()
+                                .map(byLeader::get)
+                                .map(led -> led.get(group.id()))
+                                .orElse(null));
+        Row lag = new Row().withFrom(known, group.behind().toArray(String[]::new));
+        return Row.of(ReplicaForms.GROUP.json(group)).with("lag", lag.isEmpty() ? null : lag);
     }
 
     static Row place(Inquiry in) {

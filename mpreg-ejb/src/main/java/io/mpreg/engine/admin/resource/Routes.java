@@ -60,7 +60,7 @@ public final class Routes {
         table.add("GET /cluster/registry", ClusterResource::registry);
         table.add("POST /cluster/recover", ClusterResource::recover);
         table.add("GET /safe-to-stop", ClusterResource::safeToStop);
-        table.add("GET /replicas", ClusterResource::replicas);
+        table.add("GET /replicas", ClusterResource.replicas(steps));
         table.add("POST /replicas/place", ClusterResource::place);
         table.add("POST /replicas/replace", ClusterResource::replace);
         table.add("POST /replicas/rebalance", ClusterResource::rebalance);

@@ -28,8 +28,8 @@ import org.jspecify.annotations.Nullable;
  * ReplicaLog#floor} for present. And it commits on half of an even number of voters, which a change
  * of members makes unsafe.
  *
- * <p><b>Threads.</b> Used by the replica's thread; any thread may ask for the lease and the full
- * node.
+ * <p><b>Threads.</b> Used by the replica's thread; any thread may ask for the lease, the lag and
+ * the full node.
  */
 final class Followers {
     /** Shorter than the 2 s for which a follower refuses votes after a request. */
@@ -49,6 +49,7 @@ final class Followers {
     private final Map<RaftEndpoint, Progress> progress = new HashMap<>();
     private volatile long confirmedAt = -LEASE_MS;
     private volatile Optional<String> fullNode = Optional.empty();
+    private volatile Map<String, Long> lag = Map.of();
 
     /** The commit index of the last tick, and of the one before. */
     private long recentCommit;
@@ -221,6 +222,19 @@ final class Followers {
         progress.keySet().retainAll(node.state().remoteMembers());
         node.state().remoteMembers().forEach(this::noticeReturn);
         findFullNode();
+        Map<String, Long> lacking = new HashMap<>();
+        progress.forEach(
+                (member, one) -> {
+                    if (one.stored > 0) {
+                        lacking.put(
+                                RaftMember.nodeOf(member), Math.max(0, recentCommit - one.stored));
+                    }
+                });
+        lag = lacking;
+    }
+
+    Map<String, Long> lag() {
+        return lag;
     }
 
     /* MicroRaft would let a follower that is back in the view wait for up to 2 s. */

@@ -12,6 +12,7 @@ import io.mpreg.engine.consensus.spi.Leadership;
 import io.mpreg.engine.consensus.spi.Placement;
 import io.mpreg.engine.consensus.spi.ReplicatedMachine;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -284,5 +285,10 @@ final class LeaderTerm implements Leadership {
     @Override
     public Runnable retain() {
         return log.retain();
+    }
+
+    @Override
+    public Map<String, Long> lag() {
+        return followers.lag();
     }
 }

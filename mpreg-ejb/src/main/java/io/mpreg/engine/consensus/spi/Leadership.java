@@ -1,6 +1,7 @@
 package io.mpreg.engine.consensus.spi;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -27,6 +28,11 @@ public interface Leadership {
 
     /** Returns the nodes of the voting replicas, this one first. */
     List<String> nodes();
+
+    /**
+     * Returns the committed entries that each follower lacks, if it has confirmed any in this term.
+     */
+    Map<String, Long> lag();
 
     /** Returns a node of the group whose disk is full. */
     Optional<String> fullNode();

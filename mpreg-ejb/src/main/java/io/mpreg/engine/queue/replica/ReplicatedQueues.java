@@ -157,6 +157,13 @@ public final class ReplicatedQueues implements QueueReplication {
         return all;
     }
 
+    /** Returns the lag of the followers by node, for each group that this node leads. */
+    public Map<String, Map<String, Long>> lag() {
+        Map<String, Map<String, Long>> all = new TreeMap<>();
+        led.forEach((group, queues) -> all.put(group, queues.store().lag()));
+        return all;
+    }
+
     public ConsensusGroups groups() {
         return groups;
     }

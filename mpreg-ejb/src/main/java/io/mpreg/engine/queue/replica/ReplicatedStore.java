@@ -67,6 +67,10 @@ final class ReplicatedStore implements QueueStore {
         this.offset = entries.clockOffset;
     }
 
+    Map<String, Long> lag() {
+        return leadership.lag();
+    }
+
     PendingEntries entries() {
         return entries;
     }

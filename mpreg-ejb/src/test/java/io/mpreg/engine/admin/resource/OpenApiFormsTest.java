@@ -76,7 +76,7 @@ class OpenApiFormsTest {
                 arguments("FederationPlan", FederationForms.PLAN.reply().names()),
                 arguments("Edge", FederationForms.EDGE.names()),
                 arguments("Route", Form.of(FederationPlan.Route.class).names()),
-                arguments("ReplicaGroup", ReplicaForms.GROUP.names()),
+                arguments("ReplicaGroup", with(ReplicaForms.GROUP, "lag")),
                 arguments("Lock", with(LockForms.INFO, "may")),
                 arguments(
                         "Acquisition",
