@@ -57,6 +57,7 @@ public final class BackupWorkload implements Workload {
     public void measure(Options options, Lines lines) throws Exception {
         int messages = options.number("messages", options.quick() ? 20_000 : 1_000_000);
         int bytes = options.number("bytes", 1_024);
+        int rounds = options.number("rounds", options.quick() ? 1 : 5);
         RigPlan plan = RigPlan.of("backup", options);
         Map<String, Object> settings =
                 Map.of(
@@ -77,15 +78,9 @@ public final class BackupWorkload implements Workload {
             List<Kept> kept;
             try (Rig rig = new Rig(root, plan)) {
                 rig.makeWhole();
-                try (RemoteMpregClient sending = connect(rig.nodes().get(0));
-                        RemoteMpregClient consuming = connect(rig.nodes().get(0))) {
+                try (RemoteMpregClient sending = connect(rig.nodes().get(0))) {
                     NumberedLoad deep = fill(sending, "deep", 1, messages, bytes);
-                    atRest(
-                            rig.nodes().get(0),
-                            file,
-                            options.number("rounds", options.quick() ? 1 : 3),
-                            lines,
-                            settings);
+                    atRest(rig.nodes().get(0), file, rounds, lines, settings);
                     NumberedLoad replicated =
                             fill(
                                     sending,
@@ -97,9 +92,9 @@ public final class BackupWorkload implements Workload {
                             underLoad(
                                     rig,
                                     List.of(deep, replicated),
-                                    consuming,
                                     sending,
                                     file,
+                                    rounds,
                                     lines,
                                     settings);
                 }
@@ -196,22 +191,28 @@ public final class BackupWorkload implements Workload {
     private static List<Kept> underLoad(
             Rig rig,
             List<NumberedLoad> loads,
-            RemoteMpregClient consuming,
             RemoteMpregClient sending,
             Path file,
+            int rounds,
             Lines lines,
             Map<String, Object> settings)
             throws IOException, InterruptedException {
         NumberedLoad deep = loads.get(0);
-        try (Consumer measured = deep.run(consuming.queues(), sending.queues())) {
-            TimeUnit.SECONDS.sleep(5);
-            long began = System.nanoTime();
-            long before = deep.delivered();
-            TimeUnit.SECONDS.sleep(3);
-            Series alone = Series.of((deep.delivered() - before) / seconds(began));
-            before = deep.delivered();
-            double took = download(rig.nodes().get(0), file);
-            Series meanwhile = Series.of((deep.delivered() - before) / took);
+        try (RemoteMpregClient consuming = connect(rig.nodes().get(0));
+                Consumer measured = deep.run(consuming.queues(), sending.queues())) {
+            TimeUnit.SECONDS.sleep(3L * rounds);
+            Series alone = new Series();
+            Series meanwhile = new Series();
+            for (int round = 0; round < rounds; round++) {
+                Files.delete(file);
+                long began = System.nanoTime();
+                long before = deep.delivered();
+                TimeUnit.SECONDS.sleep(3);
+                alone.add((deep.delivered() - before) / seconds(began));
+                before = deep.delivered();
+                double took = download(rig.nodes().get(0), file);
+                meanwhile.add((deep.delivered() - before) / took);
+            }
             lines.result("messages_per_second", meanwhile, settings);
             lines.peer("no-backup", "messages_per_second", alone, settings);
             lines.ratio("messages_per_second", "no-backup", meanwhile, alone, 0.7, settings);
