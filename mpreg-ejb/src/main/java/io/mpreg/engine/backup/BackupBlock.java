@@ -14,6 +14,7 @@ public record BackupBlock(Kind kind, int count, byte[] body) {
     /** The kinds of blocks, each with its letter in the file. */
     public enum Kind {
         START('S'),
+        TRANSIT('T'),
         QUEUE('Q'),
         MESSAGES('M'),
         KEYS('K'),

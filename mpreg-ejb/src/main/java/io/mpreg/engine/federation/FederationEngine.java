@@ -44,6 +44,7 @@ import io.mpreg.engine.rpc.spi.ForeignCalls;
 import io.mpreg.engine.transport.spi.Channel;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
@@ -158,6 +159,13 @@ public final class FederationEngine implements FederationPort, AutoCloseable {
         dialler.threads().ifPresent(host::runOn);
         announcer.blockWith(dialler::await);
         relay.start(dialler);
+    }
+
+    @Override
+    public Optional<Supplier<String>> successorOf(String linkQueue) {
+        return Optional.of(LinkQueues.target(linkQueue))
+                .filter(cluster -> !cluster.equals(host.self))
+                .map(cluster -> () -> queues.open(cluster));
     }
 
     @Override

@@ -7,6 +7,7 @@ import io.mpreg.api.queue.SendStrategy;
 import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.queue.spi.MessageContent;
 import io.mpreg.engine.queue.spi.client.OrderedSends;
+import io.mpreg.engine.queue.spi.message.TransitNames;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -21,7 +22,7 @@ import java.util.function.Predicate;
 public interface QueueExport {
 
     /** The prefix of the link queues; the target cluster follows. */
-    String LINK_QUEUES = "mpreg.federation.link.";
+    String LINK_QUEUES = TransitNames.LINK;
 
     /** The port of a node without federation, to which the default methods belong. */
     QueueExport NONE = new QueueExport() {};

@@ -3,9 +3,9 @@ package io.mpreg.engine.admin;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.mpreg.api.queue.ConsumerSpec;
-import io.mpreg.api.queue.QueueClient;
 import io.mpreg.api.queue.QueueMessage;
 import io.mpreg.api.queue.QueueType;
+import io.mpreg.api.queue.RedriveSpec;
 import io.mpreg.api.stream.StreamMessage;
 import io.mpreg.api.stream.StreamPosition;
 import io.mpreg.api.topic.SubscriptionSpec;
@@ -19,8 +19,6 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import java.util.zip.CRC32C;
 import org.junit.jupiter.api.Test;
@@ -28,81 +26,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Backups and restores through REST, on simulated nodes. */
-class BackupTest extends RestFixture {
+class BackupTest extends BackupFixture {
     private static final Path RELEASED = Path.of("src/test/resources/backup/format-1.backup");
-
-    private QueueClient queues(String node) {
-        return nodes.client(node).queues();
-    }
-
-    /** Ends all nodes, and starts others with empty disks. */
-    private void wipe(String... ids) {
-        stop();
-        doors.clear();
-        start(ids);
-        nodes.settle();
-        at = ids[0];
-    }
-
-    private void begin(String... ids) {
-        start(ids);
-        nodes.settle();
-        at = ids[0];
-    }
-
-    private String upload() {
-        return send(200, "POST /restores @").text("restore");
-    }
-
-    private RestObject restore(String options) {
-        return finish(upload(), options);
-    }
-
-    private RestObject finish(String id, String options) {
-        send(200, "POST /restores/" + id + "/run " + options);
-        RestObject state = get("/restores/" + id);
-        for (int i = 0; i < 1_000 && state.text("phase").equals("RESTORING"); i++) {
-            pass(50);
-            state = get("/restores/" + id);
-        }
-        return state;
-    }
-
-    private void fill(String queue, int from, int to) {
-        QueueClient client = queues(at);
-        List<CompletableFuture<?>> sent = new ArrayList<>();
-        for (int i = from; i < to; i++) {
-            sent.add(client.sendAsync(queue, QueueMessage.of(i)).toCompletableFuture());
-        }
-        nodes.await(CompletableFuture.allOf(sent.toArray(CompletableFuture<?>[]::new)));
-    }
-
-    private List<Integer> drain(ConsumerSpec spec) {
-        List<Integer> got = new ArrayList<>();
-        try (var consumer =
-                queues(at)
-                        .<Integer>consume(
-                                spec,
-                                Integer.class,
-                                one -> {
-                                    got.add(one.body());
-                                    one.ack();
-                                })) {
-            for (int before = -1; before < got.size(); ) {
-                before = got.size();
-                pass(200);
-            }
-        }
-        return got;
-    }
-
-    private List<Integer> drain(String queue) {
-        return drain(ConsumerSpec.of(queue));
-    }
-
-    private static List<Integer> range(int from, int to) {
-        return IntStream.range(from, to).boxed().toList();
-    }
 
     @ParameterizedTest
     @ValueSource(ints = {1, 3})
@@ -192,7 +117,8 @@ class BackupTest extends RestFixture {
                                 ConsumerSpec.of("work").autoAck(true),
                                 Integer.class,
                                 one -> later.add(one.body() + "/" + one.attempt()));
-        pass(70_000);
+        // The pause of 60 s has a jitter of up to a fifth.
+        pass(90_000);
         consumer.close();
         assertThat(later).containsExactly("1/2", "2/1");
         assertThat(get("/queues/work")).containsEntry("delayed", 1L);
@@ -284,9 +210,11 @@ class BackupTest extends RestFixture {
         send(200, "GET /schedules/nightly");
     }
 
-    @Test
-    void messagesThatEndAfterTheMomentAreInTheBackup() {
-        begin("a");
+    @ParameterizedTest
+    @ValueSource(ints = {1, 3})
+    void messagesThatEndAfterTheMomentAreInTheBackup(int replicas) {
+        begin("a", "b", "c");
+        send(201, "PUT /queues/mail {'replicas':" + replicas + "}");
         fill("mail", 0, 2_100);
         int[] writes = {0};
         // The eighth write is the checksum behind the head of the queue's first block.
@@ -295,6 +223,8 @@ class BackupTest extends RestFixture {
                     if (++writes[0] == 8) {
                         assertThat(queues("a").purge("mail")).isEqualTo(2_100);
                         fill("mail", -5, 0);
+                        // Replicas take a snapshot in this time, and would free the messages.
+                        pass(45_000);
                     }
                 };
         send(200, "GET /backup");
@@ -404,6 +334,28 @@ class BackupTest extends RestFixture {
         send(409, "POST /restores/" + upload() + "/run");
         assertThat(drain("mail")).isEqualTo(range(0, 2_500));
         assertThat(queues("a").read("log", StreamPosition.FIRST, 99).messages()).hasSize(10);
+    }
+
+    @Test
+    void aRepetitionRefusesAMessageThatHasLostItsState() {
+        begin("a", "b", "c");
+        kill("dead", "no VAT number");
+        send(201, "PUT /queues/mail {'replicas':3}");
+        fill("mail", 0, 2_100);
+        send(200, "GET /backup");
+        wipe("a", "b", "c");
+        String id = upload();
+        cancelOnceMailHasMessages(id, new int[1]);
+        send(200, "POST /restores/" + id + "/run");
+        pass(5_000);
+        // The queue now looks as after a crash between the message and its state.
+        queues("a").redrive("dead", RedriveSpec.all());
+
+        assertThat(restore("{}").row("error").text("detail")).contains("without its attempts");
+
+        send(200, "DELETE /queues/dead");
+        assertThat(restore("{}")).containsEntry("phase", "DONE");
+        assertThat(only("/queues/dead/dead-letters").toString()).contains("no VAT number");
     }
 
     private void cancelOnceMailHasMessages(String id, int[] looks) {

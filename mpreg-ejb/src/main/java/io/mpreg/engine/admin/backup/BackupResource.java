@@ -49,8 +49,8 @@ import java.util.stream.Stream;
  */
 public final class BackupResource {
     private static final Logger LOG = System.getLogger(BackupResource.class.getName());
-    private static final String CREATE = "backup.create";
-    private static final String RESTORE = "backup.restore";
+    private static final String CREATE = QueueBackups.CREATE;
+    private static final String RESTORE = QueueBackups.RESTORE;
     private static final int MAX_BACKUPS = 4;
     private static final int MAX_FILES = 4;
     private static final int MAX_RESTORES = 32;

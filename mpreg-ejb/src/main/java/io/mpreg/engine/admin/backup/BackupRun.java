@@ -47,6 +47,8 @@ final class BackupRun {
     private final Set<String> leftOut = new TreeSet<>();
     private final Set<String> silent = new TreeSet<>();
     private final Clock clock;
+    private final TransitBackup transit;
+    private final Map<String, Map<String, Long>> moves = new HashMap<>();
     private final Row report;
 
     /** Makes the checks, so that most failures precede the first byte. */
@@ -79,6 +81,8 @@ final class BackupRun {
                             });
         }
         all.stream().forEach(member -> leftOut.addAll(member.leftOut()));
+        this.transit = new TransitBackup(in, queues, all);
+        all.byNode().forEach((node, member) -> moves.put(node, member.moves()));
         silent.addAll(silent(all));
         silent.forEach(
                 node ->
@@ -156,6 +160,7 @@ final class BackupRun {
 
     private long write(BackupWriter out) throws IOException {
         out.write(new BackupBlock(BackupBlock.Kind.START, names.size(), Json.write(report)));
+        long inTransit = transit.write(out, target -> choice.isAll() || owners.containsKey(target));
         List<Row> saved = new ArrayList<>();
         for (String queue : names) {
             Optional<QueueBackups.Session> snapshot = open(queue);
@@ -166,6 +171,9 @@ final class BackupRun {
             try (QueueBackups.Session session = snapshot.get()) {
                 saved.add(copy(queue, session, out));
             }
+        }
+        if (names.size() > 1) {
+            surveys.everywhere(in).byNode().forEach(this::checkNoMoves);
         }
         // They come last, so that no counter is behind a value in a saved message.
         List<CounterInfo> counters = choice.isAll() ? in.node().locks().allCounters() : List.of();
@@ -186,7 +194,11 @@ final class BackupRun {
                             new NodeDefinitions(in.node(), in.caller())
                                     .export(EnumSet.complementOf(EnumSet.of(Section.QUEUES)))));
         }
-        long messages = saved.stream().mapToLong(queue -> Fields.of(queue).whole("messages")).sum();
+        long messages =
+                inTransit
+                        + saved.stream()
+                                .mapToLong(queue -> Fields.of(queue).whole("messages"))
+                                .sum();
         out.write(
                 BackupBlock.json(
                         BackupBlock.Kind.END,
@@ -195,6 +207,22 @@ final class BackupRun {
                                 .with("queues", saved)
                                 .with("leftOut", List.copyOf(leftOut))));
         return messages;
+    }
+
+    private void checkNoMoves(String node, MemberSurvey member) {
+        Map<String, Long> before = moves.getOrDefault(node, Map.of());
+        member.moves()
+                .forEach(
+                        (queue, step) -> {
+                            if (owners.containsKey(queue) && !step.equals(before.get(queue))) {
+                                throw MpregException.of(
+                                        ErrorCode.CONFLICT,
+                                        "messages of queue '"
+                                                + queue
+                                                + "' went to another queue during the backup, so it may have them twice or not at all; repeat it after that move or redrive",
+                                        Map.of("queue", queue));
+                            }
+                        });
     }
 
     /* A hand-over that broke off leaves a part of the queue at its former owner. */

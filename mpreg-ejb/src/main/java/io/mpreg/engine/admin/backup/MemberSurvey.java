@@ -11,12 +11,15 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 
 /**
  * One member's facts for a backup or a restore.
  *
  * @param leftOut a sentence for each thing that it has and no backup holds
  * @param stranded the queues of which it has a part that is still to be merged into their home
+ * @param inTransit the queues of its own store whose messages are on their way to others
+ * @param moves a number for each queue that changes when it moves messages to another
  * @param freeDisk the bytes that its journals may still take
  * @param freeMemory the free bytes of its memory budget
  * @param maxRecord the size limit of a stored message
@@ -24,6 +27,8 @@ import java.util.List;
 record MemberSurvey(
         List<String> leftOut,
         List<String> stranded,
+        List<String> inTransit,
+        Map<String, Long> moves,
         long freeDisk,
         long freeMemory,
         int maxRecord,
@@ -57,6 +62,8 @@ record MemberSurvey(
         return new MemberSurvey(
                 leftOut,
                 queues.stranded(),
+                queues.ownInTransit(),
+                queues.moves(),
                 free,
                 queues.freeMemory(),
                 settings.journal().maxRecordBytes(),
@@ -73,13 +80,13 @@ record MemberSurvey(
 
     private static String describe(String queue) {
         if (queue.startsWith(OwnerSettings.PARKED)) {
-            return "parked messages";
+            return "messages for a temporary queue, or for the node itself";
         }
         if (queue.startsWith("mpreg.rpc.")) {
             return "durable calls and workflows";
         }
         if (queue.startsWith("mpreg.federation.")) {
-            return "messages between clusters";
+            return "records of the messages that have arrived from other clusters";
         }
         if (queue.startsWith(QueueSubscription.QUEUES)) {
             return "events that workflows wait for";

@@ -36,6 +36,7 @@ final class RestorePlan {
     private static final int RECORD_OVERHEAD = 64;
 
     final Map<String, Target> targets = new LinkedHashMap<>();
+    final TransitRestore transit;
     final boolean merge;
     final boolean all;
     final Optional<DefinitionsFile> definitions;
@@ -80,6 +81,14 @@ final class RestorePlan {
             targets.put(queue, target);
             note(target);
         }
+        this.transit =
+                new TransitRestore(
+                        in,
+                        backup,
+                        queues,
+                        queue -> Optional.ofNullable(targets.get(queue)).map(Target::name),
+                        all);
+        notes.addAll(transit.notes);
         if (all) {
             backup.counters.forEach(
                     counter -> in.permissions().authorize(Action.COUNT, counter.counter()));
@@ -215,7 +224,8 @@ final class RestorePlan {
     }
 
     long messages() {
-        return targets.values().stream().mapToLong(target -> target.saved.messages()).sum();
+        return transit.messages()
+                + targets.values().stream().mapToLong(target -> target.saved.messages()).sum();
     }
 
     List<Row> rows() {

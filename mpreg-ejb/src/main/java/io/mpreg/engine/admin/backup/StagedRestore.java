@@ -119,6 +119,7 @@ final class StagedRestore {
                 }
             }
         }
+        steps.transit.run(file, this::write);
         steps.targets.values().forEach(target -> queues.bind(target.name(), target.saved().head()));
         // A schedule that is due would create its queue, so the queues come first.
         steps.definitions.ifPresent(new NodeDefinitions(in.node(), in.caller())::apply);
@@ -137,12 +138,16 @@ final class StagedRestore {
                         merge)) {
             BackupBlock block;
             do {
-                checkWanted();
                 block = reader.next();
-                added.addAndGet(session.write(block));
-                done.addAndGet(block.kind() == BackupBlock.Kind.MESSAGES ? block.count() : 0);
+                write(session, block);
             } while (block.kind() != BackupBlock.Kind.QUEUE_END);
         }
+    }
+
+    private void write(QueueBackups.Session session, BackupBlock block) {
+        checkWanted();
+        added.addAndGet(session.write(block));
+        done.addAndGet(block.kind() == BackupBlock.Kind.KEYS ? 0 : block.count());
     }
 
     private void checkWanted() {

@@ -11,6 +11,7 @@ import io.mpreg.engine.definitions.spi.DefinitionsFile;
 import io.mpreg.engine.queue.backup.QueueBackups;
 import io.mpreg.engine.queue.backup.QueueHead;
 import io.mpreg.engine.queue.backup.SavedMessage;
+import io.mpreg.engine.queue.backup.TransitBlock;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -18,6 +19,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.UUID;
 
 /**
@@ -27,6 +29,10 @@ import java.util.UUID;
 final class VerifiedBackup {
     final Map<String, SavedQueue> queues = new LinkedHashMap<>();
     final List<CounterInfo> counters = new ArrayList<>();
+
+    /** The number of messages in transit, by their target. */
+    final Map<String, Long> inTransit = new TreeMap<>();
+
     final Row report;
     final long bytes;
 
@@ -48,7 +54,14 @@ final class VerifiedBackup {
     VerifiedBackup(BackupReader in) throws IOException {
         try {
             BackupBlock block = expect(in, in.next(), BackupBlock.Kind.START);
-            for (block = in.next(); block.kind() != BackupBlock.Kind.END; block = in.next()) {
+            for (block = in.next(); block.kind() == BackupBlock.Kind.TRANSIT; block = in.next()) {
+                TransitBlock transit = TransitBlock.of(block);
+                if (!transit.isSaved()) {
+                    throw in.damaged("it has messages for a queue of a node itself");
+                }
+                inTransit.merge(transit.target(), (long) transit.sends().size(), Long::sum);
+            }
+            for (; block.kind() != BackupBlock.Kind.END; block = in.next()) {
                 switch (block.kind()) {
                     case COUNTERS -> {
                         block.fields()
@@ -71,7 +84,8 @@ final class VerifiedBackup {
             }
             report = Row.of(block.fields().fields()).with("checksum", in.checksum());
             if (block.fields().whole("messages")
-                    != queues.values().stream().mapToLong(SavedQueue::messages).sum()) {
+                    != queues.values().stream().mapToLong(SavedQueue::messages).sum()
+                            + inTransit.values().stream().mapToLong(Long::longValue).sum()) {
                 throw in.damaged("its messages are not as many as its end says");
             }
         } catch (MpregException e) {

@@ -1,6 +1,7 @@
 package io.mpreg.engine.federation.durable;
 
 import io.mpreg.engine.federation.protocol.FederationCodec;
+import io.mpreg.engine.queue.spi.message.TransitNames;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -12,8 +13,8 @@ import java.util.stream.Stream;
  */
 record Holding(String source, String queue) {
 
-    private static final String OWN = "mpreg.federation.held.";
-    private static final String REPLICATED = "mpreg.federation.replicated.held.";
+    private static final String OWN = TransitNames.HELD;
+    private static final String REPLICATED = TransitNames.HELD_REPLICATED;
     private static final int MAX_NAME = 200;
 
     static Holding of(String source, String queue) {

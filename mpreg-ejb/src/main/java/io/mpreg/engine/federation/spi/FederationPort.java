@@ -8,7 +8,9 @@ import io.mpreg.api.route.Explanation;
 import io.mpreg.engine.route.MessageKind;
 import io.mpreg.engine.transport.spi.Channel;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Executor;
+import java.util.function.Supplier;
 
 /**
  * A node's federation, as sockets and operations see it. The callers check permissions.
@@ -52,6 +54,12 @@ public interface FederationPort {
 
     /** Ends the link to a neighbour and keeps it down, or lets it connect again. May block. */
     void breaker(String cluster, boolean open);
+
+    /**
+     * Returns the step that opens this node's link queue for the cluster that a link queue of a
+     * backup was for, and yields its name; it may block. Empty if that is this cluster.
+     */
+    Optional<Supplier<String>> successorOf(String linkQueue);
 
     /** Adds the other clusters to the explanation of a route. */
     Explanation explain(Explanation local, MessageKind kind, Guarantee guarantee);

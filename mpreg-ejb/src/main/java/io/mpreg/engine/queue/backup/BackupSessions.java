@@ -47,12 +47,19 @@ final class BackupSessions {
         final LiveQueue queue;
         volatile @Nullable SnapshotReader reader;
         volatile @Nullable RestoreWriter writer;
+        volatile @Nullable TransitWriter transit;
         volatile long usedAt = shared.now();
         volatile CompletableFuture<?> step = CompletableFuture.completedFuture(true);
 
         Session(Member from, LiveQueue queue) {
             this.from = from;
             this.queue = queue;
+        }
+
+        CompletableFuture<Integer> write(BackupBlock block) {
+            return block.kind() == BackupBlock.Kind.TRANSIT
+                    ? Objects.requireNonNull(transit).write(TransitBlock.of(block))
+                    : Objects.requireNonNull(writer).write(block);
         }
     }
 
@@ -72,7 +79,7 @@ final class BackupSessions {
             return done(Objects.requireNonNull(session(step).reader).next());
         }
         authorize(gate.permissions(step.caller()), step);
-        LiveQueue queue = homes.pinServed(step.queue());
+        LiveQueue queue = pin(step.queue());
         if (queue == null) {
             return CompletableFuture.completedFuture(Optional.empty());
         }
@@ -84,8 +91,20 @@ final class BackupSessions {
                                         : restore(from, queue, step).thenApply(Optional::of));
     }
 
+    private @Nullable LiveQueue pin(String name) {
+        LiveQueue own = homes.nodeLocal(name);
+        return own == null ? homes.pinServed(name) : own.pin() ? own : null;
+    }
+
     static void authorize(Permissions by, BackupStep step) {
-        if (step.verb() == BackupStep.Verb.OPEN) {
+        if (TransitKind.of(step.queue()).isPresent()) {
+            // The asking node checks the target of each block.
+            by.authorize(
+                    Action.TRANSPORT,
+                    step.verb() == BackupStep.Verb.OPEN
+                            ? QueueBackups.CREATE
+                            : QueueBackups.RESTORE);
+        } else if (step.verb() == BackupStep.Verb.OPEN) {
             by.authorizeRead(Action.BROWSE, step.queue());
         } else {
             by.authorize(Action.ADMINISTER, step.queue());
@@ -137,6 +156,11 @@ final class BackupSessions {
                                                             step.merge())
                                                     .name())));
             case BEGIN -> begin(from, queue, step).thenApply(begun -> BackupStep.NONE);
+            case FORWARD -> {
+                add(from, queue, step).transit =
+                        new TransitWriter(queue, TransitBlock.of(step.block()));
+                yield CompletableFuture.completedFuture(BackupStep.NONE);
+            }
             case RESUME ->
                     RestoreWriter.resume(
                                     queue,
@@ -145,14 +169,16 @@ final class BackupSessions {
                                     workers)
                             .thenApply(resumed -> BackupStep.NONE);
             case WRITE ->
-                    write(queue, step, writer -> writer.write(step.block()))
+                    write(queue, step, session -> session.write(step.block()))
                             .thenApply(
                                     added ->
                                             new BackupBlock(
                                                     BackupBlock.Kind.QUEUE_END,
                                                     added,
                                                     new byte[0]));
-            default -> write(queue, step, RestoreWriter::end).thenApply(ended -> BackupStep.NONE);
+            default ->
+                    write(queue, step, session -> Objects.requireNonNull(session.writer).end())
+                            .thenApply(ended -> BackupStep.NONE);
         };
     }
 
@@ -188,12 +214,12 @@ final class BackupSessions {
     }
 
     private <T> CompletableFuture<T> write(
-            LiveQueue queue, BackupStep step, Function<RestoreWriter, CompletableFuture<T>> work) {
+            LiveQueue queue, BackupStep step, Function<Session, CompletableFuture<T>> work) {
         Session session = session(step);
         if (session.queue != queue) {
             throw QueueBackups.moved(step.queue());
         }
-        return inTurn(step, session, () -> work.apply(Objects.requireNonNull(session.writer)));
+        return inTurn(step, session, () -> work.apply(session));
     }
 
     private <T> CompletableFuture<T> inTurn(

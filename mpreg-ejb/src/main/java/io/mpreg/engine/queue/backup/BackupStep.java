@@ -72,6 +72,8 @@ record BackupStep(
         BEGIN,
         WRITE,
         END,
+        /** Begins to send the messages of one source that were in transit. */
+        FORWARD,
         RESUME
     }
 

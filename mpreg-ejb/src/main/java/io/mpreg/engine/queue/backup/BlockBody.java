@@ -1,6 +1,9 @@
 package io.mpreg.engine.queue.backup;
 
+import io.mpreg.engine.queue.spi.StoredMessage;
+import io.mpreg.engine.queue.store.RecordFormats;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
 /** The body of a block that is being written: big-endian numbers, and bytes behind their length. */
@@ -30,6 +33,24 @@ final class BlockBody {
         byte[] value = new byte[length];
         in.get(value);
         return value;
+    }
+
+    BlockBody text(String value) {
+        return sized(value.getBytes(StandardCharsets.UTF_8));
+    }
+
+    static String text(ByteBuffer in) {
+        return new String(sized(in), StandardCharsets.UTF_8);
+    }
+
+    BlockBody message(StoredMessage message) {
+        return sized(RecordFormats.header(message, 0)).sized(message.content().payload().bytes());
+    }
+
+    static StoredMessage message(ByteBuffer in) {
+        byte[] header = sized(in);
+        return new StoredMessage(
+                RecordFormats.head(header, 0).head(), RecordFormats.content(header, sized(in)));
     }
 
     /** Returns the bytes so far, and begins anew. */

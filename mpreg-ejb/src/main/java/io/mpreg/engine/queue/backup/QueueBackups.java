@@ -37,6 +37,13 @@ import org.jspecify.annotations.Nullable;
  * <p><b>Threads.</b> Thread-safe. The methods block.
  */
 public final class QueueBackups {
+
+    /** The name of a backup in permission rules. */
+    public static final String CREATE = "backup.create";
+
+    /** The name of a restore in permission rules. */
+    public static final String RESTORE = "backup.restore";
+
     /** The ways in which a queue takes its backup. */
     public enum Way {
         /** It does not exist yet. */
@@ -109,7 +116,7 @@ public final class QueueBackups {
         Map<String, Long> all = new TreeMap<>();
         homes.served()
                 .all()
-                .filter(queue -> !isSaved(queue.name()))
+                .filter(queue -> !isSaved(queue.name()) && TransitKind.of(queue.name()).isEmpty())
                 .forEach(
                         queue ->
                                 all.put(
@@ -130,6 +137,65 @@ public final class QueueBackups {
                 .filter(queue -> isSaved(queue.name()) && homes.servedHere(queue.name()) != queue)
                 .map(LiveQueue::name)
                 .toList();
+    }
+
+    /** Returns the queues of this node's own store that have messages in transit. */
+    public List<String> ownInTransit() {
+        return homes.served().own().all().stream()
+                .filter(
+                        queue ->
+                                TransitKind.of(queue.name()).isPresent()
+                                        && queue.load() + queue.gauges().dead() > 0)
+                .map(LiveQueue::name)
+                .toList();
+    }
+
+    /** Returns the replicated queues for messages in transit. */
+    public List<String> replicatedInTransit() {
+        return homes.names()
+                .filter(name -> TransitKind.of(name).isPresent() && homes.nodeLocal(name) == null)
+                .toList();
+    }
+
+    /**
+     * Takes the snapshot of a queue that only one node knows; empty if it does not exist any more.
+     */
+    public Optional<Session> openOn(String node, Caller caller, String queue) {
+        Member member =
+                node.equals(questions.self().node())
+                        ? questions.self()
+                        : cluster.stream()
+                                .flatMap(one -> one.members().stream())
+                                .filter(one -> one.node().equals(node))
+                                .findAny()
+                                .orElseThrow(
+                                        () ->
+                                                MpregException.of(
+                                                        ErrorCode.UNAVAILABLE,
+                                                        "node '"
+                                                                + node
+                                                                + "' has left with the messages of '"
+                                                                + queue
+                                                                + "'; try again"));
+        return ask(member, step(BackupStep.Verb.OPEN, caller, queue, 0, false, BackupStep.NONE));
+    }
+
+    /** Begins to send messages that were in transit to their queue; the block is their first. */
+    public Session forward(Caller caller, String queue, BackupBlock first) {
+        BackupStep step = step(BackupStep.Verb.FORWARD, caller, queue, 0, false, first);
+        return (homes.nodeLocal(queue) == null ? atOwner(step) : ask(questions.self(), step))
+                .orElseThrow(() -> MpregRequestException.notFound("queue", queue));
+    }
+
+    private Optional<Session> ask(Member owner, BackupStep step) {
+        return questions
+                .await(questions.ask(owner, BackupStep.QUESTION, step))
+                .map(first -> new Session(owner, step, first));
+    }
+
+    /** Returns a reading of this node's moves between queues. */
+    public Map<String, Long> moves() {
+        return shared.moves.reading();
     }
 
     /** Returns the limit of a queue's dead letters. */
@@ -253,12 +319,9 @@ public final class QueueBackups {
                 return Optional.empty();
             }
             Member owner = at.isEmpty() ? questions.self() : at.get().owner();
-            if (owner != null) {
-                Optional<BackupBlock> answer =
-                        questions.await(questions.ask(owner, BackupStep.QUESTION, step));
-                if (answer.isPresent()) {
-                    return Optional.of(new Session(owner, step, answer.get()));
-                }
+            Optional<Session> session = owner == null ? Optional.empty() : ask(owner, step);
+            if (session.isPresent()) {
+                return session;
             }
             if (at.isPresent()
                     && at.get().isOverdue(shared.now() - since, shared.settings.owners())) {

@@ -43,6 +43,7 @@ final class RestoreWriter {
     private final RestoreMark mark;
     private final Map<Integer, Integer> groups = new HashMap<>();
     private final PresentCopies present;
+    private final boolean merge;
 
     /** The offset of the next message of a stream that keeps its offsets. */
     private long next;
@@ -62,7 +63,8 @@ final class RestoreWriter {
                 before.begun(
                         before.done() ? queue.definition().paused() : before.staysPaused(),
                         appends);
-        this.present = new PresentCopies(queue, appends);
+        this.present = new PresentCopies(queue, appends ? 0 : PresentCopies.NO_RETAINED);
+        this.merge = merge;
         this.next =
                 Math.max(
                         head.first(),
@@ -182,7 +184,7 @@ final class RestoreWriter {
         StoredMessage message = one.message();
         StoredHead of = message.head();
         if (!present.isEmpty() && of.terms().isDirected()) {
-            if (present.match(message, 0)) {
+            if (isPresent(one, 0, 0)) {
                 return false;
             }
         } else if (!present.isEmpty()) {
@@ -190,8 +192,9 @@ final class RestoreWriter {
             for (long rest = of.groups(); rest != 0; rest &= rest - 1) {
                 int group = Long.numberOfTrailingZeros(rest);
                 lacking |=
-                        present.match(
-                                        message,
+                        isPresent(
+                                        one,
+                                        group,
                                         groups.getOrDefault(
                                                 group,
                                                 Long.numberOfTrailingZeros(queue.receivers())))
@@ -210,9 +213,26 @@ final class RestoreWriter {
         return true;
     }
 
+    /* A message and its state are two writes, and a crash may have come between them. */
+    private boolean isPresent(SavedMessage one, int savedGroup, int group) {
+        StoredHead of = one.message().head();
+        boolean found = present.match(of.id(), group);
+        if (found
+                && !merge
+                && PresentCopies.hasProgress(of, one.copies(), savedGroup)
+                && !present.hadProgress(of.id(), group)) {
+            throw conflict(
+                    queue,
+                    "the restore that broke off has left message "
+                            + of.id()
+                            + " without its attempts; delete the queue first, or merge, which keeps the message as it is");
+        }
+        return found;
+    }
+
     private boolean append(SavedMessage one, List<CompletableFuture<?>> writes) {
         if (mark.appends()
-                ? present.match(one.message(), PresentCopies.RETAINED)
+                ? present.match(one.message().head().id(), PresentCopies.RETAINED)
                 : one.offset() < next) {
             return false;
         }

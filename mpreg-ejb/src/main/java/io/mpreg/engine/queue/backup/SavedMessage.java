@@ -20,8 +20,7 @@ public record SavedMessage(long offset, StoredMessage message, StoredCopies copi
 
     void write(BlockBody out) {
         out.number(offset)
-                .sized(RecordFormats.header(message, 0))
-                .sized(message.content().payload().bytes())
+                .message(message)
                 .sized(copies.equals(StoredCopies.FRESH) ? FRESH : RecordFormats.bytes(copies));
     }
 
@@ -34,11 +33,7 @@ public record SavedMessage(long offset, StoredMessage message, StoredCopies copi
         List<SavedMessage> all = new ArrayList<>();
         for (ByteBuffer in = ByteBuffer.wrap(body); in.hasRemaining(); ) {
             long offset = in.getLong();
-            byte[] header = BlockBody.sized(in);
-            StoredMessage message =
-                    new StoredMessage(
-                            RecordFormats.head(header, 0).head(),
-                            RecordFormats.content(header, BlockBody.sized(in)));
+            StoredMessage message = BlockBody.message(in);
             byte[] state = BlockBody.sized(in);
             all.add(
                     new SavedMessage(

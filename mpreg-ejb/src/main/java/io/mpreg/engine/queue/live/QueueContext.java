@@ -6,6 +6,7 @@ import io.mpreg.engine.memory.MemoryBudget;
 import io.mpreg.engine.monitor.Monitor;
 import io.mpreg.engine.queue.capacity.BoundedCounter;
 import io.mpreg.engine.queue.capacity.QueueMemory;
+import io.mpreg.engine.queue.pin.RecentMoves;
 import io.mpreg.engine.queue.spi.QueueEngineSettings;
 import io.mpreg.engine.queue.spi.QueueStore;
 import io.mpreg.engine.queue.spi.subscription.DroppedMessage;
@@ -48,6 +49,7 @@ public final class QueueContext {
     public final RandomGenerator random;
     public final QueueEvents events;
     public final ConfirmedBatches batches;
+    public final RecentMoves moves;
 
     public final MemoryBudget memory;
 
@@ -97,6 +99,7 @@ public final class QueueContext {
         this.events = new QueueEvents(this, monitor);
         this.memory = memory;
         this.batches = new ConfirmedBatches();
+        this.moves = new RecentMoves();
         this.stopping = new AtomicBoolean();
         this.workers = new Scheduler(platform.workers(), platform, stopping::get);
         this.watchers = new CopyOnWriteArrayList<>();
@@ -123,6 +126,7 @@ public final class QueueContext {
         this.random = own.random;
         this.events = own.events;
         this.batches = own.batches;
+        this.moves = own.moves;
         this.stopping = own.stopping;
         this.memory = own.memory;
         this.account = own.account;

@@ -93,6 +93,13 @@ public record QueueSend(
         return drive ? writer.sendAndDrive(message) : writer.send(message);
     }
 
+    /** Starts the write of a message that was confirmed earlier, which a full queue takes too. */
+    public CompletableFuture<SendReceipt> writeBeyondLimits(LiveQueue queue) {
+        return deadReason.isEmpty()
+                ? queue.writer().sendBeyondLimits(stamped(queue, SendOrigin.HERE), resent)
+                : writeTo(queue, SendOrigin.HERE, false);
+    }
+
     /** Returns the receipt of this message, if it is no duplicate. */
     public SendReceipt receipt(Durability durability, boolean parked) {
         return new SendReceipt(

@@ -48,7 +48,8 @@ public final class QueueWriter {
     private enum Mode {
         PLAIN,
         DRIVING,
-        ADDITIONAL
+        ADDITIONAL,
+        BEYOND_LIMITS
     }
 
     QueueWriter(LiveQueue queue, QueueCapacity capacity, FullQueueRefusals refusals) {
@@ -80,6 +81,13 @@ public final class QueueWriter {
     /** Sends for a blocking caller, whose thread may do the write. */
     public CompletableFuture<SendReceipt> sendAndDrive(StoredMessage message) {
         return send(message, keys(message), null, Mode.DRIVING);
+    }
+
+    /** Sends or resends a message even if the queue is full. */
+    CompletableFuture<SendReceipt> sendBeyondLimits(StoredMessage message, boolean resent) {
+        return resent
+                ? send(message, lasting(message), () -> {}, Mode.BEYOND_LIMITS)
+                : send(message, keys(message), null, Mode.BEYOND_LIMITS);
     }
 
     /** Sends an additional copy. If that does not fit, the queue counts as ended. */
@@ -168,6 +176,8 @@ public final class QueueWriter {
                 subscription.admit(pending);
             } else if (message.origin().repeat() && queue.settings().replicas() > 1) {
                 // The queue may be full because it has this message already.
+                forceCapacity(pending.size);
+            } else if (mode == Mode.BEYOND_LIMITS) {
                 forceCapacity(pending.size);
             } else if (mode != Mode.ADDITIONAL) {
                 reserveCapacity(pending.size);

@@ -121,6 +121,11 @@ public final class BacklogMove extends PacedJob {
     }
 
     @Override
+    protected boolean leavesQueue() {
+        return true;
+    }
+
+    @Override
     protected String counter() {
         return "moved";
     }

@@ -70,6 +70,15 @@ public abstract class PacedJob implements Runnable, MessageJob {
     /** Returns the detail of an error that counts the handled messages, such as "redriven". */
     protected abstract String counter();
 
+    /** Returns whether the messages go to another queue. */
+    protected abstract boolean leavesQueue();
+
+    private void noteMove() {
+        if (leavesQueue()) {
+            shared.moves.note(queue.name());
+        }
+    }
+
     protected final void countDone() {
         done.incrementAndGet();
     }
@@ -141,6 +150,7 @@ public abstract class PacedJob implements Runnable, MessageJob {
                 shared.workers.after(Scheduler.POLL, this);
                 return;
             }
+            noteMove();
             CompletableFuture<?> settled =
                     CompletableFuture.completedFuture(begun)
                             .thenCompose(from -> batch(from, count))
@@ -149,6 +159,7 @@ public abstract class PacedJob implements Runnable, MessageJob {
                                         if (crash != null) {
                                             stop(ErrorCodec.typed(crash), false);
                                         }
+                                        noteMove();
                                         queue.pins().endJob();
                                     });
             begun += count;

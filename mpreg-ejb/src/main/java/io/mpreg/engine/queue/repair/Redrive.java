@@ -60,6 +60,11 @@ public final class Redrive extends PacedJob {
     }
 
     @Override
+    protected boolean leavesQueue() {
+        return !discards && !to.equals(queue.name());
+    }
+
+    @Override
     protected String counter() {
         return discards ? "discarded" : "redriven";
     }

@@ -297,6 +297,7 @@ public record QueueContents(List<Held> messages, List<StoredMark> marks) {
                 if (copy.failed > 0
                         || copy.state == Copy.State.DEAD
                         || copy.terms.isDirected()
+                        || copy.state == Copy.State.BACKOFF
                         || isReleased(state, copy)) {
                     byMessage.computeIfAbsent(copy.ref, any -> new ArrayList<>(1));
                 }
