@@ -29,7 +29,7 @@ expect "a wrong password is refused" prints '401$' ask mpreg/api/v1/nodes -u adm
 expect "a password with XML and shell syntax logs in" prints 'web1.*200$' ask mpreg/api/v1/nodes -u "admin:$password"
 expect "the server's own metrics are closed" prints '40[134]$' ask metrics
 expect "the image's command line sends a message" mpreg queue send orders kept
-expect "the transaction log is on the volume" prints 'tranlog/log1|tx-object-store/Shadow' find "$work/web1/data/transactions"
+expect "the transaction log is on the volume" soon prints 'tranlog/log1|tx-object-store/Shadow' find "$work/web1/data/transactions"
 stop web1
 expect "the log names a misspelt key" grep MPREG_QUEUE_MAX_DEPHT "$work/web1/log"
 expect "the log does not have the password" not grep -F "$password" "$work/web1/log"

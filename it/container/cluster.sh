@@ -32,7 +32,7 @@ start mpreg-1
 start mpreg-2
 for pod in "${pods[@]}"; do expect "$pod becomes ready, as user $user" soon handler "$pod" readinessProbe; done
 expect "they are one cluster" soon grep -E 'has the members \[mpreg-., mpreg-., mpreg-.\]' "$work/mpreg-0/log"
-expect "only the TLS port leaves a pod" prints '^127\.0\.28\.10:9443( 127\.(1\.28\.10|0\.0\.1):[0-9]+)*$' listeners mpreg-0
+expect "only the TLS port leaves a pod" prints '^(127\.0\.0\.1:[0-9]+ )*127\.0\.28\.10:9443( 127\.1\.28\.10:[0-9]+)*$' listeners mpreg-0
 expect "a stranger is refused" prints '401$' ask mpreg-0 stranger api/v1/nodes
 expect "the monitor gets the metrics" prints 'mpreg_node_info.*200$' ask mpreg-1 monitor metrics
 expect "the monitor may change nothing" prints '403$' ask mpreg-1 monitor api/v1/queues/x -X PUT --json '{}'

@@ -68,4 +68,4 @@ stop() {
 }
 
 # Prints the addresses on which the server of the container NAME listens.
-listeners() { inside "$1" ss -Hltnp | awk '/"java"/ { sub(/\[::ffff:/, "", $4); sub(/\]/, "", $4); print $4 }' | sort | xargs; }
+listeners() { inside "$1" ss -Hltnp | awk '/"java"/ { sub(/\[::ffff:/, "", $4); sub(/\]/, "", $4); print $4 }' | LC_ALL=C sort | xargs; }
