@@ -19,8 +19,10 @@ export async function open(credentials, address = "") {
   return opened;
 }
 
+// MPREG_CONSOLE_LOGIN names another administrator, as user:password.
+const [username, password] = (process.env.MPREG_CONSOLE_LOGIN ?? "ann:ann-secret").split(/:(.*)/);
 // Requests that a test makes beside the page do not answer the challenge of every server.
-export const ADMINISTRATOR = { httpCredentials: { username: "ann", password: "ann-secret", send: "always" } };
+export const ADMINISTRATOR = { httpCredentials: { username, password, send: "always" } };
 export const page = await open(ADMINISTRATOR);
 export const dialog = page.getByRole("dialog");
 export const visit = (address) => page.goto(`${origin}/mpreg/#/${address}`);

@@ -64,14 +64,14 @@ for (const [name, address, expected] of [
   ["queues", "queues", "invoices"],
   ["queue", "queues/invoices", MARKUP],
   ["stream", "queues/ledger", "offsets 0 to 11"],
-  ["topics", "topics/orders.eu.placed", "orders.*.placed"],
+  ["topics", "topics/orders.eu.placed", /orders\.\*\.placed.*only with a guarantee/],
   ["calls", "calls", "checkout-1"],
   ["call", "calls/checkout-1", "running · 40 %"],
   ["workflows", "workflows", "eu/order-17"],
   ["workflow", "workflows/eu%2Forder-17", "waits for payments.17"],
   ["large-workflow", "workflows/import", /7 of 1\s000 commands/],
   ["cache", "cache", "orders"],
-  ["region", "cache/orders", "Without a majority"],
+  ["region", "cache/orders", /reads a second.*Without a majority/s],
   ["entry", "cache/orders?key=order%2F1", "cached on web1"],
   ["schedules", "schedules", "no longer declared"],
   ["schedule", "schedules/nightly", "Europe/Berlin"],
@@ -123,7 +123,7 @@ test("a viewer sees figures and no actions", async () => {
   await viewer.close();
 });
 
-test("dead letters are read, redriven and moved by cause", async () => {
+test("dead letters are read, mended, redriven and moved by cause", async () => {
   await visit("queues/invoices");
   await press("Show", row("no VAT number"));
   await press("Payload");
@@ -131,6 +131,9 @@ test("dead letters are read, redriven and moved by cause", async () => {
   await press("Hex");
   await see("7b 22 6f", dialog);
   await press("Close");
+  await press("Edit…", page.getByRole("region", { name: "Dead letters: " }));
+  await dialog.getByLabel("Payload").fill('{"vat":"FR-12"}');
+  await press("Edit", dialog);
   await press("Redrive…", row("no VAT number"));
   await see("Returns 3 dead letters of invoices");
   await press("Redrive");
@@ -138,6 +141,8 @@ test("dead letters are read, redriven and moved by cause", async () => {
   await press("Close");
   await row("no VAT number").waitFor({ state: "detached" });
   await see("3 ready");
+  const mended = await page.evaluate(() => fetch("api/v1/queues/invoices/messages?state=ready&filter=FR-12").then((reply) => reply.json()));
+  assert.equal(mended.items.length, 1);
   await press("Move…", row(MARKUP));
   await page.getByLabel("Target queue").fill("review");
   await see("Moves 2 dead letters of invoices to review");

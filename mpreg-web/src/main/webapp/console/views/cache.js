@@ -1,9 +1,10 @@
 // Cache regions, their keys, and one entry with its last invalidation.
 import { path, request, useResource, withQuery } from "../api.js";
-import { bytes, count, duration, list, percent, time } from "../format.js";
+import { bytes, count, duration, list, number, percent, time } from "../format.js";
 import { html, useState } from "../preact.js";
 import { href, setQuery } from "../route.js";
 import { action, choice, field } from "../ui/dialog.js";
+import { Card } from "../ui/figures.js";
 import { button, facts, link, onSubmit, Resource } from "../ui/parts.js";
 import { Payload } from "../ui/payload.js";
 import { derived, List, numeric, text } from "../ui/table.js";
@@ -63,6 +64,19 @@ function Settings({ settings }) {
   );
 }
 
+function Figures({ name }) {
+  const region = useResource(withQuery("regions", { filter: name, limit: 1000 })).data?.items.find((row) => row.region === name);
+  return (
+    region &&
+    html`<div class="cards">
+      <${Card} value=${number(region.entries)} unit="entries">${bytes(region.bytes)} on ${list(region.nodes)}<//>
+      <${Card} value=${percent(region.hitRate)} unit="hits">${number(region.requestsPerSecond)} reads a second<//>
+      <${Card} value=${number(region.evictions)} unit="evicted">${number(region.refusals)} refused<//>
+      <${Card} value=${number(region.invalidations)} unit="invalidated" />
+    </div>`
+  );
+}
+
 export function Region({ name, query: { key } }) {
   const address = path`regions/${name}`;
   const may = useResource(path`me?name=${name}`, 30_000).data?.may ?? [];
@@ -81,6 +95,7 @@ export function Region({ name, query: { key } }) {
       `Invalidated ${count((await request("POST", `${address}/invalidate`, { [by]: by === "key" ? exact(value) : value })).invalidated, "key")}.`,
   });
   return html`<h1>${name}</h1>
+    <div><${Figures} name=${name} /></div>
     <form class="bar" onSubmit=${onSubmit(setQuery)}>
       <input type="search" name="key" aria-label="Key" placeholder="Key" defaultValue=${key} /><button>Look up</button>
       ${may.includes("cache-write") && invalidate}

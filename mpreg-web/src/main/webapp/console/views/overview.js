@@ -14,6 +14,7 @@ function remedy({ alert, subjectKind, subject }) {
   if (alert === "workflow_stuck") return href("workflows", "", { stuck: true });
   const pages = {
     queue: href("queues", subject),
+    schedule: href("schedules", subject),
     monitor: href("applications"),
     outbox: href("applications"),
     transactions: href("clients"),

@@ -107,6 +107,7 @@ export function Queue({ name, query }) {
   const view = (data) => html`<${Why} queue=${name} data=${data} />${toolbar(data, address)}
     <${isStream(data) ? StreamCards : QueueCards} ...${data} />
     <div class="cards">
+      <${Card} value=${number(data.ready)} unit="in the backlog" curve=${{ curves: data.curves, figure: "ready" }} />
       <${Card} value=${number(data.sentPerSecond)} unit="/s sent" curve=${{ curves: data.curves, figure: "sent", unit: "/s" }} />
       <${Card} value=${number(data.acknowledgedPerSecond)} unit="/s acknowledged" curve=${{ curves: data.curves, figure: "acknowledged", unit: "/s" }} />
     </div>

@@ -32,21 +32,23 @@ const DROPS = [
 
 const literalsMarked = (pattern) => pattern.split(/([*#])/).map((part, index) => (index % 2 ? part : html`<mark>${part}</mark>`));
 
-function Receivers({ receivers }) {
+function Receivers({ topic, receivers }) {
+  const plain = useResource(path`topics/${topic}/receivers?guarantee=FIRE_AND_FORGET`).data?.receivers ?? receivers;
+  const needsGuarantee = ({ system, id }) => words(system) === "queue" && !plain.some((one) => one.system === system && one.id === id);
   const subscriptions = useResource("subscriptions?limit=1000", 8000).data?.items ?? [];
   const application = ({ id, node }) => subscriptions.find((row) => row.subscription === id && row.node === node)?.application;
   return receivers.map(
     (receiver) => html`<li class="panel padded" title=${receiver.why}>
     <small>${KINDS[words(receiver.system)] ?? words(receiver.system)}</small>
     <b>${words(receiver.system) === "queue" ? link("queues", receiver.id) : application(receiver) || receiver.id}</b>
-    <code>${literalsMarked(receiver.pattern)}</code><small>${list([receiver.node, receiver.cluster])}</small>
+    <code>${literalsMarked(receiver.pattern)}</code><small>${list([receiver.node, receiver.cluster, needsGuarantee(receiver) && "only with a guarantee"])}</small>
   </li>`,
   );
 }
 
 const explanation = ({ topic, receivers, excluded }) => html`<div class="tree">
     <code>${topic}</code>
-    <ul>${receivers.length ? html`<${Receivers} receivers=${receivers.slice(0, SHOWN)} />` : html`<li class="panel padded">Nobody</li>`}</ul>
+    <ul>${receivers.length ? html`<${Receivers} topic=${topic} receivers=${receivers.slice(0, SHOWN)} />` : html`<li class="panel padded">Nobody</li>`}</ul>
   </div>
   ${receivers.length > SHOWN && html`<p class="note">The first ${SHOWN} of ${count(receivers.length, "receiver")}</p>`}
   ${excluded.length > 0 && html`<h2>Not reached</h2><${Table} columns=${EXCLUDED} rows=${excluded.slice(0, SHOWN)} />`}`;

@@ -143,6 +143,13 @@ public final class TopicCommands extends BaseCommand {
                             explanation.rows("receivers").isEmpty()
                                     ? List.of("Nobody receives " + topic + ".")
                                     : receivers(explanation.rows("receivers"), "why"));
+            if (kind == null
+                    && guarantee == null
+                    && explanation.rows("receivers").stream()
+                            .anyMatch(row -> row.text("system").equalsIgnoreCase("queue"))) {
+                lines.add(
+                        "A queue gets a publication only with a guarantee, unless its binding takes all; compare --guarantee FIRE_AND_FORGET.");
+            }
             if (!explanation.rows("excluded").isEmpty()) {
                 lines.addAll(List.of("", "Not reached:"));
                 lines.addAll(receivers(explanation.rows("excluded"), "reason"));
