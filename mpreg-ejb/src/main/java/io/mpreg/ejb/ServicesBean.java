@@ -16,6 +16,7 @@ import io.mpreg.engine.system.OpenParts;
 import io.mpreg.engine.time.Platform;
 import io.mpreg.executor.ServerPlatform;
 import io.mpreg.executor.WorkerPool;
+import io.mpreg.jmx.ShutdownLog;
 import io.mpreg.network.fabric.Fabric;
 import io.mpreg.network.fabric.FabricSettings;
 import jakarta.annotation.PostConstruct;
@@ -34,6 +35,7 @@ import jakarta.inject.Inject;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.util.Optional;
+import java.util.logging.LogManager;
 import org.eclipse.microprofile.config.ConfigProvider;
 
 /**
@@ -90,6 +92,7 @@ public class ServicesBean {
         NodeConfiguration configuration = NodeConfiguration.read(source, source.names());
         configuration.notices().forEach(notice -> LOG.log(Level.WARNING, "{0}", notice));
         configuration.unknown(source.names()).forEach(key -> LOG.log(Level.WARNING, "{0}", key));
+        parts.onClose(ShutdownLog.keepOpen(LogManager.getLogManager()));
         ServerPlatform server = parts.add(new ServerPlatform(configuration.workers(), threads));
         // TransportBean opens the ports. They close here, after the systems have said goodbye.
         parts.onClose(tcp::shut);
