@@ -420,6 +420,24 @@ class BackupTest extends BackupFixture {
     }
 
     @Test
+    void theReportSaysThatDefinitionsAreHiddenFromTheCaller() {
+        keys.put("mpreg.transport.secured", "true");
+        keys.put("mpreg.security.rule.pay", "deny all on payroll to user:olga");
+        begin("a");
+        caller = user("ann", "mpreg-admin");
+        send(201, "PUT /schedules/payroll {'cron':'0 3 * * *','topic':'payroll'}");
+        send(200, "GET /backup");
+        assertThat(send(200, "POST /restores @").row("backup").list("leftOut")).isEmpty();
+
+        caller = OPERATOR;
+        send(200, "GET /backup");
+
+        caller = user("ann", "mpreg-admin");
+        assertThat(send(200, "POST /restores @").row("backup").list("leftOut").toString())
+                .contains("schedules that this user may not see");
+    }
+
+    @Test
     void aBackupNeedsAnOperatorWhoReadsAllItsQueuesAndARestoreAnAdministrator() {
         keys.put("mpreg.transport.secured", "true");
         keys.put("mpreg.security.rule.pay", "deny all on payroll to user:olga");

@@ -12,8 +12,10 @@ import io.mpreg.engine.backup.BackupBlock;
 import io.mpreg.engine.backup.BackupWriter;
 import io.mpreg.engine.cluster.spi.MemberAnswers;
 import io.mpreg.engine.definitions.NodeDefinitions;
+import io.mpreg.engine.definitions.spi.DefinitionsFile;
 import io.mpreg.engine.definitions.spi.Section;
 import io.mpreg.engine.gate.Action;
+import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.queue.backup.QueueBackups;
 import io.mpreg.engine.queue.backup.QueueHead;
 import io.mpreg.engine.time.Clock;
@@ -187,12 +189,7 @@ final class BackupRun {
                     BackupBlock.json(
                             BackupBlock.Kind.COUNTERS,
                             Map.of("counters", values, "fence", in.node().locks().lastFence())));
-            out.write(
-                    new BackupBlock(
-                            BackupBlock.Kind.DEFINITIONS,
-                            0,
-                            new NodeDefinitions(in.node(), in.caller())
-                                    .export(EnumSet.complementOf(EnumSet.of(Section.QUEUES)))));
+            out.write(new BackupBlock(BackupBlock.Kind.DEFINITIONS, 0, definitions()));
         }
         long messages =
                 inTransit
@@ -207,6 +204,21 @@ final class BackupRun {
                                 .with("queues", saved)
                                 .with("leftOut", List.copyOf(leftOut))));
         return messages;
+    }
+
+    private byte[] definitions() {
+        Set<Section> sections = EnumSet.complementOf(EnumSet.of(Section.QUEUES));
+        DefinitionsFile all =
+                DefinitionsFile.read(new NodeDefinitions(in.node(), Caller.NODE).export(sections));
+        byte[] visible = new NodeDefinitions(in.node(), in.caller()).export(sections);
+        DefinitionsFile saved = DefinitionsFile.read(visible);
+        sections.stream()
+                .filter(section -> !saved.names(section).containsAll(all.names(section)))
+                .forEach(
+                        section ->
+                                leftOut.add(
+                                        "the " + section.key() + " that this user may not see"));
+        return visible;
     }
 
     private void checkNoMoves(String node, MemberSurvey member) {
