@@ -131,6 +131,7 @@ test("dead letters are read, mended, redriven and moved by cause", async () => {
   await press("Hex");
   await see("7b 22 6f", dialog);
   await press("Close");
+  await page.getByLabel("Filter dead-letters").waitFor();
   await press("Edit…", page.getByRole("region", { name: "Dead letters: " }));
   await dialog.getByLabel("Payload").fill('{"vat":"FR-12"}');
   await press("Edit", dialog);

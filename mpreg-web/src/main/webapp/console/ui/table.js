@@ -13,8 +13,11 @@ export const prose = (...column) => ({ ...text(...column), style: "prose" });
 export const numeric = (title, field, show = number) => ({ title, field, show, style: "number" });
 export const derived = (title, show, style) => ({ title, show: (_, row) => show(row), style });
 export const actions = (show) => derived("", show, "actions");
+/** A column that is left out while no row has its field. */
+export const sparse = (column) => ({ ...column, sparse: true });
 
-export function Table({ columns, rows, empty = "None", sort, onSort }) {
+export function Table({ columns: all, rows, empty = "None", sort, onSort }) {
+  const columns = all.filter((column) => !column.sparse || rows.some((row) => row[column.field]));
   const heading = ({ title, field, style }) => {
     const [first, second] = style === "number" ? [`-${field}`, field] : [field, `-${field}`];
     const order = field && { [field]: "ascending", [`-${field}`]: "descending" }[sort];
@@ -31,10 +34,10 @@ export function Table({ columns, rows, empty = "None", sort, onSort }) {
 /**
  * A list of the REST interface. The page's address keeps its filter and order. `filter` is the hint of the filter
  * field, `ordered` says that the order is fixed, and an `optional` list is hidden while it is empty. `notice` gets
- * each page, and returns what stands above it.
+ * each page, and returns what stands above it. `name` tells two lists of one address apart.
  */
-export function List({ from, title, query, filter, limit = 25, ordered, optional, everyMs, notice, children, ...table }) {
-  const id = from.split("/").at(-1);
+export function List({ from, name, title, query, filter, limit = 25, ordered, optional, everyMs, notice, children, ...table }) {
+  const id = name ?? from.split("/").at(-1);
   const { [`${id}.filter`]: wanted, [`${id}.sort`]: sort } = currentRoute().query;
   const parameters = { filter: wanted, sort, limit, ...query };
   const firstPage = withQuery(from, parameters);

@@ -37,7 +37,7 @@ export function DeadLetters({ queue, dead, may, cause, causeId }) {
     ${may.includes("administer") && html`<p class="bar"><span class="note">All causes</span>${offer(undefined, dead)}</p>`}
     ${
       (cause || causeId) &&
-      html`<${Messages} title="Dead letters: ${cause}" from=${path`queues/${queue}/messages`} query=${{ state: "dead", ...(causeId ? { causeId } : { cause }) }} filter="Part of id, header or payload" when=${text("Died", "diedAt", time)}
+      html`<${Messages} name="dead-letters" title="Dead letters: ${cause}" from=${path`queues/${queue}/messages`} query=${{ state: "dead", ...(causeId ? { causeId } : { cause }) }} filter="Part of id, header or payload" when=${text("Died", "diedAt", time)}
       moreActions=${(row) => [may.includes("administer") && may.includes("send") && edit(queue, row), offer({ messageIds: [row.messageId] }, 1)]} />`
     }`;
 }

@@ -5,7 +5,7 @@ import { html } from "../preact.js";
 import { show } from "../ui/dialog.js";
 import { button, facts, idLink, link } from "../ui/parts.js";
 import { Payload } from "../ui/payload.js";
-import { actions, List, numeric, prose, text } from "../ui/table.js";
+import { actions, List, numeric, prose, sparse, text } from "../ui/table.js";
 
 /** Browsing reads the disk, so it is repeated less often than counters. */
 export const BROWSE_MS = 8000;
@@ -30,11 +30,11 @@ export function Messages({ when, moreActions, ...list }) {
     text("Message", "messageId", (id) => idLink(id)),
     text("State", "state", (state, { consumer, transaction }) => html`${state} <small>${consumer ?? transaction}</small>`),
     when,
-    text("Due", "dueAt", (due) => due && time(due)),
-    text("Key", "orderingKey"),
-    text("Topic", "topic", (topic) => link("topics", topic)),
+    sparse(text("Due", "dueAt", (due) => due && time(due))),
+    sparse(text("Key", "orderingKey")),
+    sparse(text("Topic", "topic", (topic) => link("topics", topic))),
     numeric("Attempts", "attempts"),
-    prose("Last error", "lastError", (error) => error && shortened(error, 200)),
+    sparse(prose("Last error", "lastError", (error) => error && shortened(error, 200))),
     numeric("Size", "bytes", bytes),
     actions((row) => [button("Payload", () => showPayload(addressOf(row), row.messageId)), moreActions?.(row)]),
   ];

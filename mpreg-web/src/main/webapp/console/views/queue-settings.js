@@ -54,7 +54,7 @@ function configure(data, address) {
     question: `Changes the settings of ${queue}. 0 removes ttlMs, ratePerSecond, maxInFlight or unusedTimeoutMs.${
       canRetain && !isStream(data) ? " A retention makes it a stream for good." : ""
     }`,
-    fields: names.map(input),
+    fields: html`<div class="pair">${names.map(input)}</div>`,
     run: async (values) => {
       await request("PATCH", address, changedSettings(settings, values), { "If-Match": etag });
     },

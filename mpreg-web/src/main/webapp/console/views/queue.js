@@ -96,7 +96,7 @@ function WaitingMessages({ address, query: { state }, data }) {
   const states = stream ? ["delayed", "unacked"] : ["", "ready", "delayed", "unacked", "dead"];
   const shown = states.includes(state) ? state : states[0];
   return html`<${Messages} title=${stream ? "Messages in progress" : "Waiting messages"} from="${address}/messages" query=${{ state: shown || undefined }}
-    filter="Part of id, topic, header, payload, key or error" when=${text("Sent", "sentAt", time)} moreActions=${(row) => repairs(data, row)}>
+    filter="Part of id, payload, header, key or error" when=${text("Sent", "sentAt", time)} moreActions=${(row) => repairs(data, row)}>
     ${states.map((one) => html`<button aria-pressed=${one === shown} onClick=${() => setQuery({ state: one })}>${one || "waiting"}</button>`)}
     ${!stream && data.ready > 0 && data.may.includes("administer") && data.may.includes("send") && moveBacklog(data)}
   <//>`;

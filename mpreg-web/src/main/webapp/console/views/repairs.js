@@ -113,8 +113,8 @@ export const moveBacklog = ({ queue, ready }) =>
 
 /** The reason for which a queue stands. It offers the actions on the message concerned. */
 export function Why({ queue, data }) {
-  const view = ({ stands, text, message }) => html`<section aria-label="Why">
-    ${stands ? html`<${Notice} level="warn">${text}<//>` : html`<p class="note">${text}</p>`}
+  const view = ({ stands, text, message }) => html`<section aria-label="Why" class=${stands ? "panel notice warn" : null}>
+    ${stands ? html`<span role="status">${text}</span>` : html`<p class="note">${text}</p>`}
     ${stands && message && html`<p class="bar">${button("Show the message", () => showPayload(addressOf(queue, message), message.messageId))}${repairs(data, message)}</p>`}
   </section>`;
   return html`<${Resource} from=${path`queues/${queue}/why`}>${view}<//>`;

@@ -21,8 +21,8 @@ const GROUPS = [
   ),
   text("Behind", "behind", (behind, { lag }) => (behind.length > 0 ? html`<b class="warn">${lagging(behind, lag)}</b>` : "none")),
   prose("Queues", "queues", (queues) => [
-    queues.slice(0, SHOWN_QUEUES).map((queue) => html`${link("queues", queue)} `),
-    queues.length > SHOWN_QUEUES && `and ${queues.length - SHOWN_QUEUES} more`,
+    queues.slice(0, SHOWN_QUEUES).map((queue, index) => [index > 0 && ", ", link("queues", queue)]),
+    queues.length > SHOWN_QUEUES && ` and ${queues.length - SHOWN_QUEUES} more`,
   ]),
 ];
 
