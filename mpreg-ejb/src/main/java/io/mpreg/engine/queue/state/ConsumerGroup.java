@@ -31,8 +31,12 @@ public final class ConsumerGroup {
 
     /**
      * The group's way through a stream; null in an ordinary queue, and before the first position.
+     *
+     * <p>The queue's lock guards it. It is volatile so that each branch reads it anew: the
+     * optimising compiler of OpenJDK 17.0.15 can merge the reads of two branches, use the feed
+     * ahead of their null checks, and crash the JVM.
      */
-    @Nullable GroupFeed feed;
+    volatile @Nullable GroupFeed feed;
 
     /**
      * True while the definition must not name a stream's group, because its cursor is not stored.
