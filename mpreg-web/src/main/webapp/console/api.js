@@ -32,14 +32,17 @@ function withSafeNames(address) {
 }
 
 /** Resolves to the reply, with its `etag`. A body that is a string is sent as it is. */
-export async function request(method, address, body, headers) {
-  const response = await fetch(base + withSafeNames(address), {
+export const request = (method, address, body, headers) =>
+  exchange(address, {
     method,
     headers: { ...(body && { "Content-Type": "application/json" }), ...headers },
     body: typeof body === "object" ? JSON.stringify(body) : body,
     cache: "no-store",
     signal: AbortSignal.timeout(60_000),
-  }).catch(() => Promise.reject(new Error("The node does not answer.")));
+  });
+
+async function exchange(address, options) {
+  const response = await fetch(base + withSafeNames(address), options).catch(() => Promise.reject(new Error("The node does not answer.")));
   const reply = await response
     .text()
     .then(parseReply)
@@ -53,20 +56,8 @@ export async function request(method, address, body, headers) {
 /** The URL of a resource, for a download. */
 export const address = (resource) => base + resource;
 
-/** Posts a file, and resolves to the reply. `onProgress` gets the share that is sent. */
-export const upload = (resource, file, onProgress) =>
-  new Promise((resolve, reject) => {
-    const sending = new XMLHttpRequest();
-    sending.open("POST", base + resource);
-    sending.responseType = "json";
-    sending.upload.onprogress = ({ loaded, total }) => onProgress(loaded / total);
-    sending.onerror = () => reject(new Error("The node does not answer, or has refused the file."));
-    sending.onload = ({ target: { status, response } }) =>
-      status === 200 && response
-        ? resolve(response)
-        : reject(new Error(response?.code ? `${response.detail} (${response.code})` : `The server answered with HTTP ${status}.`));
-    sending.send(file);
-  });
+/** Posts a part of a file, and resolves to the reply, which may take any time. */
+export const upload = (address, part) => exchange(address, { method: "POST", body: part });
 
 /** Reloads all resources on the page. */
 export const refresh = () => dispatchEvent(new Event("refresh"));

@@ -13,6 +13,8 @@ const PLAN = [
   numeric("Messages", "messages"),
 ];
 
+const PART_BYTES = 4 << 20;
+
 const items = (given) => given.split(/[\s,]+/).filter(Boolean);
 const sentences = (all = [], prefix = "") => all.map((one) => html`<${Notice} level="warn">${prefix}${one}.<//>`);
 
@@ -83,12 +85,22 @@ function Restore({ state, forget }) {
     <p class="bar">${open && start}${button({ RESTORING: "Stop", DONE: "Close" }[phase] ?? "Discard the file", forget)}</p>`;
 }
 
+/* Servers and proxies limit the body of one request. */
+async function uploadInParts(file, progress) {
+  const { restore } = await upload(`restores?size=${file.size}`, new Blob());
+  for (let offset = 0; offset < file.size; offset += PART_BYTES) {
+    progress(offset / file.size);
+    await upload(`${path`restores/${restore}/parts`}?offset=${offset}`, file.slice(offset, offset + PART_BYTES));
+  }
+  return restore;
+}
+
 function Upload() {
   const [{ id, share, error }, setState] = useState({ id: sessionStorage.restore });
   async function send({ target }) {
     if (target.files.length === 0) return;
     try {
-      const { restore } = await upload("restores", target.files[0], (part) => setState({ share: part }));
+      const restore = await uploadInParts(target.files[0], (part) => setState({ share: part }));
       sessionStorage.restore = restore;
       setState({ id: restore });
     } catch (failure) {

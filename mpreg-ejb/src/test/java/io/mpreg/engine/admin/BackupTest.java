@@ -23,6 +23,7 @@ import java.util.stream.Stream;
 import java.util.zip.CRC32C;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Backups and restores through REST, on simulated nodes. */
@@ -260,6 +261,43 @@ class BackupTest extends BackupFixture {
         conditions = Map.of("Content-Length", "9".repeat(17));
         send(507, "POST /restores @");
         assertThat(column("/queues", "queue")).isEmpty();
+        assertThat(data.resolve("a/restores")).isEmptyDirectory();
+    }
+
+    @Test
+    void aFileArrivesInPartsThroughAnyMember() {
+        begin("a", "b");
+        fill("mail", 0, 3);
+        send(200, "GET /backup");
+        send(200, "DELETE /queues/mail");
+        byte[] whole = file;
+        send(507, "POST /restores?size=" + "9".repeat(15));
+        String id = send(200, "POST /restores?size=" + whole.length).text("restore");
+        String parts = "POST /restores/" + id + "/parts?offset=";
+
+        file = Arrays.copyOf(whole, 100);
+        assertThat(send(200, parts + "0 @")).containsEntry("phase", "UPLOADING");
+        send(409, "POST /restores/" + id + "/run");
+        at = "b";
+        file = Arrays.copyOfRange(whole, 100, whole.length);
+        assertThat(send(200, parts + "100 @")).containsEntry("phase", "VERIFIED");
+        send(409, parts + whole.length + " @");
+
+        assertThat(finish(id, "{}")).containsEntry("phase", "DONE");
+        assertThat(drain("mail")).isEqualTo(range(0, 3));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, 4, MPREG-1409", "0, 6, MPREG-1400", "0, 5, MPREG-3002"})
+    void aWrongPartEndsItsUpload(int offset, int bytes, String code) {
+        begin("a");
+        String id = send(200, "POST /restores?size=5").text("restore");
+        file = new byte[bytes];
+
+        assertThat(send("POST /restores/" + id + "/parts?offset=" + offset + " @"))
+                .containsEntry("code", code);
+
+        send(404, "GET /restores/" + id);
         assertThat(data.resolve("a/restores")).isEmptyDirectory();
     }
 

@@ -53,6 +53,7 @@ class RouteRightsTest extends RestFixture {
             operator | browse on q | GET /backup
             operator | transport on backup.create | GET /backup
             admin | transport on backup.restore | POST /restores @
+            admin | transport on backup.restore | POST /restores/x@b/parts?offset=0 @
             admin | transport on backup.restore | GET /restores/x@b
             admin | transport on backup.restore | POST /restores/x@b/run
             admin | transport on backup.restore | DELETE /restores/x@b

@@ -43,6 +43,7 @@ public final class BackupWorkload implements Workload {
     private static final HttpClient HTTP =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
     private static final double MIB = 1 << 20;
+    private static final int PART_BYTES = 4 << 20;
 
     private final Path root;
 
@@ -271,9 +272,18 @@ public final class BackupWorkload implements Workload {
         long began = System.nanoTime();
         String path =
                 "restores/"
-                        + ask(request(node, "restores")
-                                        .POST(HttpRequest.BodyPublishers.ofFile(file)))
+                        + ask(request(node, "restores?size=" + Files.size(file))
+                                        .POST(HttpRequest.BodyPublishers.noBody()))
                                 .text("restore");
+        try (InputStream bytes = Files.newInputStream(file)) {
+            for (long offset = 0; offset < Files.size(file); offset += PART_BYTES) {
+                ask(
+                        request(node, path + "/parts?offset=" + offset)
+                                .POST(
+                                        HttpRequest.BodyPublishers.ofByteArray(
+                                                bytes.readNBytes(PART_BYTES))));
+            }
+        }
         Fields state = ask(request(node, path + "/run").POST(HttpRequest.BodyPublishers.noBody()));
         while (state.text("phase").equals("RESTORING")) {
             TimeUnit.MILLISECONDS.sleep(100);

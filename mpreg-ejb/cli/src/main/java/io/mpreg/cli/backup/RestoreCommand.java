@@ -16,7 +16,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.concurrent.atomic.AtomicLong;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -28,6 +27,7 @@ import picocli.CommandLine.Parameters;
         description = "Restores a backup into the running cluster. Repeat it if it breaks off.")
 public final class RestoreCommand extends BaseCommand implements Runnable {
     private static final long POLL_MS = 200;
+    private static final int PART_BYTES = 4 << 20;
 
     @Parameters(paramLabel = "FILE")
     Path file = Path.of("");
@@ -84,39 +84,39 @@ public final class RestoreCommand extends BaseCommand implements Runnable {
                 return;
             }
             BackupFile.describe("The file has", report).forEach(terminal::note);
-            restore(upload(Files.size(file)).text("restore"));
+            restore(Files.size(file));
         } catch (IOException e) {
             throw BackupFile.failure(file, e);
         }
     }
 
-    private Row upload(long size) throws IOException {
-        // A server that refuses a long body cuts the connection, and its reason is lost.
-        if (!rest().get("me").texts("may").contains("backup.restore")) {
-            rest().send("POST", "restores", Row.of());
-        }
-        AtomicLong sent = new AtomicLong();
-        try (InputStream bytes =
-                BackupFile.tapped(
-                        Files.newInputStream(file),
-                        (any, from, count) -> {
-                            long before = sent.getAndAdd(count);
-                            if (before >> 20 != sent.get() >> 20) {
-                                terminal.progress(
-                                        sent.get() >> 20,
-                                        size >> 20,
-                                        sent.get() >> 20 == size >> 20);
-                            }
-                        })) {
-            return rest().upload("restores", () -> bytes, size);
+    private void upload(String id, long size) throws IOException {
+        try (InputStream bytes = Files.newInputStream(file)) {
+            for (long offset = 0; offset < size; offset += PART_BYTES) {
+                rest().upload(
+                                RestClient.withQuery(
+                                        RestClient.path("restores", id, "parts"),
+                                        Row.of("offset", offset)),
+                                bytes.readNBytes(PART_BYTES));
+                if (size > PART_BYTES) {
+                    terminal.progress(
+                            Math.min(size, offset + PART_BYTES) >> 20,
+                            size >> 20,
+                            offset + PART_BYTES >= size);
+                }
+            }
         }
     }
 
-    private void restore(String id) {
+    private void restore(long size) throws IOException {
+        String id =
+                rest().upload(RestClient.withQuery("restores", Row.of("size", size)), new byte[0])
+                        .text("restore");
         Row options = Row.of("queues", queues, "rename", rename, "merge", merge);
         String run = RestClient.path("restores", id, "run");
         boolean keep = false;
         try {
+            upload(id, size);
             Row plan = rest().send("POST", run, options.with("dryRun", true));
             List<String> lines = new ArrayList<>();
             plan.rows("plan")
@@ -204,7 +204,8 @@ public final class RestoreCommand extends BaseCommand implements Runnable {
         try {
             rest().send("DELETE", RestClient.path("restores", id), Row.of());
         } catch (CommandFailure e) {
-            terminal.note("The node keeps the uploaded file for 30 minutes.");
+            terminal.note(
+                    "If the node still has the uploaded file, it removes it within 30 minutes.");
         }
     }
 }

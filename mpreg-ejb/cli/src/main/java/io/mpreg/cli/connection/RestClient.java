@@ -23,7 +23,6 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.StringJoiner;
 import java.util.TreeSet;
-import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
 /** Requests to a node's REST interface. They fail with a {@link CommandFailure}. */
@@ -145,16 +144,13 @@ public final class RestClient {
         }
     }
 
-    /** Posts the bytes of a file, which may take any time. */
-    public Row upload(String path, Supplier<InputStream> bytes, long size) {
+    /** Posts a part of a file. The answer may take any time. */
+    public Row upload(String path, byte[] bytes) {
         return reply(
                 exchange(
                         request(path)
                                 .header("Content-Type", "application/octet-stream")
-                                .POST(
-                                        HttpRequest.BodyPublishers.fromPublisher(
-                                                HttpRequest.BodyPublishers.ofInputStream(bytes),
-                                                size)),
+                                .POST(HttpRequest.BodyPublishers.ofByteArray(bytes)),
                         HttpResponse.BodyHandlers.ofByteArray()),
                 RawPaths.of());
     }

@@ -13,7 +13,6 @@ import io.mpreg.engine.admin.inquiry.RouteTable;
 import io.mpreg.engine.admin.inquiry.Row;
 import io.mpreg.engine.admin.inquiry.Upload;
 import io.mpreg.engine.admin.spi.RestResponse;
-import io.mpreg.engine.backup.BackupReader;
 import io.mpreg.engine.gate.Action;
 import io.mpreg.engine.gate.Permissions;
 import io.mpreg.engine.gate.RoleNames;
@@ -23,14 +22,13 @@ import io.mpreg.engine.system.NodeSettings;
 import io.mpreg.engine.time.Clock;
 import io.mpreg.engine.time.Platform;
 import io.mpreg.engine.time.Scheduler;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
-import java.lang.System.Logger;
-import java.nio.file.DirectoryStream;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -48,17 +46,15 @@ import java.util.stream.Stream;
  * <p><b>Threads.</b> Thread-safe.
  */
 public final class BackupResource {
-    private static final Logger LOG = System.getLogger(BackupResource.class.getName());
+
     private static final String CREATE = QueueBackups.CREATE;
     private static final String RESTORE = QueueBackups.RESTORE;
     private static final int MAX_BACKUPS = 4;
     private static final int MAX_FILES = 4;
     private static final int MAX_RESTORES = 32;
     private static final Duration KEPT = Duration.ofMinutes(30);
-    private static final int BUFFER_BYTES = 1 << 20;
-
-    /** The space that an upload leaves to the journals. */
-    private static final long RESERVE_BYTES = 64 << 20;
+    private static final Duration BETWEEN_PARTS = Duration.ofMinutes(5);
+    private static final int MAX_PART_BYTES = 8 << 20;
 
     private final NodeSettings settings;
     private final Clock clock;
@@ -85,13 +81,7 @@ public final class BackupResource {
                 new QueueBackups(
                         node.queues().homes(), node.cluster(), node.info().node(), node.gate());
         this.folder = settings.data().resolve("restores");
-        if (Files.isDirectory(folder)) {
-            try (DirectoryStream<Path> left = Files.newDirectoryStream(folder, "*.upload")) {
-                left.forEach(StagedRestore::delete);
-            } catch (IOException e) {
-                LOG.log(Logger.Level.WARNING, "the uploads in " + folder + " cannot be listed", e);
-            }
-        }
+        UploadedFile.clear(folder);
     }
 
     public void addTo(RouteTable table, MemberSteps steps) {
@@ -99,6 +89,12 @@ public final class BackupResource {
                 steps.add("backup survey", Row.form(MemberSurvey.class), this::survey);
         table.add("GET /backup", in -> backUp(in, surveys));
         table.add("POST /restores", this::upload);
+        Step<Row> parts =
+                steps.add(
+                        "backup part",
+                        Row.TYPE,
+                        in -> addPart(in, Base64.getDecoder().decode(in.text("base64"))));
+        table.add("POST /restores/{restore}/parts", in -> uploadPart(in, parts));
         table.addAt(
                 "GET /restores/{restore}",
                 BackupResource::holder,
@@ -111,7 +107,10 @@ public final class BackupResource {
     public void tidy() {
         queues.tidy();
         restores.values().stream()
-                .filter(one -> one.idle(clock.nanos()) > KEPT.toNanos())
+                .filter(
+                        one ->
+                                one.idle(clock.nanos())
+                                        > (one.isUploading() ? BETWEEN_PARTS : KEPT).toNanos())
                 .forEach(this::forget);
     }
 
@@ -205,75 +204,70 @@ public final class BackupResource {
                     > MAX_FILES) {
                 throw busy(MAX_FILES, "restores");
             }
-            checkRoom(
-                    in.text("Content-Length").matches("\\d{1,18}")
-                            ? Long.parseLong(in.text("Content-Length"))
-                            : 0);
+            long size = in.given().has("size") ? in.given().whole("size") : UploadedFile.UNDECLARED;
+            if (size < 0) {
+                throw MpregRequestException.field("size", "it must not be negative");
+            }
+            String length = in.text("Content-Length");
+            UploadedFile.checkRoom(
+                    folder,
+                    Math.max(size, length.matches("\\d{1,18}") ? Long.parseLong(length) : 0));
             StagedRestore restore =
-                    stage(
-                            in,
-                            ((Upload) Objects.requireNonNull(in.given().fields().get(Upload.FIELD)))
-                                    .bytes());
+                    new StagedRestore(
+                            in.node().monitor().trackingId(MpregSystem.QUEUE) + "@" + in.nodeId(),
+                            new UploadedFile(folder, size),
+                            queues,
+                            clock.nanos());
+            Row row = receive(restore, 0, body(in));
             restores.put(restore.id, restore);
-            return restore.row(clock.nanos());
-        } catch (IOException e) {
-            throw MpregException.of(
-                    ErrorCode.STORAGE,
-                    "the backup cannot be stored in " + folder + ": " + e.getMessage(),
-                    Map.of(),
-                    e);
+            return row;
         } finally {
             uploads.decrementAndGet();
         }
     }
 
-    private StagedRestore stage(Inquiry in, InputStream body) throws IOException {
-        // Only the server's user can read a temporary file.
-        Path file = Files.createTempFile(Files.createDirectories(folder), null, ".upload");
-        StagedRestore restore = null;
-        try {
-            try (OutputStream out = Files.newOutputStream(file)) {
-                byte[] buffer = new byte[BUFFER_BYTES];
-                for (int count = receive(body, buffer); count > 0; count = receive(body, buffer)) {
-                    checkRoom(count);
-                    out.write(buffer, 0, count);
-                }
-            }
-            try (InputStream stored = Files.newInputStream(file)) {
-                VerifiedBackup backup = new VerifiedBackup(new BackupReader(stored));
-                restore =
-                        new StagedRestore(
-                                in.node().monitor().trackingId(MpregSystem.QUEUE)
-                                        + "@"
-                                        + in.nodeId(),
-                                file,
-                                backup,
-                                queues,
-                                clock.nanos());
-            }
-            return restore;
-        } finally {
-            if (restore == null) {
-                StagedRestore.delete(file);
-            }
-        }
+    private static InputStream body(Inquiry in) {
+        return ((Upload) Objects.requireNonNull(in.given().fields().get(Upload.FIELD))).bytes();
     }
 
-    private static int receive(InputStream body, byte[] buffer) {
-        try {
-            return body.readNBytes(buffer, 0, buffer.length);
-        } catch (IOException e) {
-            throw MpregRequestException.field("body", "it did not arrive whole");
-        }
-    }
-
-    private void checkRoom(long bytes) {
-        long free = MemberSurvey.usable(folder) - RESERVE_BYTES;
-        if (bytes > free) {
+    /* Behind a load balancer a part may reach any member. */
+    private Row uploadPart(Inquiry in, Step<Row> forwarded) {
+        String holder = holder(in);
+        byte[] part = UploadedFile.read(body(in), MAX_PART_BYTES + 1);
+        if (part.length > MAX_PART_BYTES) {
             throw MpregException.of(
-                    ErrorCode.STORAGE_FULL,
-                    "the backup is larger than the free space of this node's data folder, where it must be verified; make room, or use another node");
+                    ErrorCode.PAYLOAD_TOO_LARGE,
+                    "a part has at most " + MAX_PART_BYTES + " bytes",
+                    Map.of("limit", MAX_PART_BYTES));
         }
+        return holder.equals(in.nodeId())
+                ? addPart(in, part)
+                : forwarded.at(
+                        holder,
+                        in.about(
+                                Map.of(
+                                        "restore",
+                                        in.text("restore"),
+                                        "offset",
+                                        in.given().whole("offset"),
+                                        "base64",
+                                        Base64.getEncoder().encodeToString(part))));
+    }
+
+    private Row addPart(Inquiry in, byte[] part) {
+        return receive(find(in), in.given().whole("offset"), new ByteArrayInputStream(part));
+    }
+
+    private Row receive(StagedRestore restore, long offset, InputStream part) {
+        try {
+            restore.receive(offset, part);
+        } catch (RuntimeException e) {
+            if (restore.isUploading()) {
+                forget(restore);
+            }
+            throw e;
+        }
+        return restore.row(clock.nanos());
     }
 
     private static String holder(Inquiry in) {
@@ -291,7 +285,7 @@ public final class BackupResource {
     private Row run(Inquiry in, Step<MemberSurvey> surveys) {
         StagedRestore restore = find(in);
         restore.start(
-                in, new RestorePlan(in, restore.backup, queues, surveys.everywhere(in)), workers);
+                in, new RestorePlan(in, restore.backup(), queues, surveys.everywhere(in)), workers);
         return restore.row(clock.nanos());
     }
 

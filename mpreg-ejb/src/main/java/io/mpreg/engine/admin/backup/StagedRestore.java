@@ -16,16 +16,15 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.lang.System.Logger;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A verified backup in a file of this node, and its restore, which may be run again after a
- * failure.
+ * An uploaded backup and its restore, which may be run again after a failure.
  *
  * <p><b>Threads.</b> Thread-safe. A run takes one worker.
  */
@@ -34,6 +33,7 @@ final class StagedRestore {
 
     /** The states of a restore. */
     enum Phase {
+        UPLOADING,
         VERIFIED,
         RESTORING,
         DONE,
@@ -41,26 +41,48 @@ final class StagedRestore {
     }
 
     final String id;
-    final VerifiedBackup backup;
-    private final Path file;
+
+    private final UploadedFile file;
     private final QueueBackups queues;
     private final AtomicLong done = new AtomicLong();
     private final AtomicLong added = new AtomicLong();
 
     // Guarded by this.
-    private Phase phase = Phase.VERIFIED;
+    private Phase phase = Phase.UPLOADING;
+    private @Nullable VerifiedBackup backup;
     private @Nullable RestorePlan plan;
     private @Nullable MpregException failure;
     private long usedAt;
 
     private volatile boolean discarded;
 
-    StagedRestore(String id, Path file, VerifiedBackup backup, QueueBackups queues, long now) {
+    StagedRestore(String id, UploadedFile file, QueueBackups queues, long now) {
         this.id = id;
         this.file = file;
-        this.backup = backup;
+
         this.queues = queues;
         this.usedAt = now;
+    }
+
+    /** Adds a part of the file. After a failure the upload is of no use. */
+    void receive(long offset, InputStream part) {
+        file.append(offset, part).ifPresent(this::verified);
+    }
+
+    private synchronized void verified(VerifiedBackup whole) {
+        backup = whole;
+        phase = Phase.VERIFIED;
+    }
+
+    synchronized boolean isUploading() {
+        return phase == Phase.UPLOADING;
+    }
+
+    synchronized VerifiedBackup backup() {
+        if (backup == null) {
+            throw MpregException.of(ErrorCode.CONFLICT, "the file has not arrived whole yet");
+        }
+        return backup;
     }
 
     /** Takes a plan, and unless the run is a dry one begins it. */
@@ -93,7 +115,7 @@ final class StagedRestore {
             AuditLog.write(
                     in.caller(),
                     "endRestore",
-                    Map.of("restore", id, "backup", String.valueOf(backup.report.get("backup"))),
+                    Map.of("restore", id, "backup", String.valueOf(backup().report.get("backup"))),
                     error == null
                             ? "ok, " + added + " messages"
                             : error.code().id() + " " + error.getMessage());
@@ -103,9 +125,9 @@ final class StagedRestore {
     private void restore(Inquiry in, RestorePlan steps) throws IOException {
         // They come first, so that nobody who gets a restored message is given a value again.
         if (steps.all) {
-            in.node().locks().restore(backup.counters, backup.fence);
+            in.node().locks().restore(backup().counters, backup().fence);
         }
-        try (InputStream stream = Files.newInputStream(file)) {
+        try (InputStream stream = Files.newInputStream(file.path)) {
             BackupReader reader = new BackupReader(stream);
             for (BackupBlock block = reader.next();
                     block.kind() != BackupBlock.Kind.END;
@@ -119,7 +141,7 @@ final class StagedRestore {
                 }
             }
         }
-        steps.transit.run(file, this::write);
+        steps.transit.run(file.path, this::write);
         steps.targets.values().forEach(target -> queues.bind(target.name(), target.saved().head()));
         // A schedule that is due would create its queue, so the queues come first.
         steps.definitions.ifPresent(new NodeDefinitions(in.node(), in.caller())::apply);
@@ -177,7 +199,7 @@ final class StagedRestore {
         failure = error;
         phase = error == null ? Phase.DONE : Phase.FAILED;
         if (error == null || discarded) {
-            delete(file);
+            file.delete();
         }
     }
 
@@ -185,15 +207,7 @@ final class StagedRestore {
     synchronized void discard() {
         discarded = true;
         if (phase != Phase.RESTORING) {
-            delete(file);
-        }
-    }
-
-    static void delete(Path file) {
-        try {
-            Files.deleteIfExists(file);
-        } catch (IOException e) {
-            LOG.log(Logger.Level.WARNING, "the uploaded backup " + file + " cannot be deleted", e);
+            file.delete();
         }
     }
 
@@ -213,8 +227,8 @@ final class StagedRestore {
                 new Row()
                         .with("restore", id)
                         .with("phase", phase)
-                        .with("bytes", backup.bytes)
-                        .with("backup", backup.report);
+                        .with("bytes", file.received())
+                        .with("backup", Optional.ofNullable(backup).map(whole -> whole.report));
         if (plan != null) {
             row.with("plan", plan.rows())
                     .with("notes", List.copyOf(plan.notes))

@@ -34,7 +34,6 @@ final class VerifiedBackup {
     final Map<String, Long> inTransit = new TreeMap<>();
 
     final Row report;
-    final long bytes;
 
     /** The last fence of the locks; negative if the backup has none. */
     long fence = -1;
@@ -93,7 +92,6 @@ final class VerifiedBackup {
         } catch (RuntimeException e) {
             throw unreadable(e);
         }
-        bytes = in.position();
     }
 
     /* The checksums are right, so the bytes are as their writer meant them. */

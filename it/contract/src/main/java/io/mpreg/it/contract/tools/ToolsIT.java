@@ -93,6 +93,18 @@ public class ToolsIT {
         String jar = System.getProperty("mpreg.test.cli");
         String file = folder.resolve("saved.backup").toString();
         mpreg(0, "queue send cli-saved kept");
+        // The backup exceeds the 32 MiB that WildFly's listener allows other requests.
+        Path large = Files.write(folder.resolve("large"), new byte[12 << 20]);
+        for (int i = 0; i < 3; i++) {
+            execute(
+                    jar,
+                    "--user=ann",
+                    "queue",
+                    "send",
+                    "cli-saved",
+                    "--content-type=application/octet-stream",
+                    "--file=" + large);
+        }
         execute(jar, "--user=ann", "backup", file, "--queue", "cli-saved");
         mpreg(0, "queue rm cli-saved -y");
         execute(jar, "--user=ann", "restore", file, "-y");
