@@ -62,7 +62,9 @@ public class BrowserFilter extends HttpFilter {
         }
         chain.doFilter(request, response);
         String cause = response.getHeader(RefusalHeader.NAME);
-        if (cause != null && !response.isCommitted()) {
+        if (cause != null
+                && response.getStatus() == HttpServletResponse.SC_UNAUTHORIZED
+                && !response.isCommitted()) {
             RestServlet.write(
                     request,
                     response,

@@ -141,6 +141,10 @@ public class RoleTableIT {
                     RestClient.send("POST", "/mpreg/api/ticket", "", "Authorization", guest);
             assertThat(ticket.statusCode()).isEqualTo(403);
             assertThat(ticket.body()).contains("MPREG-1403", "blocked");
+            HttpResponse<String> rest =
+                    RestClient.send("GET", RestClient.API + "/me", "", "Authorization", guest);
+            assertThat(rest.statusCode()).isEqualTo(403);
+            assertThat(rest.body()).isEqualTo(ticket.body());
         } finally {
             administer("DELETE", "/rules/wages", "");
             administer("DELETE", "/users/guest/block", "");
