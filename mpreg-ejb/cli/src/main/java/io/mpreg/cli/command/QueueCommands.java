@@ -180,7 +180,16 @@ public final class QueueCommands extends BaseCommand {
         if (replicas > 0 && replicas < rest().get(path).row("settings").number("replicas")) {
             confirmation.require(terminal, queue + " will survive the loss of fewer nodes.");
         }
-        Row details = rest().send("PATCH", path, change);
+        Row details;
+        try {
+            details = rest().send("PATCH", path, change);
+        } catch (CommandFailure e) {
+            if (replicas > 0 && e.isOutage()) {
+                terminal.note(
+                        "A change of replicas that has begun goes on; repeat the command to follow it.");
+            }
+            throw e;
+        }
         if (replicas > 0) {
             details =
                     patience.await(
