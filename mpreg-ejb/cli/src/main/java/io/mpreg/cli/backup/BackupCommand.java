@@ -50,6 +50,9 @@ public final class BackupCommand extends BaseCommand implements Runnable {
 
     @Override
     public void run() {
+        // The JDK's client reads 16 KiB at a time by default, and takes this only before its first
+        // use.
+        System.getProperties().putIfAbsent("jdk.httpclient.bufsize", "262144");
         Path folder = file.toAbsolutePath().getParent();
         if (folder == null
                 || !Files.isDirectory(folder)

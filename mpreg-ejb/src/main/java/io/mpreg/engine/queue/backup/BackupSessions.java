@@ -76,7 +76,9 @@ final class BackupSessions {
             return done(BackupStep.NONE);
         }
         if (step.verb() == BackupStep.Verb.READ) {
-            return done(Objects.requireNonNull(session(step).reader).next());
+            return Objects.requireNonNull(session(step).reader)
+                    .read(workers)
+                    .thenApply(Optional::of);
         }
         authorize(gate.permissions(step.caller()), step);
         LiveQueue queue = pin(step.queue());

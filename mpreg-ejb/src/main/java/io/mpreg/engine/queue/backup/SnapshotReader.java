@@ -20,6 +20,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 
 /**
  * The blocks of one queue as of one moment. The store keeps its messages until this is closed, and
@@ -29,11 +31,14 @@ import java.util.Optional;
  */
 final class SnapshotReader implements AutoCloseable {
     private static final int BLOCK_ITEMS = 2_048;
-    private static final int BLOCK_BYTES = 1 << 20;
+
+    /** Larger arrays are humongous for G1 in a small heap, and each may start a marking cycle. */
+    private static final int BLOCK_BYTES = 256 << 10;
 
     private final LiveQueue queue;
     private final QueueStore.KeptMessages kept;
     private final Moment moment;
+    private final BackupPace pace;
     private final BlockBody body = new BlockBody(256);
     private long offset;
     private int marksDone;
@@ -51,6 +56,8 @@ final class SnapshotReader implements AutoCloseable {
         this.moment = moment;
         this.offset = moment.head.first();
         this.first = offset;
+        this.pace =
+                new BackupPace(() -> queue.call(QueueContents::operations), queue.shared().now());
     }
 
     /** Takes the snapshot of a pinned queue; empty during a job, whose messages are in no queue. */
@@ -117,8 +124,18 @@ final class SnapshotReader implements AutoCloseable {
         return moment.head;
     }
 
-    /** Returns the next block: retained messages, other messages, keys, and last the end. */
-    synchronized BackupBlock next() {
+    /** Yields the next block: retained messages, other messages, keys, and last the end. */
+    CompletableFuture<BackupBlock> read(Executor workers) {
+        // The timer of a node that stops may never fire.
+        return !queue.shared().stopping.get() && pace.restsAt(queue.shared().now())
+                ? queue.shared()
+                        .workers
+                        .pause(BackupPace.REST)
+                        .thenApplyAsync(rested -> next(), workers)
+                : CompletableFuture.completedFuture(next());
+    }
+
+    private synchronized BackupBlock next() {
         if (closed) {
             throw MpregException.of(ErrorCode.UNAVAILABLE, "the snapshot has been given up");
         }

@@ -181,6 +181,11 @@ public record QueueContents(List<Held> messages, List<StoredMark> marks) {
                 .toList();
     }
 
+    /** Returns the number of sends and acknowledgements so far. */
+    public static long operations(QueueState state) {
+        return state.counters.sent + state.counters.acknowledged;
+    }
+
     /** Returns the number of waiting messages. */
     public static int depth(QueueState state) {
         return state.copies.depth();
