@@ -6,7 +6,7 @@
 
   <groupId>io.mpreg</groupId>
   <artifactId>mpreg</artifactId>
-  <version>0.1.0-SNAPSHOT</version>
+  <version>0.3.0</version>
   <packaging>pom</packaging>
   <name>MPREG</name>
   <description>RPC, topics, queues and cache over one topic space, for Open Liberty and WildFly</description>
