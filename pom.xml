@@ -33,7 +33,7 @@
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <!-- A fixed time stamp makes archives reproducible. -->
     <!-- Move it with each release: Open Liberty keeps an unpacked module while its time stays. -->
-    <project.build.outputTimestamp>2026-12-25T00:00:00Z</project.build.outputTimestamp>
+    <project.build.outputTimestamp>2026-12-28T00:00:00Z</project.build.outputTimestamp>
 
     <!-- Servers -->
     <liberty.version>26.0.0.3</liberty.version>
