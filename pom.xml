@@ -509,6 +509,35 @@
       </plugins>
     </pluginManagement>
     <plugins>
+      <!-- Scripts find jars by wildcard, so those that another version has left must go. -->
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-clean-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>other-versions</id>
+            <phase>initialize</phase>
+            <goals>
+              <goal>clean</goal>
+            </goals>
+            <configuration>
+              <excludeDefaultDirectories>true</excludeDefaultDirectories>
+              <filesets>
+                <fileset>
+                  <directory>${project.build.directory}</directory>
+                  <includes>
+                    <include>mpreg-*.*.*.jar</include>
+                    <include>lib/mpreg-*.*.*.jar</include>
+                  </includes>
+                  <excludes>
+                    <exclude>**/*-${project.version}*.jar</exclude>
+                  </excludes>
+                </fileset>
+              </filesets>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <plugin>
         <groupId>com.diffplug.spotless</groupId>
         <artifactId>spotless-maven-plugin</artifactId>
