@@ -16,7 +16,7 @@ class SignatureTest {
     private final Set<String> current;
 
     SignatureTest() throws Exception {
-        for (String release : List.of("68b200c", "404d080-added", "8bf1d8dd-added")) {
+        for (String release : List.of("0.1.0", "0.2.0-added")) {
             released.addAll(
                     Files.readAllLines(
                             Path.of("src/test/resources/mpreg-api-" + release + ".sig")));

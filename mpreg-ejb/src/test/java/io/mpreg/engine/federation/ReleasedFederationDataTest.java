@@ -16,9 +16,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Nodes open the data folders of two federated clusters of commit 8bf1d8dd. The archive must never
- * be regenerated. In it, a has learned of b's queue {@code quakes.jobs}. Publication 0 has arrived
- * at b, but its acknowledgement was lost, so it waits at a together with publication 1.
+ * Nodes open the data folders of two federated clusters of version 0.2.0. The archive must never be
+ * regenerated. In it, a has learned of b's queue {@code quakes.jobs}. Publication 0 has arrived at
+ * b, but its acknowledgement was lost, so it waits at a together with publication 1.
  */
 class ReleasedFederationDataTest extends FederationFixture {
 
@@ -32,7 +32,7 @@ class ReleasedFederationDataTest extends FederationFixture {
     @Test
     void aReleasedLinkQueueIsDeliveredFirstOnceThereAreReplicas(@TempDir Path data)
             throws IOException {
-        Archives.unpack("/federation-8bf1d8dd.zip", List.of("a", "b"), data);
+        Archives.unpack("/federation-0.2.0.zip", List.of("a", "b"), data);
         Files.move(data.resolve("a"), data.resolve("a-1"));
         world.replicate("mpreg.federation.#");
         world.onDisk(data);
@@ -56,7 +56,7 @@ class ReleasedFederationDataTest extends FederationFixture {
     @ValueSource(booleans = {false, true})
     void arrivedIdsAndTheNamesOfRemoteQueuesSurvive(
             boolean restartAfterMigration, @TempDir Path data) throws IOException {
-        Archives.unpack("/federation-8bf1d8dd.zip", List.of("a", "b"), data);
+        Archives.unpack("/federation-0.2.0.zip", List.of("a", "b"), data);
         world.onDisk(data);
         world.cut("a", "b");
         if (restartAfterMigration) {

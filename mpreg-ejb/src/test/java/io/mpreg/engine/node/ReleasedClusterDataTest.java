@@ -32,8 +32,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Nodes open the data folders of a cluster of commit 8bf1d8dd. The archive must never be
- * regenerated. It was written in these steps:
+ * Nodes open the data folders of a cluster of version 0.2.0. The archive must never be regenerated.
+ * It was written in these steps:
  *
  * <ol>
  *   <li>Node c hands {@code moved} over to a, and restarts.
@@ -48,7 +48,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 class ReleasedClusterDataTest {
 
-    private static final String ARCHIVE = "/cluster-8bf1d8dd.zip";
+    private static final String ARCHIVE = "/cluster-0.2.0.zip";
     private static final Instant WRITTEN = Instant.parse("2026-12-25T22:24:29Z");
     private static final List<String> ALL = List.of("a", "b", "c");
     private static final List<String> QUEUES =

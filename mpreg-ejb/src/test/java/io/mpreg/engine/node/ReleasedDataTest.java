@@ -38,7 +38,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * A node opens the data folder of the released version. The archive was written by commit 68b200c,
+ * A node opens the data folder of the released version. The archive was written by version 0.1.0,
  * whose process was halted while deliveries were in flight. It must never be regenerated.
  */
 class ReleasedDataTest {
@@ -54,7 +54,7 @@ class ReleasedDataTest {
     @BeforeEach
     void unpackAndStart() throws IOException {
         try (ZipInputStream zip =
-                new ZipInputStream(getClass().getResourceAsStream("/data-68b200c.zip"))) {
+                new ZipInputStream(getClass().getResourceAsStream("/data-0.1.0.zip"))) {
             for (ZipEntry entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
                 if (entry.isDirectory()) {
                     Files.createDirectories(data.resolve(entry.getName()));

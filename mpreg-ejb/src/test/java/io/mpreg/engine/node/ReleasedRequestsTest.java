@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Nodes finish the durable requests of a cluster of commit 8bf1d8dd, and find its results. The
+ * Nodes finish the durable requests of a cluster of version 0.2.0, and find its results. The
  * archive must never be regenerated. Node a has the requests {@code own-…}, and all nodes have
  * {@code replicated-…}, each with a command {@code r}:
  *
@@ -50,7 +50,7 @@ class ReleasedRequestsTest {
     @BeforeEach
     void start(@TempDir Path data) throws IOException {
         nodes = new NodesOnFiles(data, WRITTEN.plus(Duration.ofMinutes(2)));
-        nodes.unpack("/requests-8bf1d8dd.zip", ALL);
+        nodes.unpack("/requests-0.2.0.zip", ALL);
         nodes.startAll(ALL);
     }
 
