@@ -12,6 +12,7 @@ import io.mpreg.api.cdi.method.ObservedCalls;
 import io.mpreg.api.cdi.method.ServedMethods;
 import io.mpreg.api.cdi.monitor.MonitorBeans;
 import io.mpreg.api.cdi.node.Application;
+import io.mpreg.api.cdi.node.ApplicationHost;
 import io.mpreg.api.cdi.node.NodeTracker;
 import io.mpreg.api.cdi.security.MethodGuard;
 import io.mpreg.api.cdi.transaction.ApplicationTransactions;
@@ -89,8 +90,15 @@ public class MpregExtension implements Extension {
     MpregExtension(
             Supplier<Application> capture,
             Supplier<Function<String, Optional<String>>> configuration) {
+        this(capture, configuration, ApplicationHost.SERVER);
+    }
+
+    MpregExtension(
+            Supplier<Application> capture,
+            Supplier<Function<String, Optional<String>>> configuration,
+            ApplicationHost host) {
         this.configuration = configuration;
-        this.node = new NodeTracker(capture);
+        this.node = new NodeTracker(capture, host);
         this.transactions = new ApplicationTransactions(node, Clock.systemUTC());
         this.client = new InjectedClient(node, transactions);
         this.observed = new ObservedCalls(transactions);

@@ -11,6 +11,7 @@ import io.mpreg.engine.journal.spi.JournalSettings;
 import io.mpreg.engine.journal.spi.JournalStatus;
 import io.mpreg.engine.journal.spi.MovedRecords;
 import io.mpreg.engine.journal.spi.RecordSink;
+import io.mpreg.engine.journal.spi.Relocation;
 import io.mpreg.engine.journal.spi.ReplayListener;
 import io.mpreg.engine.journal.spi.SyncLevel;
 import io.mpreg.engine.journal.stream.StreamLogs;
@@ -33,9 +34,9 @@ import org.jspecify.annotations.Nullable;
 public final class JournalDisk implements ReplicaDisk {
     private static final String STREAMS = "streams";
 
-    private final Path folder;
+    private final Location location;
     private final JournalSettings settings;
-    private final Platform platform;
+
     private final MovedRecords moves = new MovedRecords();
     private volatile @Nullable Journal journal;
 
@@ -45,19 +46,64 @@ public final class JournalDisk implements ReplicaDisk {
 
     /** Creates a disk that makes no file until it is opened. */
     public JournalDisk(Path folder, JournalSettings settings, Platform platform) {
-        this.folder = folder;
+        this(new Folder(folder, platform), settings);
+    }
+
+    /** Creates a disk outside the file system. */
+    public JournalDisk(Location location, JournalSettings settings) {
+        this.location = location;
         this.settings = settings;
-        this.platform = platform;
+    }
+
+    /** The place of a journal and of its stream logs. Opening either one creates it. */
+    public interface Location {
+        String name();
+
+        boolean hasJournal();
+
+        Journal openJournal(JournalSettings settings, ReplayListener replay, Relocation relocation);
+
+        boolean hasStreams();
+
+        StreamLogs openStreams();
+    }
+
+    private record Folder(Path path, Platform platform) implements Location {
+        @Override
+        public String name() {
+            return path.toString();
+        }
+
+        @Override
+        public boolean hasJournal() {
+            return Files.isDirectory(path);
+        }
+
+        @Override
+        public Journal openJournal(
+                JournalSettings settings, ReplayListener replay, Relocation relocation) {
+            return Journal.open(path, settings, platform, replay, relocation);
+        }
+
+        @Override
+        public boolean hasStreams() {
+            return Files.isDirectory(path.resolve(STREAMS));
+        }
+
+        @Override
+        public StreamLogs openStreams() {
+            return StreamLogs.open(path.resolve(STREAMS));
+        }
     }
 
     @Override
     public boolean exists() {
-        return Files.isDirectory(folder);
+        return location.hasJournal();
     }
 
     @Override
     public void open(ReplayListener replay) {
-        journal = Journal.open(folder, settings, platform, replay, moves::put);
+        journal = location.openJournal(settings, replay, moves::put);
     }
 
     @Override
@@ -98,7 +144,9 @@ public final class JournalDisk implements ReplicaDisk {
             if (forced.getNow(null) == null) {
                 throw MpregException.of(
                         ErrorCode.STORAGE_FULL,
-                        "the journal in " + folder + " waits for space; free some on its disk");
+                        "the journal in "
+                                + location.name()
+                                + " waits for space; free some on its disk");
             }
         } catch (CompletionException e) {
             throw e.getCause() instanceof MpregException known ? known : e;
@@ -132,7 +180,7 @@ public final class JournalDisk implements ReplicaDisk {
 
     @Override
     public synchronized boolean hasStreams() {
-        return streams != null || Files.isDirectory(folder.resolve(STREAMS));
+        return streams != null || location.hasStreams();
     }
 
     @Override
@@ -141,7 +189,7 @@ public final class JournalDisk implements ReplicaDisk {
             throw MpregException.of(ErrorCode.UNAVAILABLE, "the node is stopping");
         }
         if (streams == null) {
-            streams = StreamLogs.open(folder.resolve(STREAMS));
+            streams = location.openStreams();
         }
         return streams;
     }

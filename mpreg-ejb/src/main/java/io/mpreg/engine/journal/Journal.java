@@ -26,6 +26,7 @@ import io.mpreg.engine.journal.spi.ReplayListener;
 import io.mpreg.engine.journal.spi.SyncLevel;
 import io.mpreg.engine.time.Clock;
 import io.mpreg.engine.time.Platform;
+import io.mpreg.engine.time.Scheduler;
 import java.io.IOException;
 import java.lang.System.Logger;
 import java.nio.file.DirectoryIteratorException;
@@ -344,6 +345,19 @@ public final class Journal implements AutoCloseable {
     /** Returns the segment number of a position, for messages. */
     public static long segment(long position) {
         return RecordFormat.segment(position);
+    }
+
+    /** Lets a pool do the work of the two threads, which are not started. */
+    void workOn(Scheduler pool) {
+        Runnable write =
+                () -> {
+                    while (writer.round(true)) {
+                        // Each round writes the records that have arrived meanwhile.
+                    }
+                };
+        Runnable keep = pool.loop().coalescing(this::keep);
+        log.wakeWith(pool.loop().coalescing(write), keep);
+        keep.run();
     }
 
     /** Runs one pass of the keeper on the calling thread. */

@@ -126,6 +126,12 @@ public final class LocalNode implements MpregNode, AutoCloseable {
         return new LocalNode(settings, platform, Optional.empty(), Optional.of(group));
     }
 
+    /** Starts a member of a cluster on the given stores. */
+    public static LocalNode start(
+            NodeSettings settings, Platform platform, NodeStores stores, Group group) {
+        return new LocalNode(settings, platform, Optional.of(stores), Optional.of(group));
+    }
+
     /** Starts a node over open systems. Their owners close them after the node. */
     public static LocalNode over(
             NodeServices services,

@@ -4,6 +4,7 @@ import io.mpreg.api.cdi.bean.BeanInvoker;
 import io.mpreg.api.cdi.bean.BeanMethod;
 import io.mpreg.api.cdi.bean.RequestScope;
 import io.mpreg.api.cdi.definition.DefinitionErrors;
+import io.mpreg.api.cdi.node.ApplicationHost;
 import io.mpreg.api.cdi.node.TrackedRegistration;
 import io.mpreg.api.lock.FencedLock;
 import io.mpreg.api.lock.MpregDeposed;
@@ -16,6 +17,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.Callable;
 import java.util.function.Function;
 
 /**
@@ -102,14 +104,16 @@ public final class LeaderMethods {
     }
 
     /** Creates the campaigns, for the caller to register. */
-    public List<TrackedRegistration<?>> start(BeanManager manager, RequestScope requests) {
+    public List<TrackedRegistration<?>> start(
+            BeanManager manager, RequestScope requests, ApplicationHost host) {
         for (LeaderDefinition definition : byLock.values()) {
             BeanMethod begin = definition.begin();
             BeanLeader leader =
                     new BeanLeader(
                             BeanInvoker.of(manager, begin.bean(), begin.method(), requests)
                                     .orElseThrow(),
-                            definition);
+                            definition,
+                            host);
             String description =
                     begin.bean().getBeanClass().getName()
                             + " with lock '"
@@ -144,18 +148,36 @@ public final class LeaderMethods {
         started.clear();
     }
 
-    private record BeanLeader(BeanInvoker invoker, LeaderDefinition definition)
+    private record BeanLeader(
+            BeanInvoker invoker, LeaderDefinition definition, ApplicationHost host)
             implements Leadership.Leader {
 
         @Override
         public void begin(FencedLock lock) throws Exception {
             boolean takesLock = definition.begin().method().getParameterCount() == 1;
-            invoker.call(takesLock ? new Object[] {lock} : new Object[0]);
+            call(
+                    definition.begin(),
+                    () -> invoker.call(takesLock ? new Object[] {lock} : new Object[0]));
         }
 
         @Override
         public void end() throws Exception {
-            invoker.callOnSameInstance(definition.end().method());
+            call(
+                    definition.end(),
+                    () -> {
+                        invoker.callOnSameInstance(definition.end().method());
+                        return null;
+                    });
+        }
+
+        private void call(BeanMethod method, Callable<?> call) throws Exception {
+            try {
+                call.call();
+            } catch (Exception | Error e) {
+                host.leaderCalled(method.method(), e);
+                throw e;
+            }
+            host.leaderCalled(method.method(), null);
         }
     }
 }

@@ -59,7 +59,7 @@ record ConsumerCalls(
                 acknowledge(delivery);
             }
         } catch (Exception | Error e) {
-            failed.settle(delivery, e);
+            reject(delivery, e);
         } finally {
             if (!later) {
                 ended.run();
@@ -168,11 +168,21 @@ record ConsumerCalls(
             if (failure == null) {
                 acknowledge(delivery);
             } else {
-                failed.settle(delivery, Futures.unwrap(failure));
+                reject(delivery, Futures.unwrap(failure));
             }
         } finally {
             running.leave();
         }
+    }
+
+    private void reject(Delivery<Object> delivery, Throwable failure) {
+        node.host()
+                .consumerFailed(
+                        method.signature().method(),
+                        method.declared().consumer(method.annotation()),
+                        delivery,
+                        failure);
+        failed.settle(delivery, failure);
     }
 
     private void acknowledge(Delivery<Object> delivery) {

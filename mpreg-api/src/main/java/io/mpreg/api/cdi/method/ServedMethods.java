@@ -156,7 +156,7 @@ public final class ServedMethods {
         // Those that may wait for the cluster's registry come last, so that they delay no others.
         List<TrackedRegistration<?>> all = new ArrayList<>(receivers);
         all.removeAll(persistent);
-        all.addAll(leaders.start(manager, requests));
+        all.addAll(leaders.start(manager, requests, node.host()));
         node.prerequisites().tryNow();
         all.addAll(bound);
         all.addAll(persistent);

@@ -23,6 +23,7 @@ import io.mpreg.wire.topic.ListenerStop;
 import jakarta.enterprise.inject.spi.Bean;
 import java.lang.reflect.Method;
 import java.util.Optional;
+import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
 /** A method with {@link MpregSubscribe}. */
@@ -121,12 +122,7 @@ record SubscriberMethod(
                                         id.map(spec::id).orElse(spec),
                                         payload.type(),
                                         message ->
-                                                deliver(
-                                                        message,
-                                                        payload,
-                                                        invoker,
-                                                        running,
-                                                        node.callers())));
+                                                deliver(message, payload, invoker, running, node)));
     }
 
     boolean isPersistent() {
@@ -138,7 +134,7 @@ record SubscriberMethod(
             MethodSignature.PayloadParameter payload,
             BeanInvoker invoker,
             CallsInFlight running,
-            Callers callers)
+            NodeTracker node)
             throws Exception {
         if (!running.enter()) {
             if (isPersistent()) {
@@ -147,11 +143,16 @@ record SubscriberMethod(
             return;
         }
         try {
+            Callers callers = node.callers();
             Identity sender = guard.admit(message.headers(), callers);
-            guard.call(
-                    sender,
-                    callers,
-                    () -> invoker.call(payload.whole() ? message : message.body()));
+            Object result =
+                    guard.call(
+                            sender,
+                            callers,
+                            () -> invoker.call(payload.whole() ? message : message.body()));
+            if (result instanceof CompletionStage<?> stage) {
+                node.host().subscriberReturned(signature.method(), stage);
+            }
         } finally {
             running.leave();
         }

@@ -3,12 +3,12 @@ package io.mpreg.api.cdi.method;
 import io.mpreg.api.Message;
 import io.mpreg.api.cdi.bean.CallsInFlight;
 import io.mpreg.api.cdi.bean.RequestScope;
-import io.mpreg.api.cdi.client.InjectedTopics;
 import io.mpreg.api.cdi.definition.MethodSignature;
 import io.mpreg.api.cdi.node.TrackedRegistration;
 import io.mpreg.api.cdi.security.Callers;
 import io.mpreg.api.cdi.security.MethodGuard;
 import io.mpreg.api.spi.Identity;
+import io.mpreg.api.topic.MessageListener;
 import io.mpreg.api.topic.OnTopic;
 import io.mpreg.api.topic.Subscription;
 import io.mpreg.api.topic.SubscriptionSpec;
@@ -64,9 +64,7 @@ record TopicObserver(
 
     TrackedRegistration<Subscription> tracked(
             RequestScope requests, CallsInFlight running, Callers callers) {
-        return InjectedTopics.tracked(
-                SubscriptionSpec.of(annotation.value()),
-                type,
+        MessageListener<Object> listener =
                 message -> {
                     if (!running.enter()) {
                         return;
@@ -82,7 +80,12 @@ record TopicObserver(
                     } finally {
                         running.leave();
                     }
-                });
+                };
+        SubscriptionSpec spec = SubscriptionSpec.of(annotation.value());
+        return new TrackedRegistration<>(
+                "observer " + name + " of " + annotation.value(),
+                (client, id) ->
+                        client.topics().subscribe(id.map(spec::id).orElse(spec), type, listener));
     }
 
     private @Nullable Object event(Message<Object> message) {

@@ -6,7 +6,6 @@ import io.mpreg.api.codec.ApplicationCodec;
 import io.mpreg.api.spi.Bridge;
 import io.mpreg.api.spi.BridgePublication;
 import io.mpreg.api.spi.MpregNode;
-import io.mpreg.api.spi.NodeRegistry;
 import io.mpreg.client.MpregClients;
 import io.mpreg.client.RemoteMpregClient;
 import io.mpreg.client.RemoteOptions;
@@ -22,10 +21,12 @@ final class NodeLocator implements AutoCloseable {
     private static final System.Logger LOG = System.getLogger(NodeLocator.class.getName());
 
     private final Application application;
+    private final ApplicationHost host;
     private @Nullable RemoteMpregClient connected;
 
-    NodeLocator(Application application) {
+    NodeLocator(Application application, ApplicationHost host) {
         this.application = application;
+        this.host = host;
     }
 
     /** Attaches to a node, if there is one now. */
@@ -34,7 +35,7 @@ final class NodeLocator implements AutoCloseable {
         if (remote.isPresent()) {
             return Optional.of(remote(remote.get()));
         }
-        return NodeRegistry.current().map(this::shared).or(this::bridged);
+        return host.node().map(this::shared).or(this::bridged);
     }
 
     private AttachedNode remote(RemoteOptions options) {

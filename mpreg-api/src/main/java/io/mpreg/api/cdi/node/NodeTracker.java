@@ -37,6 +37,7 @@ public final class NodeTracker implements AutoCloseable {
     private static final System.Logger LOG = System.getLogger(NodeTracker.class.getName());
 
     private final Supplier<Application> capture;
+    private final ApplicationHost host;
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition changed = lock.newCondition();
     private final List<AutoCloseable> observers = new ArrayList<>();
@@ -55,7 +56,17 @@ public final class NodeTracker implements AutoCloseable {
      * @param capture captures the application of the calling thread
      */
     public NodeTracker(Supplier<Application> capture) {
+        this(capture, ApplicationHost.SERVER);
+    }
+
+    /** Creates a tracker of the node of a given host. */
+    public NodeTracker(Supplier<Application> capture, ApplicationHost host) {
         this.capture = capture;
+        this.host = host;
+    }
+
+    public ApplicationHost host() {
+        return host;
     }
 
     /** Returns the client of the node, waiting a bounded time for a node. */
@@ -197,7 +208,7 @@ public final class NodeTracker implements AutoCloseable {
                 throw stopping();
             }
             Application here = capture.get();
-            locator = new NodeLocator(here);
+            locator = new NodeLocator(here, host);
             callerClients = new CallerClients(here);
             observers.add(NodeRegistry.onChange(this::nodeChanged));
             observers.add(Bridge.onPublished(this::nodeChanged));
@@ -306,10 +317,8 @@ public final class NodeTracker implements AutoCloseable {
         return found;
     }
 
-    private static boolean isReplaced(@Nullable AttachedNode node) {
-        return node != null
-                && node.attachment() == Attachment.SHARED
-                && !node.leadsTo(NodeRegistry.current());
+    private boolean isReplaced(@Nullable AttachedNode node) {
+        return node != null && node.attachment() == Attachment.SHARED && !node.leadsTo(host.node());
     }
 
     private MpregException noNodeFound(Duration patience) {

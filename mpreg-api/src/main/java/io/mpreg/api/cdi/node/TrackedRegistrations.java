@@ -51,7 +51,10 @@ final class TrackedRegistrations {
         boolean postponed = false;
         for (TrackedRegistration<?> tracked : all) {
             try {
-                tracked.registerWith(at, node::isCurrent);
+                node.host()
+                        .register(
+                                tracked.description(),
+                                () -> tracked.registerWith(at, node::isCurrent));
                 logged.remove(tracked.description());
             } catch (MpregUnavailableException e) {
                 complete = false;

@@ -1,0 +1,41 @@
+package io.mpreg.api.cdi.node;
+
+import io.mpreg.api.queue.ConsumerSpec;
+import io.mpreg.api.queue.Delivery;
+import io.mpreg.api.spi.MpregNode;
+import io.mpreg.api.spi.NodeRegistry;
+import java.lang.reflect.Method;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The process in which an application runs. The test kit replaces it, to run several nodes in one
+ * JVM and to see the failures that never reach a node as exceptions.
+ *
+ * <p><b>Threads.</b> Called on any thread.
+ */
+public interface ApplicationHost {
+    /** A server, which has at most one node. */
+    ApplicationHost SERVER = new ApplicationHost() {};
+
+    /** Returns the node that shares the application's API classes. */
+    default Optional<MpregNode> node() {
+        return NodeRegistry.current();
+    }
+
+    /** Runs one attempt to make a registration in the background. */
+    default void register(String description, Runnable attempt) {
+        attempt.run();
+    }
+
+    /** Notes that a consumer method or a scheduled method has failed for a delivery. */
+    default void consumerFailed(
+            Method method, ConsumerSpec consumer, Delivery<?> delivery, Throwable failure) {}
+
+    /** Notes a stage that a subscriber method has returned, for which nobody waits. */
+    default void subscriberReturned(Method method, CompletionStage<?> stage) {}
+
+    /** Notes the end of a call of a leader's method, with its failure if it had one. */
+    default void leaderCalled(Method method, @Nullable Throwable failure) {}
+}
