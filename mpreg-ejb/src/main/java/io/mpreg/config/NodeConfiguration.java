@@ -31,7 +31,8 @@ import java.util.function.Function;
  * @param fabric the settings of the links to other nodes
  * @param dialling the credentials for links to other clusters
  * @param operator the settings of the metrics, and the values of all keys
- * @param definitions the file that the node imports when it starts
+ * @param definitions {@code mpreg.node.definitions}: a file that the node imports when it starts.
+ *     See {@code docs/how-to/definitions.md#import-at-the-start}.
  * @param keys all known keys
  * @param notices warnings about valid values, one line each
  */

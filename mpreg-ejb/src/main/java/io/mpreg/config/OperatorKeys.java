@@ -9,9 +9,11 @@ import java.util.function.UnaryOperator;
 /**
  * The keys {@code mpreg.metrics.*}, and the values of all keys for display.
  *
- * @param topics the patterns with metrics of their own
- * @param serverNames whether the server's own metrics endpoint, which knows no rules, gets series
- *     with names
+ * @param topics {@code mpreg.metrics.topics}: up to 100 topic patterns with metrics of their own.
+ *     Each is matched against every message.
+ * @param serverNames {@code mpreg.metrics.server-names}: whether Open Liberty's {@code /metrics},
+ *     where MPREG's permissions do not apply, shows the names of queues, regions, functions and
+ *     patterns. Default: true unless secured.
  * @param settings all keys, with secrets masked; the source is empty where a key is set
  */
 public record OperatorKeys(

@@ -119,6 +119,24 @@ final class QueueKeys {
                 Integer.parseInt(text.substring(equals + 1)));
     }
 
+    /**
+     * Reads the defaults of a new queue.
+     *
+     * <ul>
+     *   <li>{@code mpreg.queue.max-depth}: the message limit of a queue. Further sends fail with
+     *       {@code MPREG-1429}.
+     *   <li>{@code mpreg.queue.max-retries}: the redeliveries before a message becomes a dead
+     *       letter
+     *   <li>{@code mpreg.queue.ack-timeout}: how long a delivery may stay unacknowledged
+     *   <li>{@code mpreg.queue.ttl}: how long a message may wait, or 0 for no limit
+     *   <li>{@code mpreg.queue.backoff}: the pause before the first redelivery. It doubles each
+     *       time.
+     *   <li>{@code mpreg.queue.dedupe}: how duplicates are detected
+     *   <li>{@code mpreg.queue.dedupe-window}: how long ids are remembered for deduplication
+     *   <li>{@code mpreg.queue.dead-letter}: whether undeliverable messages are kept
+     *   <li>{@code mpreg.queue.durability}: where a message is stored when its send completes
+     * </ul>
+     */
     private QueueSettings queue(QueueSettings preset) {
         Duration lifetime =
                 keys.duration("mpreg.queue.ttl", preset.timeToLive().orElse(NONE), NONE, YEAR);

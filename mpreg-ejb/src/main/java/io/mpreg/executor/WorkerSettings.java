@@ -5,9 +5,12 @@ import static io.mpreg.engine.SettingRanges.atLeast;
 /**
  * The size of the worker pool.
  *
- * @param threads the number of threads while no task blocks
- * @param maxThreads the limit up to which the pool grows when tasks block
- * @param maxWaiting the capacity of the task queue; further tasks are refused
+ * @param threads {@code mpreg.node.threads}: the threads for listeners and functions while none
+ *     blocks. Default: twice the processors, at least 8.
+ * @param maxThreads {@code mpreg.node.max-threads}: the size to which the thread pool grows when
+ *     tasks block. A larger {@code threads} raises the default.
+ * @param maxWaiting {@code mpreg.node.max-waiting}: the limit of tasks that wait for a thread.
+ *     Further ones are refused.
  */
 public record WorkerSettings(int threads, int maxThreads, int maxWaiting) {
 

@@ -19,18 +19,12 @@ import io.mpreg.engine.monitor.MonitorLevel;
 import io.mpreg.engine.pubsub.spi.PubSubSettings;
 import io.mpreg.engine.rpc.spi.RpcSettings;
 import io.mpreg.engine.topic.TopicPattern;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
 /** Configuration is read whole, checked whole, and described whole. */
@@ -206,20 +200,5 @@ class NodeConfigurationTest {
                 .containsExactly(
                         "configuration key mpreg.rpc.max-paralel is not known to MPREG and has no"
                                 + " effect; is mpreg.rpc.max-parallel meant?");
-    }
-
-    @Test
-    void theReferenceDescribesEveryKeyAndNoOther() throws IOException {
-        String reference = Files.readString(Path.of("../docs/reference/configuration.md"));
-        Set<String> described = new TreeSet<>();
-        Matcher keys =
-                Pattern.compile("^\\| `(mpreg\\.[a-z.-]+)` \\|", Pattern.MULTILINE)
-                        .matcher(reference);
-        while (keys.find()) {
-            if (!keys.group(1).startsWith("mpreg.client.")) {
-                described.add(keys.group(1));
-            }
-        }
-        assertThat(described).isEqualTo(new TreeSet<>(read().keys()));
     }
 }

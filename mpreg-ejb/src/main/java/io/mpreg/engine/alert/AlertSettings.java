@@ -7,9 +7,12 @@ import java.util.Map;
  * The thresholds of alerts.
  *
  * @param thresholds the thresholds that differ from the defaults
- * @param hysteresis the share by which a value must fall below a threshold to lower its alert
- * @param clearAfter the time for which it must stay there
- * @param forgetMembers the time after which the alert for a missing member ends by itself
+ * @param hysteresis {@code mpreg.monitor.alert.hysteresis}: the share by which a value must fall
+ *     below a threshold to lower its alert
+ * @param clearAfter {@code mpreg.monitor.alert.clear-after}: how long a value must stay low before
+ *     its alert is lowered
+ * @param forgetMembers {@code mpreg.monitor.alert.forget-members}: the time after which the alert
+ *     for a missing member ends, unless the cluster forgets the member earlier
  */
 public record AlertSettings(
         Map<AlertType, Thresholds> thresholds,

@@ -4,126 +4,154 @@ import java.util.Locale;
 
 /** The values that have thresholds, each with its defaults and its sentence. */
 public enum AlertType {
+    /** The p95 latency of a system other than RPC and pub/sub. */
     LATENCY(
             "system",
             Unit.SECONDS,
             1,
             5,
             "The 95th percentile of the latency of {subject} is {value}"),
+    /** The share of a system's operations that fail. */
     ERROR_RATE("system", Unit.SHARE, 0.05, 0.15, "{value} of the operations of {subject} fail"),
+    /**
+     * The age of a queue's oldest ready message. A persistent name counts only while it is at least
+     * half full.
+     */
     QUEUE_AGE(
             "queue",
             Unit.SECONDS,
             300,
             1800,
             "The oldest ready message of queue '{subject}' has waited {value}"),
+    /** A queue's new dead letters in five minutes. */
     DEAD_LETTERS(
             "queue",
             Unit.COUNT,
             1,
             100,
             "The dead letters of queue '{subject}' have grown by {value} in five minutes"),
+    /** The messages that a stream's groups have missed in five minutes. */
     MISSED_MESSAGES(
             "queue",
             Unit.COUNT,
             1,
             10_000,
             "The messages that groups of stream '{subject}' have missed have grown by {value} in five minutes"),
+    /** A stream's files with unreadable messages. */
     DAMAGED_FILES(
             "queue",
             Unit.COUNT,
             1,
             10,
             "The number of damaged files of stream '{subject}' is {value}"),
+    /** The time without a link to another cluster. */
     LINK_DOWN(
             "link",
             Unit.SECONDS,
             5,
             60,
             "The link to cluster '{subject}' has been down for {value}"),
+    /** The time since a member vanished without an orderly stop. */
     MEMBER_MISSING("node", Unit.SECONDS, 5, 60, "Member '{subject}' has been missing for {value}"),
+    /** The time that a replica group has had no leader. */
     LEADER_MISSING(
             "replicas",
             Unit.SECONDS,
             10,
             60,
             "Replica group {subject} has had no leader for {value}"),
+    /** The time that a replica has been missing or behind. */
     REPLICA_MISSING(
             "replicas",
             Unit.SECONDS,
             60,
             900,
             "A replica of group {subject} has been missing or behind for {value}"),
+    /** The time that no node has served a queue, for at most 100 queues. */
     OWNER_MISSING(
             "queue", Unit.SECONDS, 10, 60, "No node has served queue '{subject}' for {value}"),
+    /** The time that the registry has had no leader. */
     REGISTRY_LEADER_MISSING(
             "registry",
             Unit.SECONDS,
             10,
             60,
             "The registry of cluster '{subject}' has had no leader for {value}"),
+    /** The time that the node has not been up to date with the registry. */
     NOT_CURRENT("node", Unit.SECONDS, 10, 60, "Node '{subject}' has not been current for {value}"),
+    /** The time that another node has had this node's id. */
     ID_TAKEN(
             "node",
             Unit.SECONDS,
             10,
             60,
             "Node '{subject}' has been kept out of its cluster for {value}, because another node has its id"),
+    /** The time that the node has had provisional definitions. */
     PROVISIONAL_DEFINITIONS(
             "node",
             Unit.SECONDS,
             10,
             3600,
             "Node '{subject}' has had provisional definitions for {value}"),
+    /** The used share of the data disk. A full or failed journal counts as 100%. */
     STORAGE(
             "node",
             Unit.SHARE,
             0.9,
             0.97,
             "{value} of the storage of node '{subject}' is used or unusable"),
+    /** The used share of {@code mpreg.node.memory}. A refusal counts as 100%. */
     MEMORY("node", Unit.SHARE, 0.92, 0.98, "Node '{subject}' needs {value} of its memory budget"),
+    /** The transactions that wait for an operator. */
     UNDECIDED_TRANSACTIONS(
             "transactions",
             Unit.COUNT,
             1,
             100,
             "The number of undecided transactions on node '{subject}' is {value}"),
+    /** The time that a prepared branch has waited for its transaction manager. */
     BRANCH_AGE(
             "transactions",
             Unit.SECONDS,
             300,
             1800,
             "A branch on node '{subject}' has waited {value} for its transaction manager"),
+    /** The time that a transaction has held a queue's message. */
     HOLD_AGE(
             "queue",
             Unit.SECONDS,
             300,
             1800,
             "A transaction has held a message of queue '{subject}' for {value}"),
+    /** The time that a schedule has been unable to send, for at most 20 schedules. */
     SCHEDULE_FAILING(
             "schedule",
             Unit.SECONDS,
             10,
             300,
             "Schedule '{subject}' has been unable to send for {value}"),
+    /** The time that a workflow has needed an operator, for at most 20 workflows. */
     WORKFLOW_STUCK(
             "workflow",
             Unit.SECONDS,
             1,
             600,
             "Request '{subject}' has needed an operator for {value}"),
+    /** The age of the oldest waiting row in an application's outbox. */
     OUTBOX_AGE(
             "outbox",
             Unit.SECONDS,
             300,
             1800,
             "The oldest row in the outbox of '{subject}' has waited {value}"),
+    /** The refused rows in an application's outbox. */
     OUTBOX_REFUSED(
             "outbox",
             Unit.COUNT,
             1,
             100,
             "The number of refused rows in the outbox of '{subject}' is {value}"),
+    /** The status of an application's monitor: 1 is degraded, 2 critical. */
     APPLICATION("monitor", Unit.COUNT, 1, 2, "Monitor '{subject}' is not healthy");
 
     /** The unit of a value and its thresholds. */

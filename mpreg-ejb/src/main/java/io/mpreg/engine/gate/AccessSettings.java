@@ -7,13 +7,18 @@ import java.util.Set;
  * The configured permissions of a node.
  *
  * @param secured whether connections need a user
- * @param denyByDefault whether roles other than the admin's grant nothing by themselves
- * @param roles the roles that rules may name
- * @param rules the rules; their order has no meaning
+ * @param denyByDefault {@code mpreg.security.default}: the decision if no rule matches. {@code
+ *     ROLES} lets the role decide, and {@code DENY} refuses all but administrators.
+ * @param roles {@code mpreg.security.roles}: your own roles that rules may name. If set,
+ *     {@code @RolesAllowed} sees only these.
+ * @param rules {@code mpreg.security.rule.<name>}: a rule, such as {@code allow subscribe on
+ *     prices.# to role:sales}
  * @param page the profile for public pages
- * @param userSessions the maximum number of sessions of one user
- * @param userShare the fraction of a node's limit that one user may take
- * @param exemptAdmins whether stored rules, limits and blocks spare administrators
+ * @param userSessions {@code mpreg.security.user-sessions}: the limit of sessions per user
+ * @param userShare {@code mpreg.security.user-share}: one user's share of the limits of queues,
+ *     regions, subscriptions and calls
+ * @param exemptAdmins {@code mpreg.security.exempt-admins}: whether administrators on this node are
+ *     exempt from stored rules, limits and blocks. See {@code docs/how-to/secure.md#locked-out}.
  */
 public record AccessSettings(
         boolean secured,

@@ -7,7 +7,9 @@ import io.mpreg.engine.topic.TopicBounds;
 /**
  * The limits of the gate.
  *
- * @param maxPayload the maximum payload size in bytes
+ * @param maxPayload {@code mpreg.transport.max-payload}: the largest message payload, argument or
+ *     value. Larger ones fail with {@code MPREG-1413}. A smaller {@code max-frame} lowers the
+ *     default.
  * @param access the permissions
  * @param topics the limits of topics
  */

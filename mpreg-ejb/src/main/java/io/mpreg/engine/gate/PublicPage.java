@@ -7,11 +7,14 @@ import java.util.List;
  * The profile {@code public-page}: its members subscribe to and call the listed names, and nothing
  * else.
  *
- * @param members the members, beside the users with {@link RoleNames#PUBLIC_PAGE}
- * @param subscribe the topics that they may subscribe to
- * @param call the functions that they may call
- * @param rate the requests per second of one connection
- * @param userRate the requests per second of all connections of one user
+ * @param members {@code mpreg.security.public-page.members}: the subjects with this profile,
+ *     besides the role {@code mpreg-public-page}
+ * @param subscribe {@code mpreg.security.public-page.subscribe}: the topic patterns that public
+ *     pages may subscribe to
+ * @param call {@code mpreg.security.public-page.call}: the function patterns that public pages may
+ *     call
+ * @param rate {@code mpreg.security.public-page.rate}: the requests per second of one connection
+ * @param userRate {@code mpreg.security.public-page.user-rate}: the requests per second of one user
  */
 public record PublicPage(
         List<Subject> members,

@@ -5,8 +5,10 @@ import java.time.Duration;
 /**
  * The limits of tickets.
  *
- * @param lifetime the time for which a new ticket is valid
- * @param maxUnused the maximum number of unused tickets
+ * @param lifetime {@code mpreg.transport.ticket-lifetime}: how long the login ticket of a page or
+ *     TCP client is valid
+ * @param maxUnused {@code mpreg.transport.tickets}: the limit of unused tickets. At the limit, none
+ *     are issued.
  */
 public record TicketSettings(Duration lifetime, int maxUnused) {
 

@@ -3,7 +3,8 @@ package io.mpreg.engine.lock;
 /**
  * The limits of locks and counters in the cluster. Those of the registry's leader apply.
  *
- * @param maxLocks the number of locks that are held, and also that of the requests that wait
+ * @param maxLocks {@code mpreg.lock.max-locks}: the limit of held locks, and of waiting requests
+ * @param maxCounters {@code mpreg.lock.max-counters}: the limit of counters
  */
 public record LockSettings(int maxLocks, int maxCounters) {
 

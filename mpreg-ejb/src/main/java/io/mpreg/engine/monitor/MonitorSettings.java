@@ -13,12 +13,12 @@ import java.util.Map;
 /**
  * The capacity and detail of the monitor.
  *
- * @param capacity the number of stored events
- * @param maxBytes their approximate size limit
- * @param levels the level of each system; {@link MonitorLevel#ALL} if absent
- * @param sampling the share of correlations to store for each system, 0 to 1; 1 if absent. All
- *     events are counted regardless
- * @param interval the interval over which rates are measured
+ * @param capacity {@code mpreg.monitor.capacity}: the number of stored events
+ * @param maxBytes {@code mpreg.monitor.max-bytes}: the approximate size limit of stored events
+ * @param levels {@code mpreg.monitor.level.<system>}: which events of a system are stored
+ * @param sampling {@code mpreg.monitor.sampling.<system>}: the share of actions whose events are
+ *     stored. All are counted.
+ * @param interval {@code mpreg.monitor.interval}: the interval of rates and alerts
  * @param alerts the thresholds of alerts
  */
 public record MonitorSettings(

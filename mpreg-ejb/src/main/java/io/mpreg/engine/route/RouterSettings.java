@@ -6,14 +6,19 @@ import java.util.List;
 /**
  * The settings of the router.
  *
- * @param topicRpc whether messages of kind {@link MessageKind#DATA} reach functions
- * @param queueTopics whether topics are routed to queues
- * @param federationTimeout the timeout for another cluster
- * @param maxHops the maximum number of clusters that a message passes, and of calls in a circle of
- *     functions and topics
- * @param cacheTtl the maximum age of a cached route
- * @param cacheRoutes the capacity of the route cache; 0 for none
- * @param policies the routing policies at the start
+ * @param topicRpc {@code mpreg.router.topic-rpc}: whether a message calls the functions whose
+ *     {@code topics} match it
+ * @param queueTopics {@code mpreg.router.queue-topics}: whether topics are routed to queues
+ * @param federationTimeout {@code mpreg.router.federation-timeout}: the timeout for a quorum of
+ *     clusters, and for resending an unacknowledged message to a cluster
+ * @param maxHops {@code mpreg.router.max-hops}: the limit of clusters that a message passes, and of
+ *     calls that trigger each other in a loop. See {@code docs/how-to/rpc.md#circles}.
+ * @param cacheTtl {@code mpreg.router.cache-ttl}: the maximum age of a cached route. A change that
+ *     affects a route evicts it at once.
+ * @param cacheRoutes {@code mpreg.router.cache-routes}: the capacity of the route cache
+ * @param policies {@code mpreg.router.policy.<name>}: {@code <topic pattern> [kinds=A+B]
+ *     [priorities=A+B] [max-latency=50ms] [order=n] [prefer-local] [max-hops=n] [max-cost=n]
+ *     [min-reliability=0.9]}. See {@code docs/how-to/topics.md#routing-policies}.
  */
 public record RouterSettings(
         boolean topicRpc,

@@ -7,8 +7,10 @@ import java.time.Duration;
 /**
  * The limits of schedules.
  *
- * @param maxSchedules the number of schedules in the cluster
- * @param missedAfter the time after which a due time that is not sent counts as missed
+ * @param maxSchedules {@code mpreg.schedule.max-schedules}: the limit of schedules in the cluster,
+ *     checked by the node that gets the request
+ * @param missedAfter {@code mpreg.schedule.missed-after}: the delay after which an unsent due time
+ *     counts as missed. See {@code docs/how-to/schedules.md#missed-times}.
  */
 public record ScheduleSettings(int maxSchedules, Duration missedAfter) {
 

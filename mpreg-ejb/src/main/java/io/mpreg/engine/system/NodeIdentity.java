@@ -5,8 +5,9 @@ import io.mpreg.api.NodeInfo;
 /**
  * The identity of a node.
  *
- * @param node its stable id: 1 to 64 letters, digits, {@code _} and {@code -}
- * @param cluster the id of its cluster, in the same format
+ * @param node {@code mpreg.node.id}: the stable id of the node: 1 to 64 letters, digits, {@code _}
+ *     and {@code -}. Default: the host name.
+ * @param cluster {@code mpreg.node.cluster}: the id of the cluster, in the same form as a node id
  */
 public record NodeIdentity(String node, String cluster) {
 

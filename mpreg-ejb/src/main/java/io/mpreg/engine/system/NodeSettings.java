@@ -20,8 +20,12 @@ import java.util.Optional;
  * All settings of a node.
  *
  * @param identity the ids of node and cluster
- * @param data the data folder; no other node may use it
- * @param memory the heap budget of all systems together, in bytes
+ * @param data {@code mpreg.node.data-dir}: the folder for durable data, which no other node may
+ *     use. Quotes, {@code ~} and {@code $NAME} are refused, so write {@code ${user.home}}. Default:
+ *     {@code mpreg} in WildFly's data folder, {@code mpreg-data} in Open Liberty's output folder.
+ * @param memory {@code mpreg.node.memory}: the heap budget for cached values, waiting messages,
+ *     backlog and replies, as a share ({@code 40%} or {@code 0.4}) or a size. Beyond it, cache and
+ *     backlog shrink, and requests fail with {@code MPREG-1429}. Default: 40%.
  * @param gate the limits of all requests
  * @param router the settings of the router
  * @param rpc the limits of RPC

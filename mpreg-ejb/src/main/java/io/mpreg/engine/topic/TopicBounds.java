@@ -7,8 +7,10 @@ import java.nio.charset.StandardCharsets;
 /**
  * The configured limits of the topics that clients send on, within those of the grammar.
  *
- * @param maxSegments the maximum number of segments
- * @param maxBytes the maximum length in UTF-8
+ * @param maxSegments {@code mpreg.topic.max-segments}: the segment limit of a topic that clients
+ *     send on
+ * @param maxBytes {@code mpreg.topic.max-bytes}: the UTF-8 length limit of a topic that clients
+ *     send on
  */
 public record TopicBounds(int maxSegments, int maxBytes) {
 

@@ -7,13 +7,18 @@ import java.time.Duration;
 /**
  * The thresholds of a circuit breaker.
  *
- * @param failures number of consecutive failures that open the breaker
- * @param ratio failure ratio within a window that opens the breaker, 0 to 1
- * @param volume minimum operations per window for the ratio to apply
- * @param window length of a window
- * @param delay time from opening until the first probes
- * @param probes maximum probes in flight
- * @param successes number of consecutive successful probes that close the breaker
+ * @param failures {@code mpreg.transport.breaker-failures}: the number of consecutive failures of
+ *     the node that opens a breaker
+ * @param ratio {@code mpreg.transport.breaker-ratio}: the share of failures within a window that
+ *     opens a breaker
+ * @param volume {@code mpreg.transport.breaker-volume}: the requests that a window needs for the
+ *     ratio to apply
+ * @param window {@code mpreg.transport.breaker-window}: the length of the window for the ratio
+ * @param delay {@code mpreg.transport.breaker-delay}: how long a breaker stays open before it lets
+ *     probes through
+ * @param probes {@code mpreg.transport.breaker-probes}: the limit of probes in flight
+ * @param successes {@code mpreg.transport.breaker-successes}: the number of consecutive successes
+ *     that closes a breaker
  */
 public record BreakerSettings(
         int failures,

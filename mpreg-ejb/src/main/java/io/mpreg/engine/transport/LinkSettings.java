@@ -7,12 +7,18 @@ import java.time.Duration;
 /**
  * Settings for tracking the health of connections.
  *
- * @param breaker thresholds of each connection's breaker
- * @param remembered number of finished requests to peers that are kept
- * @param expiry time after which an unanswered request counts as failed
- * @param sweep interval between checks for expired requests
- * @param history number of requests that each session keeps
- * @param health whether outcomes count for the health score and the breaker
+ * @param breaker {@code mpreg.transport.breaker}: whether failures open a connection's circuit
+ *     breaker. Otherwise only an operator does. See {@code docs/reference/wire.md#breaker}.
+ * @param remembered {@code mpreg.transport.remembered}: the number of recent calls to clients'
+ *     functions that {@code transport.health.invocationMeanMs} averages
+ * @param expiry {@code mpreg.transport.expiry}: the time after which an unanswered call to a
+ *     client's function counts as failed
+ * @param sweep {@code mpreg.transport.sweep}: the interval of checks for calls beyond {@code
+ *     expiry}
+ * @param history {@code mpreg.transport.request-history}: the requests that each connection keeps
+ *     for {@code transport.requests}
+ * @param health {@code mpreg.transport.health}: whether outcomes count for the health score and the
+ *     breaker
  */
 public record LinkSettings(
         BreakerSettings breaker,

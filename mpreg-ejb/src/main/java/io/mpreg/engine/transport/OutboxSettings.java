@@ -3,9 +3,12 @@ package io.mpreg.engine.transport;
 /**
  * The capacity of an outbox.
  *
- * @param maxMessages maximum number of waiting messages
- * @param maxBytes maximum number of waiting bytes
- * @param batchBytes size up to which small messages share a frame
+ * @param maxMessages {@code mpreg.transport.outbox-messages}: the message limit of a connection's
+ *     send buffer
+ * @param maxBytes {@code mpreg.transport.outbox-bytes}: the size limit of a connection's send
+ *     buffer
+ * @param batchBytes {@code mpreg.transport.batch}: the size up to which small messages share a
+ *     frame
  */
 public record OutboxSettings(int maxMessages, long maxBytes, int batchBytes) {
 

@@ -9,13 +9,17 @@ import java.util.Optional;
 /**
  * The settings with which a node finds and reaches the others.
  *
- * @param url the URL at which the others reach this node
- * @param seeds URLs of other nodes
- * @param dns a URL whose host name has an address for each node
- * @param dataSource the JNDI name of the database with the table of members
- * @param failureTimeout the silence after which a member is excluded
+ * @param url {@code mpreg.cluster.url}: the URL at which other nodes reach this one. Every member
+ *     needs it.
+ * @param seeds {@code mpreg.cluster.seeds}: the URLs of other nodes
+ * @param dns {@code mpreg.cluster.dns}: a URL whose host name has an address for each node
+ * @param dataSource {@code mpreg.cluster.data-source}: the JNDI name of the database with the table
+ *     of members
+ * @param failureTimeout {@code mpreg.cluster.failure-timeout}: the time after which a silent member
+ *     is excluded. It must be the same on all nodes.
  * @param proof the proof of membership
- * @param redialDelay the time for which a node that has said goodbye is not dialled
+ * @param redialDelay {@code mpreg.cluster.redial-delay}: the pause before reconnecting to a node
+ *     after its orderly stop
  */
 public record FabricSettings(
         Optional<URI> url,

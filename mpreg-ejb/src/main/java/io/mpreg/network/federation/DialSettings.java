@@ -9,9 +9,12 @@ import java.util.Optional;
  *
  * @param login the default login
  * @param logins the login for each configured cluster
- * @param keyStore the key and certificate that the gateway shows to {@code wss} servers
- * @param trustStore the authorities of {@code wss} servers; empty for those of the JVM
- * @param storePasswordFile the password of both stores
+ * @param keyStore {@code mpreg.federation.key-store}: the client certificate and its key, as PKCS12
+ *     or JKS
+ * @param trustStore {@code mpreg.federation.trust-store}: the certificate authorities of {@code
+ *     wss} servers. Default: the JVM's.
+ * @param storePasswordFile {@code mpreg.federation.store-password-file}: the file with the password
+ *     of key store and trust store
  */
 public record DialSettings(
         Login login,
@@ -32,9 +35,12 @@ public record DialSettings(
      * A password, a token or neither.
      *
      * @param keys the prefix of the files' configuration keys, for messages
-     * @param user the user to whom the password belongs
-     * @param passwordFile the file with the password
-     * @param tokenFile the file with a bearer token
+     * @param user {@code mpreg.federation.user}: the user as which this cluster logs in with a
+     *     password. Default: this cluster's name.
+     * @param passwordFile {@code mpreg.federation.password-file}: the file with the login password,
+     *     read at each connection attempt
+     * @param tokenFile {@code mpreg.federation.token-file}: the file with a bearer token instead of
+     *     a password, read at each connection attempt
      */
     public record Login(
             String keys, String user, Optional<Path> passwordFile, Optional<Path> tokenFile) {}

@@ -38,13 +38,37 @@ public record ApplicationSettings(
         TransactionSettings transactions,
         IdentitySettings identity) {
 
+    /**
+     * The {@code ws://}, {@code wss://}, {@code tcp://} or {@code tls://} addresses of nodes, tried
+     * in turn. Default: the node in this JVM.
+     */
     public static final String URL = "mpreg.client.url";
+
+    /** The user name for the login. */
     static final String USER = "mpreg.client.user";
+
+    /** The file with the user's password. */
     static final String PASSWORD_FILE = "mpreg.client.password-file";
+
+    /** The file with a bearer token, instead of user and password. */
     static final String TOKEN_FILE = "mpreg.client.token-file";
+
+    /** The timeout of a request over a connection. */
     static final String TIMEOUT = "mpreg.client.timeout";
+
+    /** The time that an operation waits for a node. */
     public static final String PATIENCE = "mpreg.client.patience";
+
+    /**
+     * The time that a running {@code @MpregConsumer} method keeps its delivery. See {@code
+     * docs/how-to/queues.md#slow-methods}.
+     */
     public static final String MAX_RUN_TIME = "mpreg.client.max-run-time";
+
+    /**
+     * The names of {@code @MpregSchedule} methods that the application neither declares nor runs,
+     * or {@code all}.
+     */
     public static final String SCHEDULES_OFF = "mpreg.client.schedules-off";
 
     /** All configuration keys of a client. */

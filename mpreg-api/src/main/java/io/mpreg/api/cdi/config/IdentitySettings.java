@@ -15,10 +15,19 @@ import java.util.function.Function;
  * @param actsAsCaller whether a thread that has a caller acts as that caller instead
  */
 public record IdentitySettings(Identity own, boolean actsAsCaller) {
+
+    /** The user as whom an application in the node's server acts. It excludes {@code url}. */
     static final String USER = "mpreg.client.identity";
+
+    /** The roles of the user in {@code identity}. */
     static final String ROLES = "mpreg.client.roles";
+
+    /** With {@code caller}, beans act as their caller. That excludes {@code url}. */
     static final String ACT_AS = "mpreg.client.act-as";
+
     static final List<String> KEYS = List.of(USER, ROLES, ACT_AS);
+
+    private static final String DEFAULT_ACT_AS = "application";
 
     /** The default: the application has no user. */
     public static final IdentitySettings NONE = new IdentitySettings(Identity.NONE, false);
@@ -39,7 +48,7 @@ public record IdentitySettings(Identity own, boolean actsAsCaller) {
         if (roles.stream().anyMatch(IdentitySettings::hidesNodeRole)) {
             problems.add(ROLES + " has roles without a comma between them");
         }
-        String actAs = text.apply(ACT_AS).orElse("application");
+        String actAs = text.apply(ACT_AS).orElse(DEFAULT_ACT_AS);
         boolean caller = actAs.equalsIgnoreCase("caller");
         if (!caller && !actAs.equalsIgnoreCase("application")) {
             problems.add(ACT_AS + " is '" + actAs + "', should be application or caller");

@@ -24,9 +24,19 @@ import org.jspecify.annotations.Nullable;
 /** Builds the TLS context of a client from its configured trust store and key store. */
 final class KeyStores {
 
+    /**
+     * The trusted server certificates, as PKCS12 or JKS. A store without a readable certificate is
+     * refused. Default: the JVM's.
+     */
     static final String TRUST_STORE = "mpreg.client.trust-store";
+
+    /** The file with the trust store's password, needed only for encrypted certificates. */
     static final String TRUST_STORE_PASSWORD = "mpreg.client.trust-store-password-file";
+
+    /** The client's own certificate and key. */
     static final String KEY_STORE = "mpreg.client.key-store";
+
+    /** The file with the key store's password. */
     static final String KEY_STORE_PASSWORD = "mpreg.client.key-store-password-file";
 
     private final Function<String, Optional<String>> source;

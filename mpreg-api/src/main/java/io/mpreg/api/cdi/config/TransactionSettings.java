@@ -19,15 +19,29 @@ public record TransactionSettings(
         Duration takeover,
         Duration retention) {
 
+    /**
+     * With {@code JOIN}, operations take effect when the caller's JTA transaction commits, and
+     * consumers run in one. With {@code IGNORE}, they take effect at once. See {@code
+     * docs/how-to/transactions.md}. Default: {@code IGNORE}, with one warning.
+     */
     public static final String MODE = "mpreg.client.transactions";
+
+    /** The JNDI name of the data source for outbox and inbox. It needs {@code transactions}. */
     public static final String OUTBOX = "mpreg.client.outbox";
+
+    /** The age at which a server relays another server's outbox rows. */
     static final String TAKEOVER = "mpreg.client.outbox-takeover";
+
+    /** The time that the inbox remembers a processed message. */
     static final String RETENTION = "mpreg.client.inbox-retention";
+
+    private static final Duration DEFAULT_TAKEOVER = Duration.ofMinutes(1);
+    private static final Duration DEFAULT_RETENTION = Duration.ofDays(7);
 
     /** The settings of an application that sets no key. */
     public static final TransactionSettings DEFAULTS =
             new TransactionSettings(
-                    Optional.empty(), Optional.empty(), Duration.ofMinutes(1), Duration.ofDays(7));
+                    Optional.empty(), Optional.empty(), DEFAULT_TAKEOVER, DEFAULT_RETENTION);
 
     static final List<String> KEYS = List.of(MODE, OUTBOX, TAKEOVER, RETENTION);
 }

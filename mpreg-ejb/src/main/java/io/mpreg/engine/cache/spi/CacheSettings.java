@@ -18,19 +18,28 @@ import java.util.TreeMap;
 /**
  * The limits and defaults of a node's cache.
  *
- * @param maxRegions the limit of regions
- * @param maxEntries the default capacity of a region in entries
- * @param maxBytes the default capacity of a region in bytes of values
- * @param timeToLive the default time to live
- * @param loadTimeout the longest wait for another caller's load of the same key
- * @param events the events published on {@code mpreg.cache.events}
- * @param rules event filters for particular regions; the first match applies
- * @param triggers the invalidations that messages trigger
+ * @param maxRegions {@code mpreg.cache.max-regions}: the limit of regions per node
+ * @param maxEntries {@code mpreg.cache.max-entries}: the default entry limit of a region
+ * @param maxBytes {@code mpreg.cache.max-bytes}: the default size limit of a region's values
+ * @param timeToLive {@code mpreg.cache.ttl}: the default time to live of an entry, or 0 for no
+ *     limit
+ * @param loadTimeout {@code mpreg.cache.load-timeout}: how long a caller waits for another caller's
+ *     load of the same key
+ * @param events {@code mpreg.cache.events}: the events published on {@code mpreg.cache.events}.
+ *     {@code HIT} and {@code MISS} can be added, and {@code none} turns all off.
+ * @param rules {@code mpreg.cache.event-rules}: other events for particular regions. See {@code
+ *     docs/reference/configuration.md#cache-rules}.
+ * @param triggers {@code mpreg.cache.invalidate-on}: the invalidations that messages trigger. See
+ *     {@code docs/reference/configuration.md#cache-rules}.
  * @param coordination the settings for peers and periodic work
- * @param mode the default mode of a region
- * @param policy the default eviction policy
- * @param conflict the default rule for concurrent writes
- * @param regions the regions that the node creates at its start, by name
+ * @param mode {@code mpreg.cache.mode}: the default mode of a region. See {@code
+ *     docs/how-to/cache.md#in-a-cluster}.
+ * @param policy {@code mpreg.cache.policy}: the default eviction policy. See {@code
+ *     docs/how-to/cache.md#limits}.
+ * @param conflict {@code mpreg.cache.conflict}: the default rule for concurrent writes. {@code
+ *     VECTOR_CLOCK} uses {@code mpreg.cache.resolver}.
+ * @param regions {@code mpreg.cache.regions}: the regions that the node creates when it starts. See
+ *     {@code docs/reference/configuration.md#cache-rules}.
  */
 public record CacheSettings(
         int maxRegions,

@@ -9,14 +9,21 @@ import java.util.Optional;
 /**
  * Settings for coordination with peers and for periodic work.
  *
- * @param resolver the conflict rule for VECTOR_CLOCK regions
- * @param maxTombstones the limit of tombstones in a replicated region
- * @param tombstoneTime the lifetime of a tombstone
- * @param gossipInterval the interval between digests, and between maintenance ticks
- * @param analyticsInterval the interval between metric publications
- * @param checkTimeout the longest wait for a peer's reply
- * @param quorumTime the time after the loss of a node from which a minority serves atomic
- *     operations in regions that leave this open; empty for never
+ * @param resolver {@code mpreg.cache.resolver}: which concurrent write wins in a {@code
+ *     VECTOR_CLOCK} region. It must be the same on all nodes.
+ * @param maxTombstones {@code mpreg.cache.max-tombstones}: the limit of tombstones (remembered keys
+ *     without an entry) per replicated region
+ * @param tombstoneTime {@code mpreg.cache.tombstone-time}: the lifetime of a tombstone
+ * @param gossipInterval {@code mpreg.cache.gossip-interval}: how often regions remove expired
+ *     entries, compare digests with other nodes and check for due analytics
+ * @param analyticsInterval {@code mpreg.cache.analytics-interval}: how often figures go to
+ *     subscribers of {@code mpreg.cache.analytics}
+ * @param checkTimeout {@code mpreg.cache.check-timeout}: how long a check or {@code warmFromPeers}
+ *     waits for another node. A step of an atomic operation waits twice as long.
+ * @param quorumTime {@code mpreg.cache.quorum-time}: how long after a start or the loss of a node a
+ *     minority begins to serve atomic operations in {@code AUTO} regions. With 0, both sides of a
+ *     partition serve. If unset, the only minority that serves is one node of two. See {@code
+ *     docs/how-to/cache.md#atomic-operations}.
  */
 public record CoordinationSettings(
         ConflictResolver resolver,

@@ -5,12 +5,17 @@ import java.time.Duration;
 /**
  * The settings of gossip and links.
  *
- * @param gossipInterval the time between two rounds of gossip
- * @param gossipFanOut the number of members that get a digest in each round
- * @param antiEntropyInterval the time between two explicit comparisons of versions with one member
- * @param laneBytes the bytes that may wait in one lane to one member
- * @param maxInterests the number of patterns that a node announces exactly
- * @param withoutMajority the policy of a node that reaches no majority of the registry's voters
+ * @param gossipInterval {@code mpreg.cluster.gossip-interval}: the interval of gossip rounds
+ * @param gossipFanOut {@code mpreg.cluster.gossip-fan-out}: the members that get a digest in each
+ *     round
+ * @param antiEntropyInterval {@code mpreg.cluster.anti-entropy-interval}: the interval of full
+ *     comparisons with one member
+ * @param laneBytes {@code mpreg.cluster.lane-bytes}: the send buffer per member and class of
+ *     traffic
+ * @param maxInterests {@code mpreg.cluster.max-interests}: the patterns that a node announces
+ *     exactly. Beyond that, it announces broader ones.
+ * @param withoutMajority {@code mpreg.cluster.without-majority}: what a node does while the
+ *     registry has no majority
  */
 public record ClusterSettings(
         Duration gossipInterval,

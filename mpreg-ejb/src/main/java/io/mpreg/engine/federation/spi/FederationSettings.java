@@ -10,15 +10,21 @@ import java.util.Map;
  * The settings of federation. All nodes of a cluster have the same, except for {@code gateway}. The
  * hop limit and the timeout are settings of the router.
  *
- * @param mode the clusters from which links are accepted
- * @param gateway whether this node may hold the links
+ * @param mode {@code mpreg.federation.mode}: the accepted clusters: none, those with a link key, or
+ *     ({@code PERMISSIVE}) any, with a warning. Default: {@code EXPLICIT_BRIDGING} with a link,
+ *     else {@code STRICT_ISOLATION}.
+ * @param gateway {@code mpreg.federation.gateway}: whether this node may hold the links
  * @param links the terms of the configured links, by cluster
  * @param others the terms of the other links in the mode PERMISSIVE
- * @param rules the configured rules
- * @param heartbeat the interval of heartbeats and of dialling
- * @param silence the time without a frame after which a link is closed
- * @param queueDepth the capacity of a link queue, in messages
- * @param bufferBytes the bytes that may wait in memory for one link
+ * @param rules {@code mpreg.federation.rule.<name>}: a forwarding rule. See {@code
+ *     docs/how-to/federation.md#rules}.
+ * @param heartbeat {@code mpreg.federation.heartbeat}: the interval of heartbeats, which also paces
+ *     connection attempts
+ * @param silence {@code mpreg.federation.failure-timeout}: the time after which a silent link is
+ *     closed. The minimum is three heartbeats.
+ * @param queueDepth {@code mpreg.federation.queue-depth}: the message limit of a link queue or
+ *     holding queue. See {@code docs/how-to/federation.md#full-and-absent-queues}.
+ * @param bufferBytes {@code mpreg.federation.buffer-bytes}: the send buffer of a link
  */
 public record FederationSettings(
         FederationMode mode,

@@ -10,13 +10,18 @@ import java.util.stream.Collectors;
 /**
  * The terms of the link to one cluster.
  *
- * @param urls the endpoints of its gateways; empty if only the other side dials
- * @param principal the user as which it must authenticate; empty for the user with the cluster's
- *     name
- * @param allowed the only names that may come in, of any kind; all if there is no pattern
- * @param blocked the names that cross in neither direction, however their marks are encoded
- * @param ratePerMinute the messages that may come in; 0 for no limit
- * @param weight the cluster's weight in a quorum
+ * @param urls {@code mpreg.federation.link.<cluster>}: the URLs of that cluster's gateways, or
+ *     {@code incoming} if only that cluster connects
+ * @param principal {@code mpreg.federation.link.<cluster>.principal}: the user as which that
+ *     cluster must log in here. Default: its name.
+ * @param allowed {@code mpreg.federation.allow}: the only names that may come in: {@code none}, or
+ *     patterns, optionally after {@code topics=}, {@code functions=}, {@code queues=} or {@code
+ *     regions=}. Default: all.
+ * @param blocked {@code mpreg.federation.block}: the names that cross in neither direction, however
+ *     their accents are encoded, in the form of {@code allow}
+ * @param ratePerMinute {@code mpreg.federation.rate-per-minute}: the limit of incoming messages per
+ *     link, or 0 for none
+ * @param weight {@code mpreg.federation.link.<cluster>.weight}: that cluster's weight in a quorum
  */
 public record NeighbourSettings(
         List<URI> urls,

@@ -8,8 +8,9 @@ import java.time.Duration;
 /**
  * The sizes and limits of a journal.
  *
- * @param segmentBytes the size of a new segment; see {@link #maxRecordBytes}
- * @param maxBytes the maximum size of all segments; 0 for no limit
+ * @param segmentBytes {@code mpreg.journal.segment-size}: the size of a new journal file
+ * @param maxBytes {@code mpreg.journal.max-bytes}: the size limit of all journal files, or 0 for
+ *     none
  * @param spareSegments the maximum number of prepared segments, at least 3; two are a reserve for
  *     releases and moves on a full disk
  * @param bufferBytes the size of a write buffer

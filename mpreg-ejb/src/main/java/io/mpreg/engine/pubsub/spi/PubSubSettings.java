@@ -10,22 +10,38 @@ import java.time.Duration;
 /**
  * The limits of pub/sub.
  *
- * @param maxSubscriptions the maximum number of subscriptions on a node
- * @param maxPatterns the maximum number of patterns of a subscription
- * @param buffer the capacity of a subscriber's buffer in messages
- * @param bufferBytes the approximate capacity of a subscriber's buffer in bytes
- * @param blockTime the time a publisher waits for a subscriber with the policy BLOCK
- * @param backlogTime the time that messages are retained for replay
- * @param backlogMessages the messages retained per topic; 0 for none
- * @param backlogBytes the approximate size limit of the backlog
- * @param durableMessages the capacity in messages of a durable name without a listener
- * @param durableBytes the approximate capacity of such a name in bytes
- * @param durableTime the time a durable name lasts without a listener
- * @param durability the durability of persistent names; {@link Durability#MEMORY} disables them
- * @param dropLedger the number of recent drops that are remembered
- * @param quietTime the time that ending a subscription waits for a running listener
- * @param dedupeWindow the time that the id of an EXACTLY_ONCE publication is remembered
- * @param onSlow the policy of subscriptions that choose none
+ * @param maxSubscriptions {@code mpreg.pubsub.max-subscriptions}: the limit of subscriptions per
+ *     node, including all persistent names of the cluster
+ * @param maxPatterns {@code mpreg.pubsub.max-patterns}: the limit of patterns per subscription
+ * @param buffer {@code mpreg.pubsub.buffer}: the messages that may wait for a subscriber before its
+ *     slow-consumer policy applies
+ * @param bufferBytes {@code mpreg.pubsub.buffer-bytes}: the approximate size limit of a
+ *     subscriber's buffer
+ * @param blockTime {@code mpreg.pubsub.block-time}: how long a publisher waits for a subscriber
+ *     with the policy {@code BLOCK}
+ * @param backlogTime {@code mpreg.pubsub.backlog-time}: how long messages are kept for replay
+ * @param backlogMessages {@code mpreg.pubsub.backlog-messages}: the messages kept for replay per
+ *     topic
+ * @param backlogBytes {@code mpreg.pubsub.backlog-bytes}: the size limit of all messages kept for
+ *     replay
+ * @param durableMessages {@code mpreg.pubsub.durable-messages}: the messages kept for a durable
+ *     name without a listener. For a persistent name it always limits the unfinished guaranteed
+ *     messages.
+ * @param durableBytes {@code mpreg.pubsub.durable-bytes}: the approximate size limit of a durable
+ *     name's messages
+ * @param durableTime {@code mpreg.pubsub.durable-time}: how long a durable name lasts without a
+ *     listener
+ * @param durability {@code mpreg.pubsub.durability}: how a persistent name stores messages without
+ *     a guarantee. With {@code MEMORY}, the node refuses persistent names.
+ * @param dropLedger {@code mpreg.pubsub.drop-ledger}: the recent drops that are remembered
+ *     individually
+ * @param quietTime {@code mpreg.pubsub.quiet-time}: how long closing a subscription waits for its
+ *     listener
+ * @param dedupeWindow {@code mpreg.pubsub.dedupe-window}: how long the id of an {@code
+ *     EXACTLY_ONCE} publication is remembered. Beyond 100000 ids or a quarter of {@code
+ *     mpreg.node.memory}, the oldest are evicted.
+ * @param onSlow {@code mpreg.pubsub.on-slow}: the default slow-consumer policy, also for annotated
+ *     methods. {@code DISCONNECT} stops such a method until its application restarts.
  */
 public record PubSubSettings(
         int maxSubscriptions,

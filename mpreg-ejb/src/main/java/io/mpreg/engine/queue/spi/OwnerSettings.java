@@ -8,10 +8,13 @@ import java.util.List;
 /**
  * The settings for queues whose owner is another node, or is about to be.
  *
- * @param park the names of the queues whose messages wait at the sender's node while they have no
- *     owner
- * @param ownerWait the time for which a request waits for an election or an answer
- * @param handOverTime the time that a stopping node spends on moving its queues; zero if they stay
+ * @param park {@code mpreg.queue.park}: whether sends wait on this node's disk while their queue
+ *     has no owner: {@code true}, {@code false}, or queue patterns such as {@code orders.#, audit}.
+ *     See {@code docs/how-to/queues.md#in-a-cluster}. Default: false.
+ * @param ownerWait {@code mpreg.queue.owner-wait}: how long a request waits for the election of a
+ *     queue's leader. For a moving queue, {@code hand-over-time} is added.
+ * @param handOverTime {@code mpreg.queue.hand-over-time}: the time that a stopping node has to move
+ *     its queues. With 0 they wait for its return.
  */
 public record OwnerSettings(List<TopicPattern> park, Duration ownerWait, Duration handOverTime) {
     /** The settings of a node without configuration. */

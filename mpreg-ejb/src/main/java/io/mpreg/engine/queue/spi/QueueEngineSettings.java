@@ -21,21 +21,31 @@ import java.util.Optional;
  * The limits and defaults of queues.
  *
  * @param queue the defaults for a new queue
- * @param maxBackoff the longest pause before a redelivery
- * @param maxBytes the approximate byte limit of one queue
- * @param maxQueues the limit of queues on a node
- * @param autoCreate true if a send creates a missing queue
- * @param prefetch the default limit of unsettled deliveries per consumer
- * @param maxFanOut the limit of queues for one topic-routed send
- * @param noMatch the action for a topic-routed send that matches no binding
- * @param cacheBytes the approximate size of the content cache of all queues
- * @param maxDeadLetters the limit of dead letters per queue; the oldest go first
- * @param groupTime the time after which a group without consumers is removed, unless it is the last
- * @param quietTime the time for which a closing consumer or node waits for a running listener
+ * @param maxBackoff {@code mpreg.queue.max-backoff}: the longest pause before a redelivery
+ * @param maxBytes {@code mpreg.queue.max-bytes}: the approximate size limit of a queue
+ * @param maxQueues {@code mpreg.queue.max-queues}: the limit of queues per node, not counting
+ *     persistent names
+ * @param autoCreate {@code mpreg.queue.auto-create}: whether a send creates a missing queue
+ * @param prefetch {@code mpreg.queue.prefetch}: the default limit of unsettled deliveries per
+ *     consumer. At most 65535 take effect.
+ * @param maxFanOut {@code mpreg.queue.max-fan-out}: the limit of queues per topic-routed send
+ * @param noMatch {@code mpreg.queue.no-match}: the action for a topic-routed send that reaches no
+ *     queue
+ * @param cacheBytes {@code mpreg.queue.memory}: the heap for the messages of all queues, plus a
+ *     quarter for read-ahead. Other messages are read from disk on delivery.
+ * @param maxDeadLetters {@code mpreg.queue.max-dead-letters}: the limit of dead letters per queue.
+ *     The oldest go first.
+ * @param groupTime {@code mpreg.queue.group-time}: how long a group without consumers is kept,
+ *     unless it is the last. A due {@code BROADCAST} or {@code QUORUM} message waits as long for an
+ *     absent receiver.
+ * @param quietTime {@code mpreg.queue.quiet-time}: how long a closing consumer or node waits for a
+ *     running listener
  * @param replication the settings of replicated queues
  * @param owners the settings for queues on other nodes
  * @param sends the options of a send that names none
- * @param bindings the bindings that the node makes whenever it starts
+ * @param bindings {@code mpreg.queue.bindings}: the bindings made at each start, comma-separated:
+ *     {@code <queue> <topic pattern> [priority=n] [weight=n] [guarantee=EXACTLY_ONCE] [all=true]
+ *     [enabled=false] [selector=(condition)]}. See {@code docs/how-to/queues.md#declare-bindings}.
  * @param defined the queues of the node's definitions file, by name
  */
 public record QueueEngineSettings(
@@ -137,7 +147,13 @@ public record QueueEngineSettings(
                 spec.unusedTimeout());
     }
 
-    /** The options of a send that names none. */
+    /**
+     * The options of a send that names none.
+     *
+     * @param guarantee {@code mpreg.queue.guarantee}: the guarantee of a send if neither sender nor
+     *     binding names one
+     * @param strategy {@code mpreg.queue.strategy}: the default strategy of a topic-routed send
+     */
     public record SendDefaults(Guarantee guarantee, SendStrategy strategy) {
         /** The defaults of a node without configuration. */
         public static final SendDefaults PRESET =

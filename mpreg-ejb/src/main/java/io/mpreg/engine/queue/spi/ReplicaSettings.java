@@ -10,8 +10,13 @@ import java.util.OptionalInt;
 /**
  * The settings of replicated queues.
  *
- * @param defaults the replicas of new queues; the first matching rule counts
- * @param replaceAfter the silence after which a replica moves to another node; zero for never
+ * @param defaults {@code mpreg.queue.replicas}: the nodes that store a new durable queue,
+ *     persistent name or federation queue: 1, 3, 5 or 7, or rules such as {@code scratch.#=1,
+ *     orders.#=3}. The first match applies. See {@code docs/how-to/replication.md}. Default: 1, but
+ *     3 for an {@code @MpregSchedule} queue while three nodes run.
+ * @param replaceAfter {@code mpreg.queue.replace-after}: the time after which a silent node's
+ *     replicas move to other nodes, and its unreplicated queues start empty elsewhere. 0 means
+ *     never.
  */
 public record ReplicaSettings(List<Rule> defaults, Duration replaceAfter) {
     /** The settings of a node without configuration. */

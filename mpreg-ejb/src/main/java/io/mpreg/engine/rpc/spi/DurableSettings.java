@@ -8,11 +8,15 @@ import java.time.Duration;
 /**
  * The limits of durable requests.
  *
- * @param maxCalls the maximum number of waiting and running requests
- * @param maxResults the maximum number of stored results
- * @param parallel the maximum number of requests that make calls
- * @param lifetime the period during which a call without a provider is repeated; at most 14 days
- * @param resultTime the retention time of a result
+ * @param maxCalls {@code mpreg.rpc.durable-calls}: the limit of waiting and running submitted
+ *     requests. See {@code docs/how-to/workflows.md}.
+ * @param maxResults {@code mpreg.rpc.durable-results}: the limit of stored workflow results. The
+ *     oldest go first.
+ * @param parallel {@code mpreg.rpc.durable-parallel}: the limit of workflows that make calls at
+ *     once, not counting waiting ones
+ * @param lifetime {@code mpreg.rpc.durable-time}: how long a workflow's command waits for a
+ *     provider
+ * @param resultTime {@code mpreg.rpc.durable-result-time}: how long a workflow's result is kept
  */
 public record DurableSettings(
         int maxCalls, int maxResults, int parallel, Duration lifetime, Duration resultTime) {

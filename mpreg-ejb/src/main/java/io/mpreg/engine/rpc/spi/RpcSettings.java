@@ -9,21 +9,25 @@ import java.time.Duration;
 /**
  * The limits and timeouts of RPC.
  *
- * @param maxParallel the maximum number of running commands per request
- * @param maxCommands the maximum number of commands per request
- * @param maxRequests the maximum number of open requests
- * @param requestTimeout the default timeout of a request
- * @param commandTimeout the default timeout of a command
- * @param maxAttempts the maximum number of providers tried per command
- * @param concurrency the default limit of running invocations per provider
- * @param maxWaiting the maximum number of waiting invocations per provider
- * @param keyWindow the maximum number of idempotency keys per provider
- * @param keyTime the retention time of an idempotency key
- * @param progressInterval the interval at which a silent command's progress is repeated
- * @param maxEventWaits the maximum number of awaited events
- * @param eventTimeout the default timeout of an awaited event
+ * @param maxParallel {@code mpreg.rpc.max-parallel}: the limit of running commands per request
+ * @param maxCommands {@code mpreg.rpc.max-commands}: the limit of commands per request
+ * @param maxRequests {@code mpreg.rpc.max-requests}: the limit of open requests
+ * @param requestTimeout {@code mpreg.rpc.request-timeout}: the default timeout of a request
+ * @param commandTimeout {@code mpreg.rpc.command-timeout}: the default timeout of a command
+ * @param maxAttempts {@code mpreg.rpc.max-attempts}: the limit of providers tried per command
+ * @param concurrency {@code mpreg.rpc.concurrency}: the default limit of running invocations per
+ *     provider
+ * @param maxWaiting {@code mpreg.rpc.max-waiting}: the limit of waiting invocations per provider
+ * @param keyWindow {@code mpreg.rpc.key-window}: the idempotency keys that a provider remembers
+ * @param keyTime {@code mpreg.rpc.key-time}: how long an idempotency key is remembered
+ * @param progressInterval {@code mpreg.rpc.progress-interval}: the interval at which a silent
+ *     command's progress is repeated
+ * @param maxEventWaits {@code mpreg.rpc.max-event-waits}: the limit of events that commands wait
+ *     for
+ * @param eventTimeout {@code mpreg.rpc.event-timeout}: the default timeout of an awaited event
  * @param durable the limits of durable requests
- * @param triggerBuffer the maximum number of messages that wait to call one provider
+ * @param triggerBuffer {@code mpreg.rpc.trigger-buffer}: the limit of messages without a guarantee
+ *     that wait to call one provider
  */
 public record RpcSettings(
         int maxParallel,

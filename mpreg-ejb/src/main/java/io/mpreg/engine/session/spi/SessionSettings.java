@@ -10,13 +10,17 @@ import java.time.Duration;
  * @param maxPayload maximum bytes of a payload, as enforced by the gate
  * @param maxFrame maximum bytes of a frame
  * @param maxPatterns maximum patterns per subscription, as enforced by pub/sub
- * @param heartbeat interval between the node's pings
- * @param missedBeats number of unanswered pings that end the session
- * @param openRequests maximum number of open requests
- * @param registrations separate limit for subscriptions, for consumers and for functions
- * @param malformedFrames number of consecutive malformed frames that end the session
- * @param windowBytes approximate outbox bytes per subscription; the excess waits at the
- *     subscription, under its slow-consumer policy
+ * @param heartbeat {@code mpreg.transport.heartbeat}: the interval of the node's pings
+ * @param missedBeats {@code mpreg.transport.missed-beats}: the number of unanswered pings that ends
+ *     a connection
+ * @param openRequests {@code mpreg.transport.open-requests}: the limit of open requests per
+ *     connection
+ * @param registrations {@code mpreg.transport.registrations}: the limit per connection of
+ *     subscriptions, of consumers and of functions. Further ones fail with {@code MPREG-1429}.
+ * @param malformedFrames {@code mpreg.transport.malformed-frames}: the number of consecutive
+ *     malformed frames that closes a connection with 1008
+ * @param windowBytes {@code mpreg.transport.window}: one subscription's share of the send buffer.
+ *     Further messages wait at the subscription, under its slow-consumer policy.
  * @param outbox capacity of the outbox
  * @param links settings for health tracking
  */

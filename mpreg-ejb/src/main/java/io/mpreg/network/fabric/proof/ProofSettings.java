@@ -8,11 +8,16 @@ import java.util.Set;
 /**
  * The files with which a node proves its membership and checks that of others.
  *
- * @param secretFiles files with a shared secret; the first is shown, all are accepted
- * @param keyStore the node's key and certificate
- * @param trustStore the authorities of members and of {@code wss} servers
- * @param passwordFile the password of both stores
- * @param memberNames the common names of members' certificates; if empty, that of this node's
+ * @param secretFiles {@code mpreg.cluster.secret-file}: the file with the shared secret. With
+ *     several files, the node uses the first and accepts all.
+ * @param keyStore {@code mpreg.cluster.key-store}: the key and certificate that prove membership,
+ *     as PKCS12 or JKS
+ * @param trustStore {@code mpreg.cluster.trust-store}: the certificate authorities of members and
+ *     {@code wss} servers. Default: the JVM's, for {@code wss}.
+ * @param passwordFile {@code mpreg.cluster.store-password-file}: the file with the password of key
+ *     store and trust store
+ * @param memberNames {@code mpreg.cluster.member-names}: the common names of members' certificates.
+ *     Default: this node's.
  */
 public record ProofSettings(
         List<Path> secretFiles,
