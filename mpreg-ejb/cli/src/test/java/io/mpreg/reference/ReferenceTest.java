@@ -1,5 +1,24 @@
 package io.mpreg.reference;
 
+import static io.mpreg.reference.ReferencePage.code;
+import static io.mpreg.reference.ReferencePage.codes;
+import static io.mpreg.reference.ReferencePage.table;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.sun.source.tree.MethodTree;
+import com.sun.source.tree.Tree;
+import io.mpreg.api.ErrorCode;
+import io.mpreg.api.topic.ControlTopics;
+import io.mpreg.engine.gate.Action;
+import io.mpreg.engine.session.OperationTable;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -11,5 +30,111 @@ class ReferenceTest {
     @Test
     void theKeysAreAsDeclared() throws Exception {
         ReferencePage.of("configuration.md").check(new KeyTables().regions());
+    }
+
+    @Test
+    void theErrorsAreAsDeclared() throws IOException {
+        List<List<String>> rows = new ArrayList<>();
+        for (Javadoc doc : Javadoc.constants(ErrorCode.class)) {
+            String[] parts = doc.text().split(" Remedy: ");
+            assertThat(parts).as("the cause and the 'Remedy:' of " + doc.name()).hasSize(2);
+            rows.add(
+                    List.of(
+                            code(ErrorCode.valueOf(doc.name()).id()) + " " + code(doc.name()),
+                            parts[0],
+                            parts[1]));
+        }
+        rows.sort(Comparator.comparing(row -> row.get(0)));
+        ReferencePage.of("messages.md")
+                .check(Map.of("errors", table(rows.stream(), "code", "usual cause", "remedy")));
+    }
+
+    @Test
+    void theActionsAreAsDeclared() throws IOException {
+        Map<String, Action> actions = OperationTable.ALL.actions();
+        List<List<String>> rows = new ArrayList<>();
+        for (Javadoc doc : Javadoc.constants(Action.class)) {
+            Action action = Action.valueOf(doc.name());
+            Stream<String> operations =
+                    actions.keySet().stream().filter(name -> actions.get(name) == action).sorted();
+            rows.add(List.of(code(action.word()), doc.text(), codes(operations)));
+        }
+        ReferencePage.of("permissions.md")
+                .check(
+                        Map.of(
+                                "actions",
+                                table(rows.stream(), "action", "allows", "protocol operations")));
+    }
+
+    @Test
+    void theEventsAreAsDeclared() throws Exception {
+        Map<String, List<List<String>>> rows = new HashMap<>();
+        for (Javadoc doc : Javadoc.members(ControlTopics.class)) {
+            if (doc.declaration().getKind() == Tree.Kind.VARIABLE) {
+                String topic =
+                        ControlTopics.class
+                                .getField(doc.name())
+                                .get(null)
+                                .toString()
+                                .replaceAll("[%+]", "");
+                assertThat(doc.text()).startsWith(topic + ": ");
+                String subject =
+                        topic.split("\\.")[1].replaceFirst("gossip|monitoring|security", "node");
+                rows.computeIfAbsent(subject, key -> new ArrayList<>())
+                        .add(
+                                List.of(
+                                        code(topic),
+                                        ReferencePage.sentence(
+                                                doc.text().substring(topic.length() + 2))));
+            }
+        }
+        Map<String, String> regions = new HashMap<>();
+        rows.forEach(
+                (subject, topics) ->
+                        regions.put(subject, table(topics.stream(), "topic", "event")));
+        ReferencePage.of("events.md").check(regions);
+    }
+
+    @Test
+    void theAnnotationsAreAsDeclared() throws Exception {
+        ReferencePage page = ReferencePage.of("annotations.md");
+        Map<String, List<List<String>>> rows = new HashMap<>();
+        for (Javadoc doc : Javadoc.inFilesWith("\npublic @interface")) {
+            Class<?> type = Class.forName(doc.owner());
+            if (!type.isMemberClass() && doc.declaration() instanceof MethodTree) {
+                Object fallback = type.getMethod(doc.name()).getDefaultValue();
+                rows.computeIfAbsent("@" + type.getSimpleName(), key -> new ArrayList<>())
+                        .add(List.of(code(doc.name()), memberDefault(fallback), doc.text()));
+            }
+        }
+        assertThat(Files.readString(page.file())).contains(rows.keySet());
+        // A sentence describes an annotation with one member better than a table.
+        rows.values().removeIf(members -> members.size() == 1);
+        Map<String, String> regions = new HashMap<>();
+        rows.forEach(
+                (name, members) ->
+                        regions.put(
+                                name, table(members.stream(), "member", "default", "description")));
+        page.check(regions);
+    }
+
+    private static String memberDefault(Object value) {
+        if (value == null) {
+            return "required";
+        }
+        return codes(
+                value instanceof Object[] items
+                        ? Stream.of(items)
+                        : Stream.of(value).filter(one -> !one.equals("")));
+    }
+
+    @Test
+    void theRoutesAreAsDeclared() throws IOException {
+        ReferencePage.of("rest.md").check(Map.of("routes", PathTable.render()));
+    }
+
+    @Test
+    void theCommandsAreAsDeclared() throws Exception {
+        ReferencePage.of("commands.md").check(CommandTables.regions());
     }
 }

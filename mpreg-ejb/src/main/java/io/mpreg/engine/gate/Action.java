@@ -12,15 +12,15 @@ public enum Action {
     SEND,
     /** Consuming from a queue. */
     CONSUME,
-    /** Reading the messages of a queue without consuming them. */
+    /** Reading a queue without consuming. */
     BROWSE,
-    /** Changing or deleting a queue or region, whoever owns it. */
+    /** Changing anyone's queue, region, lock, counter or schedule. */
     ADMINISTER,
     /** Calling a function. */
     CALL,
     /** Providing a function. */
     REGISTER,
-    /** Cancelling calls of a function, whoever made them. */
+    /** Cancelling anyone's calls of a function. */
     CANCEL,
     /** Reading a region. */
     CACHE_READ,
@@ -32,9 +32,9 @@ public enum Action {
     COUNT,
     /** Creating, changing or running a schedule. */
     SCHEDULE,
-    /** Inspecting the node; the name is that of the protocol operation. */
+    /** Inspecting the node, by operation name. */
     MONITOR,
-    /** Changing connections and routes; the name is that of the protocol operation. */
+    /** Changing connections and routes, by operation name. */
     TRANSPORT;
 
     /** Returns the spelling in rules, errors and metrics. */

@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertAll;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.fail;
 
-import io.mpreg.engine.gate.Action;
 import io.mpreg.engine.session.core.BreakerRule;
 import io.mpreg.engine.session.core.OperationRow;
 import io.mpreg.engine.session.core.Threading;
@@ -16,7 +15,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
@@ -32,7 +30,6 @@ import org.junit.jupiter.api.function.Executable;
 class ProtocolReferenceTest {
 
     private static final Path WIRE = Path.of("..", "docs", "reference", "wire.md");
-    private static final Path PERMISSIONS = WIRE.resolveSibling("permissions.md");
     private static final Pattern CODE = Pattern.compile("`([^`]+)`");
 
     /** Fields that the reference explains once for many operations. */
@@ -86,23 +83,10 @@ class ProtocolReferenceTest {
     }
 
     @Test
-    void eachActionListsItsOperations() {
-        assertAll(
-                Stream.of(Action.values())
-                        .map(
-                                action ->
-                                        lists(
-                                                PERMISSIONS,
-                                                "`" + action.word() + "`",
-                                                row -> row.action().equals(Optional.of(action)))));
-    }
-
-    @Test
     void eachBreakerListsTheOperationsThatPassIt() {
         assertAll(
-                lists(WIRE, "every breaker", row -> row.breaker() == BreakerRule.ALWAYS),
+                lists("every breaker", row -> row.breaker() == BreakerRule.ALWAYS),
                 lists(
-                        WIRE,
                         "a breaker that no operator opened",
                         row -> row.breaker() == BreakerRule.UNLESS_FORCED));
     }
@@ -111,13 +95,11 @@ class ProtocolReferenceTest {
     @SuppressWarnings("ReferenceEquality") // the constants themselves are meant
     void theOperationsThatDoNotBlockAreListed() {
         assertAll(
-                lists(WIRE, "never", row -> row.threading() == Threading.READER),
+                lists("never", row -> row.threading() == Threading.READER),
                 lists(
-                        WIRE,
                         "never, and it does not wait for an earlier request",
                         row -> row.threading().overtakes()),
                 lists(
-                        WIRE,
                         "only for some regions in a cluster, or with a durable name",
                         row ->
                                 row.threading() != Threading.READER
@@ -126,11 +108,11 @@ class ProtocolReferenceTest {
     }
 
     /* Checks the last cell of the first table line that begins with a cell. */
-    private Executable lists(Path page, String firstCell, Predicate<OperationRow> belongs) {
+    private Executable lists(String firstCell, Predicate<OperationRow> belongs) {
         return () -> {
             String start = "| " + firstCell + " |";
             String line =
-                    Files.readAllLines(page).stream()
+                    Files.readAllLines(WIRE).stream()
                             .filter(one -> one.startsWith(start))
                             .findFirst()
                             .orElse(start + " |");
@@ -146,7 +128,7 @@ class ProtocolReferenceTest {
                 fail(
                         "%s needs the line:%n%s `%s` |"
                                 .formatted(
-                                        page.getFileName(),
+                                        WIRE.getFileName(),
                                         line.substring(0, cell),
                                         String.join("`, `", declared)));
             }
