@@ -132,7 +132,10 @@ public final class ControlTopics {
     public static final Two CACHE_COORDINATION =
             new Two("mpreg.cache.coordination.{operation}.{region%}");
 
-    /** <code>mpreg.cache.gossip.{node}</code>: the nodes' own traffic for comparing regions. */
+    /**
+     * <code>mpreg.cache.gossip.{node}</code>: this node sent the digest of its regions to other
+     * nodes.
+     */
     public static final One CACHE_GOSSIP = new One("mpreg.cache.gossip.{node}");
 
     /**

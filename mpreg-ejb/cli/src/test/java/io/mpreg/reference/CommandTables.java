@@ -12,6 +12,7 @@ import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
@@ -80,7 +81,13 @@ final class CommandTables {
     }
 
     private static String usage(OptionSpec option) {
-        return option.longestName() + (option.arity().max() == 0 ? "" : " " + option.paramLabel());
+        return option.longestName()
+                + (option.arity().max() == 0
+                        ? ""
+                        : " "
+                                + option.paramLabel()
+                                        .replaceAll("[<>]", "")
+                                        .toUpperCase(Locale.ROOT));
     }
 
     private static String text(String[] lines) {

@@ -51,7 +51,7 @@ public final class ClusterCommands extends BaseCommand {
 
     @Command(
             description =
-                    "Goes on from the best surviving copies, after a majority is gone for good.")
+                    "Recovers from the best surviving copies after a majority is lost for good.")
     void recover(
             @Option(names = "--dry-run", description = "Only says what may be lost.")
                     boolean dryRun,

@@ -32,7 +32,7 @@ public final class JournalCommands {
                 : run("print", folder, "--limit", limit.toString());
     }
 
-    @Command(description = "Says what a repair would do.")
+    @Command(description = "Shows what a repair would do, and does it with --yes.")
     int repair(
             @Parameters(paramLabel = "FOLDER") String folder,
             @Option(

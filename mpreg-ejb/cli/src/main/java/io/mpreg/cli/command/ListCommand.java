@@ -5,13 +5,14 @@ import io.mpreg.cli.connection.Connector;
 import io.mpreg.cli.terminal.Formats;
 import io.mpreg.cli.terminal.Table;
 import java.util.List;
+import java.util.Locale;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 
 /** The verb {@code ls} of the nouns that have no other. */
-@Command(name = "ls", aliases = "list", description = "Lists them.")
+@Command(name = "ls", aliases = "list")
 public final class ListCommand extends BaseCommand implements Runnable {
     static final Table NODES =
             new Table()
@@ -86,7 +87,11 @@ public final class ListCommand extends BaseCommand implements Runnable {
             Connector connector, String name, String description, Table table) {
         CommandSpec noun = CommandSpec.create().name(name);
         noun.usageMessage().description(description);
-        return new CommandLine(noun).addSubcommand(new ListCommand(connector, name + "s", table));
+        CommandLine list = new CommandLine(new ListCommand(connector, name + "s", table));
+        list.getCommandSpec()
+                .usageMessage()
+                .description("Lists " + description.toLowerCase(Locale.ROOT));
+        return new CommandLine(noun).addSubcommand(list);
     }
 
     @Override

@@ -28,12 +28,14 @@ public final class BranchCommands extends BaseCommand {
         super(connector);
     }
 
-    @Command(aliases = "list", description = "Lists those that wait for their transaction manager.")
+    @Command(
+            aliases = "list",
+            description = "Lists the branches that wait for their transaction manager.")
     void ls(@Mixin ListOptions options) {
         terminal.table(options.list(rest(), "branches", Row.of()), BRANCHES);
     }
 
-    @Command(description = "Commits one by hand, which is a heuristic decision.")
+    @Command(description = "Commits a branch by hand, which is a heuristic decision.")
     void commit(
             @Parameters(paramLabel = "TRANSACTION") String transaction,
             @Mixin Confirmation confirmation) {
@@ -41,7 +43,7 @@ public final class BranchCommands extends BaseCommand {
         send("POST", path("branches", transaction, "commit"), "Committed.");
     }
 
-    @Command(description = "Rolls one back by hand, which is a heuristic decision.")
+    @Command(description = "Rolls a branch back by hand, which is a heuristic decision.")
     void rollback(
             @Parameters(paramLabel = "TRANSACTION") String transaction,
             @Mixin Confirmation confirmation) {

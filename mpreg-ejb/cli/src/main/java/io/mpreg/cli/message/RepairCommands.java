@@ -50,7 +50,7 @@ public final class RepairCommands extends BaseCommand {
         return List.of(new Why(), new Find(), new Remove(), new Release(), new Edit());
     }
 
-    @Command(name = "why", description = "Tells why a queue stands.")
+    @Command(name = "why", description = "Explains why a queue is not delivering.")
     final class Why implements Runnable {
         @Parameters(paramLabel = "QUEUE")
         String queue = "";

@@ -79,7 +79,7 @@ public final class WorkflowCommands extends BaseCommand {
         terminal.result(reply, reply.text("requestId"));
     }
 
-    @Command(description = "Makes the calls now that wait for their next try.")
+    @Command(description = "Runs pending retries now.")
     void retry(@Parameters(paramLabel = "ID") String id) {
         terminal.result(post(id, "retry", Row.of()), "Retrying " + id + ".");
     }
