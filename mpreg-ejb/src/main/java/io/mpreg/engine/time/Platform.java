@@ -9,7 +9,7 @@ import java.util.concurrent.ThreadFactory;
  *
  * @param clock the source of time
  * @param timers run short tasks later
- * @param workers run long tasks, such as listeners and functions; in a server, the managed executor
+ * @param workers run long tasks, such as listeners and functions, on managed threads in a server
  * @param threads creates the few threads that live as long as the node
  */
 public record Platform(Clock clock, Timers timers, Executor workers, ThreadFactory threads) {
