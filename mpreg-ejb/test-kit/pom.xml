@@ -13,7 +13,7 @@
 
   <artifactId>mpreg-test</artifactId>
   <name>MPREG :: Test kit</name>
-  <description>A node in memory, on virtual time, for JUnit 5</description>
+  <description>A node or a cluster in memory, on virtual time, for JUnit 5</description>
 
   <dependencies>
     <dependency>

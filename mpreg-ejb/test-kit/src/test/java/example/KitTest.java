@@ -153,7 +153,15 @@ class KitTest {
     @Test
     void theManualShowsTheTestsThatRun() throws IOException {
         String page = Files.readString(Path.of("../../docs/how-to/test.md")).replaceAll("\\s", "");
-        for (String name : List.of("FirstTest", "BillingTest", "NightlyTest", "UnpaidTest")) {
+        for (String name :
+                List.of(
+                        "FirstTest",
+                        "BillingTest",
+                        "NightlyTest",
+                        "UnpaidTest",
+                        "FailoverTest",
+                        "RejectedOrderTest",
+                        "InvoiceTest")) {
             String source = Files.readString(Path.of("src/test/java/example", name + ".java"));
             assertThat(page).contains(source.substring(source.indexOf('@')).replaceAll("\\s", ""));
         }

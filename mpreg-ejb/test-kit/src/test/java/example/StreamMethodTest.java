@@ -126,6 +126,7 @@ class StreamMethodTest {
             node.advance(Duration.ofSeconds(5));
             assertThat(node.bean(Guest.class).read).isEmpty();
             assertThat(queues.info("theirs").orElseThrow().settings().maxRetries()).isNotEqualTo(1);
+            assertThat(node.takeFailures()).singleElement().asString().contains("is no stream");
         }
     }
 

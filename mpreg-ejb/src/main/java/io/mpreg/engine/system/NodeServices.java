@@ -55,7 +55,7 @@ public record NodeServices(
      * Definitions are small and change seldom, so their journal needs little of the disk and the
      * heap. A segment holds the largest one: a queue with 1000 patterns of 1 KiB.
      */
-    private static final JournalSettings REGISTRY_JOURNAL =
+    public static final JournalSettings REGISTRY_JOURNAL =
             new JournalSettings(
                     1 << 20,
                     0,

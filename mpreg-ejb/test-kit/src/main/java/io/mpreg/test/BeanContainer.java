@@ -6,6 +6,7 @@ import io.mpreg.api.MpregRequestException;
 import io.mpreg.api.cdi.MpregExtension;
 import io.mpreg.api.cdi.config.ApplicationSettings;
 import io.mpreg.api.cdi.node.Application;
+import io.mpreg.api.cdi.node.ApplicationHost;
 import io.mpreg.api.codec.Codecs;
 import io.mpreg.api.spi.MpregNode;
 import io.mpreg.api.spi.NodeRegistry;
@@ -17,14 +18,19 @@ import jakarta.enterprise.inject.spi.InjectionTarget;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.Constructor;
 import java.util.Optional;
+import java.util.concurrent.Executor;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** A Java SE container with MPREG's CDI extension, attached to a test node. */
 final class BeanContainer implements AutoCloseable {
     /** The registry holds one node, so parallel tests with beans take turns. */
     private static final ReentrantLock TURN = new ReentrantLock(true);
+
+    /** The platform of the test whose turn it is; guarded by the turn. */
+    private static @Nullable VirtualPlatform current;
 
     private final MpregNode node;
     private final SeContainer container;
@@ -34,8 +40,31 @@ final class BeanContainer implements AutoCloseable {
         this.container = container;
     }
 
+    /**
+     * The surroundings of the beans.
+     *
+     * @param callbacks the application's own threads
+     * @param clustered whether queues can have replicas
+     */
+    record Hosting(ApplicationHost host, Executor callbacks, boolean clustered) {}
+
+    /** Starts beans whose failures are only logged, as in a server. */
     static BeanContainer start(
             MpregNode node, VirtualPlatform platform, GivenKeys keys, Class<?>... beans) {
+        return start(
+                node,
+                platform,
+                new Hosting(ApplicationHost.SERVER, platform.platform().workers(), false),
+                keys,
+                beans);
+    }
+
+    static BeanContainer start(
+            MpregNode node,
+            VirtualPlatform platform,
+            Hosting hosting,
+            GivenKeys keys,
+            Class<?>... beans) {
         ApplicationSettings settings = ApplicationSettings.read(keys::own);
         ClassLoader loader = Application.contextLoader();
         Supplier<Application> application =
@@ -43,28 +72,31 @@ final class BeanContainer implements AutoCloseable {
                         new Application(
                                 "application",
                                 settings,
-                                platform.clientThreads(),
+                                platform.clientThreads(hosting.callbacks()),
                                 Runnable::run,
                                 Codecs.standard(loader));
-        if (TURN.isHeldByCurrentThread()) {
+        if (TURN.isHeldByCurrentThread() && current != platform) {
             throw MpregException.of(
                     ErrorCode.CONFLICT, "another test node with beans is open; close it first");
         }
         TURN.lock();
+        current = platform;
         try {
             NodeRegistry.publish(node);
-            return new BeanContainer(
-                    node,
+            SeContainerInitializer initializer =
                     SeContainerInitializer.newInstance()
                             .disableDiscovery()
                             .addExtensions(
                                     extension(
                                             application,
-                                            () -> keys.over(Application.configuration())))
-                            .addExtensions(new OneReplica())
+                                            () -> keys.over(Application.configuration()),
+                                            hosting.host()))
                             .addBeanClasses(Placeholder.class)
-                            .addBeanClasses(beans)
-                            .initialize());
+                            .addBeanClasses(beans);
+            if (!hosting.clustered()) {
+                initializer.addExtensions(new OneReplica());
+            }
+            return new BeanContainer(node, initializer.initialize());
         } catch (RuntimeException | Error e) {
             leave(node);
             throw e;
@@ -77,12 +109,14 @@ final class BeanContainer implements AutoCloseable {
     /* The constructor takes an internal type, so it is not part of the API. */
     private static MpregExtension extension(
             Supplier<Application> application,
-            Supplier<Function<String, Optional<String>>> configuration) {
+            Supplier<Function<String, Optional<String>>> configuration,
+            ApplicationHost host) {
         try {
             Constructor<MpregExtension> constructor =
-                    MpregExtension.class.getDeclaredConstructor(Supplier.class, Supplier.class);
+                    MpregExtension.class.getDeclaredConstructor(
+                            Supplier.class, Supplier.class, ApplicationHost.class);
             constructor.setAccessible(true);
-            return constructor.newInstance(application, configuration);
+            return constructor.newInstance(application, configuration, host);
         } catch (ReflectiveOperationException e) {
             throw new LinkageError("mpreg-test and mpreg-api must have the same version", e);
         }
@@ -94,7 +128,7 @@ final class BeanContainer implements AutoCloseable {
             throw MpregRequestException.field(
                     "type",
                     type.getName()
-                            + " is not a bean of this test; name its class in @MpregTest(beans = ...) or in TestNode.start");
+                            + " is not a bean of this test; name its class in @MpregTest(beans = ...), in @MpregClusterTest or in start");
         }
         return found.get();
     }
@@ -122,6 +156,9 @@ final class BeanContainer implements AutoCloseable {
 
     private static void leave(MpregNode node) {
         NodeRegistry.withdraw(node);
+        if (TURN.getHoldCount() == 1) {
+            current = null;
+        }
         TURN.unlock();
     }
 }

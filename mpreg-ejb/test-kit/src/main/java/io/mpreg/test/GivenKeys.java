@@ -12,14 +12,43 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 
 /** The configuration that a test gives. A key that nothing reads is refused. */
 final class GivenKeys {
-    private final Map<String, String> keys = new TreeMap<>(Map.of("mpreg.node.id", "test"));
-    private final Set<String> read = new HashSet<>();
+    private static final String ID = "mpreg.node.id";
+
+    /** The keys of a cluster that need no real network. */
+    private static final Pattern SIMULATED =
+            Pattern.compile(
+                    "mpreg\\.cluster\\.(gossip-.*|anti-entropy-interval|lane-bytes|max-interests|without-majority)");
+
+    private final Map<String, String> given;
+    private final Map<String, String> keys;
+    private final Set<String> read;
+    private final boolean member;
 
     GivenKeys(Map<String, String> given) {
-        keys.putAll(given);
+        this(given, "test", new HashSet<>(), false);
+    }
+
+    private GivenKeys(Map<String, String> given, String id, Set<String> read, boolean member) {
+        this.given = new TreeMap<>(given);
+        this.keys = new TreeMap<>(given);
+        this.read = read;
+        this.member = member;
+        keys.putIfAbsent(ID, id);
+    }
+
+    /** Returns the keys of one node of a cluster. A key that it reads counts as read here. */
+    GivenKeys ofMember(String id) {
+        if (given.containsKey(ID)) {
+            throw MpregConfigException.of(
+                    List.of(
+                            ID
+                                    + " cannot be set: the nodes of a test cluster are a, b, c and so on"));
+        }
+        return new GivenKeys(given, id, read, true);
     }
 
     Optional<String> own(String key) {
@@ -42,7 +71,8 @@ final class GivenKeys {
         for (String key : keys.keySet()) {
             if (key.equals("mpreg.node.data-dir")
                     || key.equals(ApplicationSettings.URL)
-                    || key.startsWith("mpreg.cluster.")) {
+                    || (key.startsWith("mpreg.cluster.")
+                            && !(member && SIMULATED.matcher(key).matches()))) {
                 problems.add(key + " cannot be set: a test node has neither files nor sockets");
             }
         }

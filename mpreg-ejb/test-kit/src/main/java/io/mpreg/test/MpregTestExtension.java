@@ -8,6 +8,7 @@ import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.extension.AfterEachCallback;
 import org.junit.jupiter.api.extension.BeforeEachCallback;
@@ -20,12 +21,17 @@ import org.junit.platform.commons.support.AnnotationSupport;
 /**
  * The JUnit extension that gives each test a fresh {@link TestNode}. It fills the test's
  * {@code @Inject} fields, and parameters whose type is {@link TestNode}, {@link MpregClient} or a
- * bean named in {@link MpregTest}.
+ * bean named in {@link MpregTest}. With {@link MpregClusterTest}, the test gets a {@link
+ * TestCluster} and its client instead.
  */
 public final class MpregTestExtension
         implements BeforeEachCallback, AfterEachCallback, ParameterResolver {
     private static final ExtensionContext.Namespace STORE =
             ExtensionContext.Namespace.create(MpregTestExtension.class);
+    private static final String ASK_A_NODE =
+            "each node has its own beans; take a TestCluster parameter, and call node(\"a\").bean(...) or beans(...)";
+
+    private record Setup(List<Class<?>> beans, List<String> config) {}
 
     @Override
     public void beforeEach(ExtensionContext test) {
@@ -38,6 +44,21 @@ public final class MpregTestExtension
                                                 .isEmpty())
                         .toList();
         Set<Class<?>> beans = beans(test);
+        Optional<MpregClusterTest> cluster = clusterAnnotation(test);
+        if (cluster.isPresent()) {
+            if (!injected.isEmpty()) {
+                throw MpregConfigException.of(
+                        List.of("a cluster test cannot have @Inject fields: " + ASK_A_NODE));
+            }
+            test.getStore(STORE)
+                    .put(
+                            TestCluster.class,
+                            TestCluster.start(
+                                    cluster.get().nodes(),
+                                    configuration(test),
+                                    beans.toArray(Class<?>[]::new)));
+            return;
+        }
         // As a bean, the test class has its injection points validated and its service proxies
         // made.
         injected.forEach(each -> beans.add(each.getClass()));
@@ -52,22 +73,41 @@ public final class MpregTestExtension
         if (node != null) {
             node.close();
         }
+        TestCluster cluster = test.getStore(STORE).remove(TestCluster.class, TestCluster.class);
+        if (cluster != null) {
+            cluster.close();
+        }
     }
 
     @Override
     public boolean supportsParameter(ParameterContext parameter, ExtensionContext test) {
         Class<?> type = parameter.getParameter().getType();
-        return type == TestNode.class || type == MpregClient.class || beans(test).contains(type);
+        return type == TestNode.class
+                || type == TestCluster.class
+                || type == MpregClient.class
+                || beans(test).contains(type);
     }
 
     @Override
     public Object resolveParameter(ParameterContext parameter, ExtensionContext test) {
+        Class<?> type = parameter.getParameter().getType();
+        TestCluster cluster = test.getStore(STORE).get(TestCluster.class, TestCluster.class);
+        if (cluster != null) {
+            if (type != TestCluster.class && type != MpregClient.class) {
+                throw new ParameterResolutionException(
+                        "a cluster test cannot take a " + type.getSimpleName() + ": " + ASK_A_NODE);
+            }
+            return type == TestCluster.class ? cluster : cluster.client();
+        }
         TestNode node = test.getStore(STORE).get(TestNode.class, TestNode.class);
         if (node == null) {
             throw new ParameterResolutionException(
                     "each test has its own node: take it in a @Test, @BeforeEach or @AfterEach method");
         }
-        Class<?> type = parameter.getParameter().getType();
+        if (type == TestCluster.class) {
+            throw new ParameterResolutionException(
+                    "a TestCluster needs @MpregClusterTest on the test or its class");
+        }
         if (type == TestNode.class) {
             return node;
         }
@@ -76,18 +116,18 @@ public final class MpregTestExtension
 
     private static Set<Class<?>> beans(ExtensionContext test) {
         Set<Class<?>> beans = new LinkedHashSet<>();
-        annotations(test).forEach(each -> beans.addAll(List.of(each.beans())));
+        annotations(test).forEach(each -> beans.addAll(each.beans()));
         return beans;
     }
 
     private static Map<String, String> configuration(ExtensionContext test) {
         Map<String, String> keys = new HashMap<>();
-        for (MpregTest annotation : annotations(test)) {
+        for (Setup annotation : annotations(test)) {
             for (String line : annotation.config()) {
                 String[] parts = line.split("=", 2);
                 if (parts.length < 2) {
                     throw MpregConfigException.of(
-                            List.of("@MpregTest has config '" + line + "', should be key=value"));
+                            List.of("the test has config '" + line + "', should be key=value"));
                 }
                 keys.put(parts[0].strip(), parts[1].strip());
             }
@@ -96,10 +136,20 @@ public final class MpregTestExtension
     }
 
     /** Returns the annotations that apply, outermost first. */
-    private static List<MpregTest> annotations(ExtensionContext test) {
-        List<MpregTest> found =
+    private static List<Setup> annotations(ExtensionContext test) {
+        List<Setup> found =
                 test.getParent().map(MpregTestExtension::annotations).orElseGet(ArrayList::new);
-        AnnotationSupport.findAnnotation(test.getElement(), MpregTest.class).ifPresent(found::add);
+        AnnotationSupport.findAnnotation(test.getElement(), MpregTest.class)
+                .ifPresent(
+                        one -> found.add(new Setup(List.of(one.beans()), List.of(one.config()))));
+        AnnotationSupport.findAnnotation(test.getElement(), MpregClusterTest.class)
+                .ifPresent(
+                        one -> found.add(new Setup(List.of(one.beans()), List.of(one.config()))));
         return found;
+    }
+
+    private static Optional<MpregClusterTest> clusterAnnotation(ExtensionContext test) {
+        return AnnotationSupport.findAnnotation(test.getElement(), MpregClusterTest.class)
+                .or(() -> test.getParent().flatMap(MpregTestExtension::clusterAnnotation));
     }
 }

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class ObservedWorkers implements Executor, AutoCloseable {
     private static final Duration PATIENCE = Duration.ofMinutes(1);
-    private static final long POLL_NANOS = 200_000;
+    static final long POLL_NANOS = 200_000;
 
     /** The time after which a thread that waits for a lock or latch counts as blocked. */
     private static final long WAIT_NANOS = 100_000_000;
@@ -223,8 +223,15 @@ final class ObservedWorkers implements Executor, AutoCloseable {
                         .anyMatch(
                                 name ->
                                         name.startsWith("io.mpreg.engine.")
-                                                || name.startsWith("io.mpreg.api."))
+                                                || name.startsWith("io.mpreg.api.")
+                                                || name.startsWith("io.mpreg.concurrent."))
                 && !future.isReleasable();
+    }
+
+    /** Returns whether a thread is still in the wait that had a certain blocker. */
+    static boolean stillWaits(Thread thread, Object blocker) {
+        return !(blocker instanceof ForkJoinPool.ManagedBlocker wait && wait.isReleasable())
+                && LockSupport.getBlocker(thread) == blocker;
     }
 
     /** Interrupts the tasks that wait. */

@@ -2,7 +2,6 @@ package io.mpreg.test;
 
 import io.mpreg.api.MpregClient;
 import io.mpreg.api.MpregConfigException;
-import io.mpreg.api.MpregRequestException;
 import io.mpreg.api.cdi.node.Application;
 import io.mpreg.api.codec.ApplicationCodec;
 import io.mpreg.api.codec.Codecs;
@@ -18,6 +17,7 @@ import io.mpreg.engine.system.NodeStores;
 import java.lang.annotation.Annotation;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -31,6 +31,9 @@ import org.jspecify.annotations.Nullable;
  * that only a timer can end.
  *
  * <p><b>Threads.</b> The thread that starts a node drives and closes it. Its client is thread-safe.
+ *
+ * <p><b>Failure.</b> A failure of a handler fails the test in {@link #close}; see {@link
+ * #takeFailures}.
  */
 public final class TestNode implements AutoCloseable {
     private static final Duration LONGEST_LEASE = Duration.ofHours(24);
@@ -38,7 +41,9 @@ public final class TestNode implements AutoCloseable {
 
     private final VirtualPlatform platform = new VirtualPlatform();
     private final ApplicationCodec codec = Codecs.standard(Application.contextLoader());
+    private final OpenFailures failures = new OpenFailures();
     private final LocalNode node;
+    private final HandlerWatch watch;
     private final MpregClient client;
     private final GivenKeys configuration;
     private @Nullable BeanContainer container;
@@ -46,7 +51,8 @@ public final class TestNode implements AutoCloseable {
     private TestNode(NodeSettings settings, GivenKeys configuration) {
         this.configuration = configuration;
         node = LocalNode.start(settings, platform.platform(), new NodeStores(new MemoryStore()));
-        client = node.client("test", codec);
+        watch = new HandlerWatch(node, failures);
+        client = watch.watched().client("test", codec);
         platform.skipWaitsOf(Thread.currentThread());
     }
 
@@ -74,7 +80,7 @@ public final class TestNode implements AutoCloseable {
             keys.refuseUnread();
             return started;
         } catch (RuntimeException | Error e) {
-            started.close();
+            started.shutDown();
             throw e;
         }
     }
@@ -85,7 +91,13 @@ public final class TestNode implements AutoCloseable {
     }
 
     private BeanContainer deploy(Class<?>... beans) {
-        BeanContainer started = BeanContainer.start(node, platform, configuration, beans);
+        BeanContainer started =
+                BeanContainer.start(
+                        watch.watched(),
+                        platform,
+                        new BeanContainer.Hosting(watch, platform.platform().workers(), false),
+                        configuration,
+                        beans);
         container = started;
         settle();
         return started;
@@ -122,9 +134,7 @@ public final class TestNode implements AutoCloseable {
 
     /** Lets virtual time pass. Timers fire in order, and the node settles after each. */
     public void advance(Duration time) {
-        if (time.isNegative()) {
-            throw MpregRequestException.field("time", "it must not be negative, was " + time);
-        }
+
         platform.advance(time);
     }
 
@@ -149,12 +159,44 @@ public final class TestNode implements AutoCloseable {
 
     /** Returns the virtual time, which starts at the first instant of 2026. */
     public Instant now() {
-        return Instant.ofEpochMilli(platform.platform().clock().millis());
+        return platform.now();
     }
 
-    /** Stops the beans, the node and its threads. */
+    /**
+     * Lets the node settle, and returns the failures of handlers that would fail the test, oldest
+     * first. They no longer fail it.
+     *
+     * <p>These are failed assertions in any handler; other exceptions of consumers, subscribers,
+     * scheduled methods and leaders; messages that a handler cannot decode; and methods that the
+     * node has refused to register. Only an assertion remains after a successful retry, or after
+     * the test has read the message's dead letter.
+     *
+     * @since 0.3
+     */
+    public List<HandlerFailure> takeFailures() {
+        settle();
+        return failures.take();
+    }
+
+    /**
+     * Stops the beans, the node and its threads.
+     *
+     * @throws AssertionError if a handler has failed, and the test has not taken the failure
+     */
     @Override
     public void close() {
+        if (platform.isClosed()) {
+            return;
+        }
+        try {
+            platform.finishWork();
+            failures.check();
+        } finally {
+            shutDown();
+        }
+    }
+
+    private void shutDown() {
         BeanContainer beans = container;
         container = null;
         platform.interruptWorkers();

@@ -3,6 +3,7 @@ package io.mpreg.engine.queue;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.queue.Durability;
 import io.mpreg.api.queue.QueueSettings;
+import io.mpreg.engine.journal.HeapFolder;
 import io.mpreg.engine.journal.stream.StagedLog;
 import io.mpreg.engine.journal.stream.StreamLog;
 import io.mpreg.engine.journal.stream.StreamLogs;

@@ -1,4 +1,4 @@
-package io.mpreg.engine.queue;
+package io.mpreg.engine.journal;
 
 import io.mpreg.engine.journal.disk.DiskFile;
 import io.mpreg.engine.journal.disk.DiskTree;
@@ -9,13 +9,16 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.UnaryOperator;
 
 /**
- * A folder on the heap, which never fails and loses nothing.
+ * A folder on the heap, which never fails. A crash loses the writes that were not forced.
  *
  * <p><b>Threads.</b> Thread-safe, if one thread at a time changes a name.
  */
-final class HeapFolder implements DiskTree {
+public final class HeapFolder implements DiskTree {
+    private static final byte[] ZEROS = new byte[8192];
+
     private final String name;
 
     /**
@@ -23,7 +26,7 @@ final class HeapFolder implements DiskTree {
      */
     private final Map<String, HeapFile> files;
 
-    HeapFolder() {
+    public HeapFolder() {
         this("", new ConcurrentSkipListMap<>());
     }
 
@@ -33,9 +36,18 @@ final class HeapFolder implements DiskTree {
     }
 
     /** Returns an independent copy. */
-    HeapFolder copy() {
+    public HeapFolder copy() {
+        return copy(HeapFile::copy);
+    }
+
+    /** Returns an independent copy without the writes that were not forced. */
+    public HeapFolder afterCrash() {
+        return copy(HeapFile::afterCrash);
+    }
+
+    private HeapFolder copy(UnaryOperator<HeapFile> copier) {
         Map<String, HeapFile> copies = new ConcurrentSkipListMap<>();
-        files.forEach((path, file) -> copies.put(path, file.copy()));
+        files.forEach((path, file) -> copies.put(path, copier.apply(file)));
         return new HeapFolder(name, copies);
     }
 
@@ -74,7 +86,11 @@ final class HeapFolder implements DiskTree {
     }
 
     @Override
-    public HeapFile open(String file) throws IOException {
+    public DiskFile open(String file) throws IOException {
+        return find(file);
+    }
+
+    private HeapFile find(String file) throws IOException {
         HeapFile found = files.get(name + file);
         if (found == null) {
             throw new NoSuchFileException(name() + file);
@@ -89,19 +105,19 @@ final class HeapFolder implements DiskTree {
 
     @Override
     public DiskFile allocate(String file, long bytes) {
-        HeapFile made = new HeapFile(new byte[(int) bytes]);
+        HeapFile made = new HeapFile(new byte[0], (int) bytes);
         files.put(name + file, made);
         return made;
     }
 
     @Override
     public void truncate(String file, long bytes) throws IOException {
-        open(file).truncate((int) bytes);
+        find(file).truncate((int) bytes);
     }
 
     @Override
     public void rename(String from, String to) throws IOException {
-        files.put(name + to, open(from));
+        files.put(name + to, find(from));
         delete(from);
     }
 
@@ -130,7 +146,7 @@ final class HeapFolder implements DiskTree {
 
     @Override
     public void createFolder(String folder) {
-        files.putIfAbsent(name + folder + "/", new HeapFile(new byte[0]));
+        files.putIfAbsent(name + folder + "/", new HeapFile(new byte[0], 0));
     }
 
     @Override
@@ -145,30 +161,46 @@ final class HeapFolder implements DiskTree {
         below(folder + "/").forEach(this::delete);
     }
 
-    /** A file that grows. */
-    static final class HeapFile implements DiskFile {
+    /** A file that grows. The zeros after its last written byte take no memory. */
+    private static final class HeapFile implements DiskFile {
         private byte[] bytes;
         private int size;
+        private byte[] forced;
+        private int forcedSize;
+        private int unforcedFrom = Integer.MAX_VALUE;
+        private int unforcedTo;
 
-        private HeapFile(byte[] bytes) {
-            this.bytes = bytes;
-            this.size = bytes.length;
+        private HeapFile(byte[] content, int size) {
+            this.bytes = content.clone();
+            this.size = size;
+            this.forced = content.clone();
+            this.forcedSize = size;
         }
 
         private synchronized HeapFile copy() {
-            return new HeapFile(Arrays.copyOf(bytes, size));
+            return new HeapFile(bytes, size);
+        }
+
+        private synchronized HeapFile afterCrash() {
+            return new HeapFile(forced, forcedSize);
         }
 
         private synchronized void truncate(int length) {
             size = Math.min(size, length);
-            bytes = Arrays.copyOf(bytes, size);
+            force();
+            bytes = Arrays.copyOf(bytes, Math.min(size, bytes.length));
+            forced = bytes.clone();
         }
 
         @Override
         public synchronized int read(ByteBuffer into, long offset) {
             int from = (int) Math.min(offset, size);
             int count = Math.min(into.remaining(), size - from);
-            into.put(bytes, from, count);
+            int written = Math.max(0, Math.min(count, bytes.length - from));
+            into.put(bytes, Math.min(from, bytes.length), written);
+            for (int left = count - written; left > 0; left -= ZEROS.length) {
+                into.put(ZEROS, 0, Math.min(left, ZEROS.length));
+            }
             return count;
         }
 
@@ -180,10 +212,23 @@ final class HeapFolder implements DiskTree {
             }
             from.get(bytes, (int) offset, from.remaining());
             size = Math.max(size, end);
+            unforcedFrom = Math.min(unforcedFrom, (int) offset);
+            unforcedTo = Math.max(unforcedTo, end);
         }
 
         @Override
-        public void force() {}
+        public synchronized void force() {
+            if (forced.length < bytes.length) {
+                forced = Arrays.copyOf(forced, bytes.length);
+            }
+            if (unforcedFrom < unforcedTo) {
+                System.arraycopy(
+                        bytes, unforcedFrom, forced, unforcedFrom, unforcedTo - unforcedFrom);
+            }
+            forcedSize = size;
+            unforcedFrom = Integer.MAX_VALUE;
+            unforcedTo = 0;
+        }
 
         @Override
         public synchronized long size() {

@@ -2,6 +2,7 @@ package io.mpreg.engine.cluster;
 
 import io.mpreg.engine.cluster.spi.Discovery;
 import io.mpreg.engine.cluster.spi.Member;
+import io.mpreg.engine.time.Scheduler;
 import io.mpreg.engine.time.VirtualTime;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -11,10 +12,13 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Random;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A seeded model of group communication on virtual time. Messages are reliable and ordered: a lost
@@ -33,11 +37,12 @@ public final class SimulatedNetwork {
     /** The bytes in flight to one member beyond which the sender must wait. */
     private static final int WINDOW = 256 << 10;
 
-    private final VirtualTime time = new VirtualTime();
+    private final VirtualTime time;
+    private final @Nullable Scheduler carriers;
     private final Random random;
     private final Map<String, SimulatedGroup> groups = new LinkedHashMap<>();
     private final Map<List<Member>, Pipe> pipes = new LinkedHashMap<>();
-    private final Set<List<String>> cuts = new HashSet<>();
+    private final Set<List<String>> cuts = ConcurrentHashMap.newKeySet();
     private Interceptor interceptor = (from, to, message) -> message;
     private List<String> seeds = List.of();
     private UnaryOperator<String> clusterOf = node -> "";
@@ -48,10 +53,22 @@ public final class SimulatedNetwork {
     /** A hook that sees every message. */
     public interface Interceptor {
         /** Returns the message to deliver, or null to lose it above the reliable layer. */
-        byte[] intercept(String from, String to, byte[] message);
+        byte @Nullable [] intercept(String from, String to, byte[] message);
     }
 
     public SimulatedNetwork(long seed) {
+        this(seed, new VirtualTime(), null);
+    }
+
+    /**
+     * Creates a network on a given clock.
+     *
+     * @param carriers deliver each message at once; null for a delivery by the thread that advances
+     *     the time, after a random delay
+     */
+    public SimulatedNetwork(long seed, VirtualTime time, @Nullable Scheduler carriers) {
+        this.time = time;
+        this.carriers = carriers;
         random = new Random(new SplittableRandom(seed).nextLong());
     }
 
@@ -123,7 +140,7 @@ public final class SimulatedNetwork {
     }
 
     public void kill(String node) {
-        groups.get(node).dead = true;
+        latest(node).dead = true;
         release();
         agreeAfter(Duration.ofMillis(1_500));
     }
@@ -153,12 +170,12 @@ public final class SimulatedNetwork {
 
     /** Stops a node's threads until {@link #resume}. */
     public void pause(String node) {
-        groups.get(node).paused = true;
+        latest(node).paused = true;
         agreeAfter(Duration.ofSeconds(3));
     }
 
     public void resume(String node) {
-        groups.get(node).resume();
+        latest(node).resume();
         release();
         agreeAfter(Duration.ofSeconds(1));
     }
@@ -166,7 +183,7 @@ public final class SimulatedNetwork {
     void send(SimulatedGroup from, Member to, byte[] message, Runnable done) {
         synchronized (this) {
             bytes += message.length;
-            SimulatedGroup target = groups.get(to.node());
+            SimulatedGroup target = latest(to.node());
             byte[] passed = interceptor.intercept(from.self().node(), to.node(), message);
             if (passed != null
                     && !from.dead
@@ -180,12 +197,16 @@ public final class SimulatedNetwork {
         done.run();
     }
 
+    private synchronized SimulatedGroup latest(String node) {
+        return Objects.requireNonNull(groups.get(node), node);
+    }
+
     private void release() {
         List<Pipe> all;
         synchronized (this) {
             all = List.copyOf(pipes.values());
         }
-        all.forEach(Pipe::deliver);
+        all.forEach(pipe -> pipe.delivery.run());
     }
 
     void agreeAfter(Duration delay) {
@@ -242,7 +263,7 @@ public final class SimulatedNetwork {
             return;
         }
         group.view = view;
-        group.listener.view(view, merged);
+        Objects.requireNonNull(group.listener).view(view, merged);
         synchronized (this) {
             Set<Member> staying = new HashSet<>(view);
             for (Member member : before) {
@@ -269,8 +290,10 @@ public final class SimulatedNetwork {
         /** Each message with the time of its arrival. */
         private final ArrayDeque<Map.Entry<Long, byte[]>> packets = new ArrayDeque<>(2);
 
+        private final Runnable delivery =
+                carriers == null ? this::deliver : carriers.loop().coalescing(this::deliver);
         private int inFlight;
-        private Runnable blocked;
+        private @Nullable Runnable blocked;
 
         Pipe(SimulatedGroup from, SimulatedGroup to) {
             this.from = from;
@@ -279,12 +302,17 @@ public final class SimulatedNetwork {
 
         /** Returns whether the window has room for more. */
         boolean add(byte[] message, Runnable done) {
-            long delay = 100_000L + random.nextInt(900_000);
-            while (random.nextDouble() < loss) {
-                delay += 50_000_000;
+            if (carriers == null) {
+                long delay = 100_000L + random.nextInt(900_000);
+                while (random.nextDouble() < loss) {
+                    delay += 50_000_000;
+                }
+                packets.add(Map.entry(time.nanos() + delay, message));
+                time.schedule(Duration.ofNanos(delay), this::deliver);
+            } else {
+                packets.add(Map.entry(time.nanos(), message));
+                delivery.run();
             }
-            packets.add(Map.entry(time.nanos() + delay, message));
-            time.schedule(Duration.ofNanos(delay), this::deliver);
             inFlight += message.length;
             blocked = inFlight > WINDOW ? done : null;
             return blocked == null;
@@ -297,11 +325,11 @@ public final class SimulatedNetwork {
                 synchronized (SimulatedNetwork.this) {
                     boolean held =
                             packets.isEmpty()
-                                    || packets.peek().getKey() > time.nanos()
+                                    || packets.element().getKey() > time.nanos()
                                     || to.paused
                                     || isCut(from, to);
                     message = held ? null : packets.remove().getValue();
-                    inFlight -= held ? 0 : message.length;
+                    inFlight -= message == null ? 0 : message.length;
                     unblocked = inFlight <= WINDOW || from.dead ? blocked : null;
                     if (unblocked != null) {
                         blocked = null;
@@ -315,7 +343,10 @@ public final class SimulatedNetwork {
                 if (message == null) {
                     return;
                 }
-                to.run(() -> to.listener.receive(from.self(), message, 0, message.length));
+                to.run(
+                        () ->
+                                Objects.requireNonNull(to.listener)
+                                        .receive(from.self(), message, 0, message.length));
             }
         }
     }

@@ -1,7 +1,5 @@
 package io.mpreg.engine.cluster;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import io.mpreg.engine.cluster.spi.Discovery;
 import io.mpreg.engine.cluster.spi.Group;
 import io.mpreg.engine.cluster.spi.Member;
@@ -16,6 +14,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicReference;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One process on a {@link SimulatedNetwork}: its end of the group, and timers and workers that stop
@@ -27,11 +26,11 @@ public final class SimulatedGroup implements Group {
     private final Thread driver = Thread.currentThread();
     private final List<Runnable> overdue = new ArrayList<>();
     private volatile long clockOffset;
-    volatile Listener listener;
+    volatile @Nullable Listener listener;
     volatile List<Member> view;
     volatile boolean paused;
     volatile boolean dead;
-    long viewNumber;
+    volatile long viewNumber;
 
     SimulatedGroup(SimulatedNetwork network, Member self) {
         this.network = network;
@@ -65,7 +64,7 @@ public final class SimulatedGroup implements Group {
     }
 
     Timers.Timer schedule(Duration delay, Runnable task) {
-        AtomicReference<Runnable> open = new AtomicReference<>(task);
+        AtomicReference<@Nullable Runnable> open = new AtomicReference<>(task);
         network.time()
                 .schedule(
                         delay,
@@ -142,7 +141,9 @@ public final class SimulatedGroup implements Group {
         for (int millis = 0; millis < 120_000 && !future.isDone(); millis++) {
             network.advance(Duration.ofMillis(1));
         }
-        assertThat(future).isDone();
+        if (!future.isDone()) {
+            throw new AssertionError("no answer within two minutes of virtual time");
+        }
     }
 
     @Override
