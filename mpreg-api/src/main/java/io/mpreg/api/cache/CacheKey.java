@@ -58,7 +58,7 @@ public final class CacheKey {
                 ? "null"
                 : value instanceof CharSequence || value instanceof Character
                         ? value.toString()
-                        : unquoted(canonical(Codecs.plain().encode(value)));
+                        : unquoted(canonical(Codecs.keys().encode(value)));
     }
 
     private static String canonical(Payload value) {

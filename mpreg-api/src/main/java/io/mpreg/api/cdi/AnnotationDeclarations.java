@@ -4,6 +4,7 @@ import io.mpreg.api.cache.MpregCached;
 import io.mpreg.api.cache.MpregInvalidate;
 import io.mpreg.api.cache.Region;
 import io.mpreg.api.cdi.transaction.Demarcation;
+import io.mpreg.api.codec.MpregCodec;
 import io.mpreg.api.jta.MpregTransactions;
 import io.mpreg.api.queue.MpregConsumer;
 import io.mpreg.api.rpc.MpregService;
@@ -41,6 +42,7 @@ final class AnnotationDeclarations {
 
     static void declare(BeforeBeanDiscovery discovery) {
         discovery.configureQualifier(OnTopic.class);
+        discovery.configureQualifier(MpregCodec.class);
         qualifier(discovery, MpregService.class);
         qualifier(discovery, Region.class);
         qualifier(discovery, MpregTransactions.class);

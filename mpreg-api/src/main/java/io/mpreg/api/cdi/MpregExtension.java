@@ -14,6 +14,8 @@ import io.mpreg.api.cdi.monitor.MonitorBeans;
 import io.mpreg.api.cdi.node.Application;
 import io.mpreg.api.cdi.node.ApplicationHost;
 import io.mpreg.api.cdi.node.NodeTracker;
+import io.mpreg.api.cdi.payload.DeclaredPayloads;
+import io.mpreg.api.cdi.payload.SuppliedCodec;
 import io.mpreg.api.cdi.security.MethodGuard;
 import io.mpreg.api.cdi.transaction.ApplicationTransactions;
 import io.mpreg.api.jta.MpregTransactions;
@@ -37,6 +39,7 @@ import jakarta.enterprise.inject.spi.Extension;
 import jakarta.enterprise.inject.spi.InjectionPoint;
 import jakarta.enterprise.inject.spi.ObserverMethod;
 import jakarta.enterprise.inject.spi.ProcessAnnotatedType;
+import jakarta.enterprise.inject.spi.ProcessBean;
 import jakarta.enterprise.inject.spi.ProcessInjectionPoint;
 import jakarta.enterprise.inject.spi.ProcessManagedBean;
 import jakarta.enterprise.inject.spi.ProcessObserverMethod;
@@ -75,6 +78,8 @@ public class MpregExtension implements Extension {
     private final CacheMethods cacheMethods = new CacheMethods();
     private final DeclaredRegions declaredRegions = new DeclaredRegions();
     private final MonitorBeans monitors = new MonitorBeans();
+    private final SuppliedCodec codec = new SuppliedCodec();
+    private final DeclaredPayloads payloads = new DeclaredPayloads();
     private final CacheCalls cacheCalls;
     private final ServiceInjectionPoints services;
     private final RegionInjectionPoints regions;
@@ -98,7 +103,7 @@ public class MpregExtension implements Extension {
             Supplier<Function<String, Optional<String>>> configuration,
             ApplicationHost host) {
         this.configuration = configuration;
-        this.node = new NodeTracker(capture, host);
+        this.node = new NodeTracker(() -> capture.get().withCodec(codec::replacing), host);
         this.transactions = new ApplicationTransactions(node, Clock.systemUTC());
         this.client = new InjectedClient(node, transactions);
         this.observed = new ObservedCalls(transactions);
@@ -123,12 +128,18 @@ public class MpregExtension implements Extension {
         monitors.inspect(bean.getBean());
         cacheMethods.inspect(bean.getAnnotatedBeanClass());
         declaredRegions.inspect(bean.getAnnotatedBeanClass());
+        payloads.inspect(bean.getAnnotatedBeanClass());
+    }
+
+    void anyBean(@Observes ProcessBean<?> bean) {
+        codec.inspect(bean.getBean());
     }
 
     void injected(@Observes ProcessInjectionPoint<?, ?> point) {
         InjectionPoint injected = point.getInjectionPoint();
         services.inspect(injected);
         regions.inspect(injected);
+        payloads.inspect(injected, ServiceInjectionPoints.injected(injected.getType()));
         if (ServiceInjectionPoints.injected(injected.getType()) == MpregClient.class
                 && injected.getMember().getDeclaringClass() != RegionProducer.class) {
             used.set(true);
@@ -137,11 +148,14 @@ public class MpregExtension implements Extension {
 
     void observer(@Observes ProcessObserverMethod<?, ?> observer) {
         ObserverMethod<?> method = observer.getObserverMethod();
-        methods.inspect(
-                method,
+        String name =
                 observer instanceof ProcessSyntheticObserverMethod<?, ?>
                         ? method.getBeanClass().getName()
-                        : DefinitionErrors.name(observer.getAnnotatedMethod().getJavaMember()),
+                        : DefinitionErrors.name(observer.getAnnotatedMethod().getJavaMember());
+        payloads.inspect(method, name);
+        methods.inspect(
+                method,
+                name,
                 observer instanceof ProcessSyntheticObserverMethod<?, ?>
                         ? MethodGuard.NONE
                         : MethodGuard.of(
@@ -195,6 +209,14 @@ public class MpregExtension implements Extension {
                 .types(ApplicationRuntime.class)
                 .scope(Dependent.class)
                 .createWith(context -> runtime());
+        // For the test kit, whose own client converts values as the application does.
+        discovery
+                .<SuppliedCodec>addBean()
+                .id(beanId(SuppliedCodec.class.getName()))
+                .types(SuppliedCodec.class)
+                .scope(Dependent.class)
+                .createWith(context -> codec);
+        codec.discovered(manager);
         services.beans(discovery);
         // Now, because a bean may use a region before the application has started.
         declaredRegions.specs().forEach(node.regions()::add);
@@ -218,6 +240,9 @@ public class MpregExtension implements Extension {
      * application.
      */
     void validated(@Observes AfterDeploymentValidation validation) {
+        if (isUsed() || codec.isPresent()) {
+            checkPayloads(validation);
+        }
         if (isUsed()) {
             Function<String, Optional<String>> keys = configuration.get();
             ApplicationSettings.unexpanded(keys).forEach(validation::addDeploymentProblem);
@@ -225,6 +250,18 @@ public class MpregExtension implements Extension {
                     .forEach(
                             text -> validation.addDeploymentProblem(new DeploymentException(text)));
             methods.declareBindings(node);
+        }
+    }
+
+    private void checkPayloads(AfterDeploymentValidation validation) {
+        try {
+            codec.rules()
+                    .map(payloads::check)
+                    .orElse(List.of())
+                    .forEach(
+                            text -> validation.addDeploymentProblem(new DeploymentException(text)));
+        } catch (MpregConfigException e) {
+            validation.addDeploymentProblem(e);
         }
     }
 
@@ -282,6 +319,7 @@ public class MpregExtension implements Extension {
             monitors.stop();
             methods.stop(node);
             transactions.stop();
+            codec.stop();
         }
     }
 }

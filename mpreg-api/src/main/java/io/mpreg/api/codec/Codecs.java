@@ -17,13 +17,35 @@ public final class Codecs {
     private Codecs() {}
 
     /**
-     * Returns the codec for JDK types and records, which needs only the JDK.
+     * Returns the codec that needs only the JDK.
      *
-     * <p>It supports null, booleans, numbers, text, enums, maps, iterables, arrays, {@code
-     * Optional}, {@code java.time}, {@code UUID}, and records of these.
+     * <p>It supports the JDK's value types and collections, enums, records, beans and sealed types.
+     * It does not apply JSON-B annotations.
      */
     public static ValueCodec plain() {
         return PlainCodec.INSTANCE;
+    }
+
+    /**
+     * Returns the codec that writes cache keys, which is the same for all applications. It accepts
+     * JDK values and records.
+     *
+     * @since 0.3
+     */
+    public static ValueCodec keys() {
+        return PlainCodec.KEYS;
+    }
+
+    /**
+     * Completes an application's own codec: null, {@code Payload}, {@code Value} and {@code
+     * RpcResult} never reach it, and its exceptions become {@link
+     * io.mpreg.api.ErrorCode#CONVERSION}. A bean with {@link MpregCodec} is completed
+     * automatically.
+     *
+     * @since 0.3
+     */
+    public static ValueCodec guarded(ValueCodec own) {
+        return own instanceof JsonCodec ? own : new GuardedCodec(own);
     }
 
     /**

@@ -58,7 +58,13 @@ public abstract class JsonCodec implements ValueCodec {
         if (Payload.isPlain(value)) {
             return Payload.json(value, Json::write);
         }
-        return Payload.json(write(value));
+        try {
+            return Payload.json(write(value));
+        } catch (MpregException e) {
+            throw e;
+        } catch (RuntimeException | StackOverflowError e) {
+            throw unwritable(value.getClass(), e);
+        }
     }
 
     @Override
@@ -96,11 +102,17 @@ public abstract class JsonCodec implements ValueCodec {
             Object tree = tree(utf8, type);
             return (T) (tree instanceof String text ? text : payload.text());
         }
-        return (T) (type == RpcResult.class ? result(utf8) : read(utf8, type));
+        try {
+            return (T) (type == RpcResult.class ? result(utf8, this) : read(utf8, type));
+        } catch (MpregException e) {
+            throw e;
+        } catch (RuntimeException | StackOverflowError e) {
+            throw unreadable(type, utf8, e);
+        }
     }
 
     /* The announcement of a request's end. Its values stay encoded until they are asked for. */
-    private RpcResult result(byte[] utf8) {
+    static RpcResult result(byte[] utf8, ValueCodec codec) {
         try {
             Fields object =
                     new Fields(
@@ -108,7 +120,7 @@ public abstract class JsonCodec implements ValueCodec {
                                     ? map
                                     : Map.of(),
                             Fields.Source.CLIENT);
-            return new ResultForm(this).result(object.requiring("outcomes"));
+            return new ResultForm(codec).result(object.requiring("outcomes"));
         } catch (JsonException | MpregException e) {
             throw unreadable(RpcResult.class, utf8, e);
         }

@@ -1,29 +1,36 @@
 package io.mpreg.api.codec;
 
+import io.mpreg.api.codec.mapping.KeyRules;
+import io.mpreg.api.codec.mapping.MappingRules;
+import io.mpreg.api.codec.mapping.PlainRules;
+import io.mpreg.api.codec.mapping.TreeReader;
+import io.mpreg.api.codec.mapping.TreeWriter;
 import io.mpreg.wire.json.Json;
-import io.mpreg.wire.json.JsonException;
 import java.lang.reflect.Type;
 import org.jspecify.annotations.Nullable;
 
-/** The codec for JDK types and records. Its reflection uses public JDK API only. */
+/** The codec that needs only the JDK. */
 final class PlainCodec extends JsonCodec {
 
-    static final PlainCodec INSTANCE = new PlainCodec();
+    static final PlainCodec INSTANCE = new PlainCodec(new PlainRules());
+    static final PlainCodec KEYS = new PlainCodec(new KeyRules());
 
-    private PlainCodec() {}
+    private final MappingRules rules;
+    private final TreeReader reader;
+
+    private PlainCodec(MappingRules rules) {
+        this.rules = rules;
+        this.reader = new TreeReader(rules);
+    }
 
     @Override
     protected byte[] write(Object value) {
-        try {
-            return Json.write(PlainTree.of(value));
-        } catch (JsonException e) {
-            throw unwritable(value.getClass(), e);
-        }
+        return Json.write(TreeWriter.write(value, rules));
     }
 
     @Override
     protected @Nullable Object read(byte[] utf8, Type type) {
-        return PlainValue.of(tree(utf8, type), type);
+        return reader.read(tree(utf8, type), type);
     }
 
     @Override

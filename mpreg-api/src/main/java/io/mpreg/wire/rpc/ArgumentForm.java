@@ -7,6 +7,7 @@ import io.mpreg.api.codec.ValueCodec;
 import io.mpreg.api.rpc.Ref;
 import io.mpreg.wire.Payloads;
 import io.mpreg.wire.json.Json;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -60,7 +61,7 @@ final class ArgumentForm {
             return false;
         }
         Iterable<?> items =
-                value instanceof Iterable<?> iterable
+                value instanceof Iterable<?> iterable && isList(iterable)
                         ? iterable
                         : value instanceof Object[] array ? Arrays.asList(array) : List.of();
         for (Object item : items) {
@@ -100,8 +101,7 @@ final class ArgumentForm {
         if (value == null || value instanceof String || value instanceof Boolean) {
             return Payload.json(Json.write(value));
         }
-        boolean compound =
-                isObject(value) || value instanceof Iterable || value instanceof Object[];
+        boolean compound = isObject(value) || isList(value) || value instanceof Object[];
         return compound ? Payload.json(Json.write(tree(value))) : codec.encode(value);
     }
 
@@ -114,7 +114,7 @@ final class ArgumentForm {
             map.forEach((name, item) -> object.put((String) name, tree(item)));
             return object;
         }
-        if (value instanceof Iterable<?> items) {
+        if (value instanceof Iterable<?> items && isList(items)) {
             List<@Nullable Object> list = new ArrayList<>();
             items.forEach(item -> list.add(tree(item)));
             return list;
@@ -146,13 +146,18 @@ final class ArgumentForm {
         if (value instanceof Map<?, ?> map && isObject(map)) {
             return object(map, depth);
         }
-        if (value instanceof Iterable<?> items) {
+        if (value instanceof Iterable<?> items && isList(items)) {
             return list(items, depth);
         }
         if (value instanceof Object[] items) {
             return list(Arrays.asList(items), depth);
         }
         return Payloads.toFrame(codec.encode(value));
+    }
+
+    /* A path iterates over paths without end. */
+    private static boolean isList(Object value) {
+        return value instanceof Iterable && !(value instanceof Path);
     }
 
     private static boolean isObject(@Nullable Object value) {

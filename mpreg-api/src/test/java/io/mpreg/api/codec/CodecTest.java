@@ -178,7 +178,8 @@ class CodecTest {
     }
 
     @Test
-    void withoutJsonbABeanIsRefusedWithAWayOut() {
+    void withoutJsonbAnAnnotatedBeanIsRefusedWithAWayOut() {
+        @jakarta.json.bind.annotation.JsonbNillable
         class Bean {}
         assertConversionFails(() -> Codecs.plain().encode(new Bean()), "add JSON-B");
     }

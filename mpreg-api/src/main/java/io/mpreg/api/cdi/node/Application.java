@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executor;
+import java.util.function.UnaryOperator;
 import javax.naming.InitialContext;
 import javax.naming.NamingException;
 
@@ -72,6 +73,11 @@ public record Application(
                     context,
                     codec);
         }
+    }
+
+    /** Returns this application with a replacement for its codec. */
+    public Application withCodec(UnaryOperator<ApplicationCodec> replace) {
+        return new Application(name, settings, threads, context, replace.apply(codec));
     }
 
     /** Opens a further connection, to one of the configured URLs. The caller closes it. */

@@ -2,73 +2,105 @@ package io.mpreg.api.codec.jsonb;
 
 import io.mpreg.api.codec.ApplicationCodec;
 import io.mpreg.api.codec.JsonCodec;
+import io.mpreg.api.codec.mapping.GenericTypes;
+import io.mpreg.api.codec.mapping.TreeReader;
+import io.mpreg.api.codec.mapping.TreeWriter;
 import io.mpreg.wire.json.Json;
+import io.mpreg.wire.json.JsonShape;
 import io.mpreg.wire.json.Utf8;
 import jakarta.json.bind.Jsonb;
-import jakarta.json.bind.JsonbBuilder;
 import jakarta.json.bind.JsonbConfig;
-import jakarta.json.bind.JsonbException;
-import java.io.ByteArrayInputStream;
 import java.lang.reflect.Type;
 import java.nio.charset.StandardCharsets;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The codec that uses the server's JSON-B, with one {@code Jsonb} per application.
+ * The codec that uses JSON-B, with one {@code Jsonb} per application.
+ *
+ * <p>The provider converts every value that it can convert without loss. MPREG maps the others,
+ * such as sealed types, under the same annotations and settings. A client outside a server passes
+ * its own settings like this:
+ *
+ * <pre>{@code
+ * options.codec(new JsonbCodec(new JsonbConfig().withNullValues(true)))
+ * }</pre>
  *
  * <p><b>Threads.</b> Thread-safe.
  */
 public final class JsonbCodec extends JsonCodec implements ApplicationCodec {
 
-    private final Jsonb jsonb =
-            JsonbBuilder.create(
-                    new JsonbConfig()
-                            .withEncoding(StandardCharsets.UTF_8.name())
-                            .withSerializers(new RefSerializer()));
+    private final JsonbRules rules;
+    private final Jsonb jsonb;
+    private final ProviderLimits limits;
+    private final Shapes shapes;
+    private final TreeReader reader;
 
-    private final Shapes shapes = new Shapes();
+    /** The shape of each type that the provider reads, and empty for the other types. */
+    private final Map<Type, Optional<JsonShape>> provided = new ConcurrentHashMap<>();
+
+    /** Creates a codec with the default settings. */
+    public JsonbCodec() {
+        this(new JsonbConfig());
+    }
+
+    /**
+     * Creates a codec with a copy of an application's settings.
+     *
+     * @throws io.mpreg.api.MpregConfigException for an encoding other than UTF-8, or an unknown
+     *     naming strategy
+     * @since 0.3
+     */
+    public JsonbCodec(JsonbConfig config) {
+        this(new JsonbRules(config, JsonbRules::construct));
+    }
+
+    JsonbCodec(JsonbRules rules) {
+        this.rules = rules;
+        this.jsonb = rules.converters().open();
+        this.limits = new ProviderLimits(rules);
+        this.shapes = new Shapes(rules);
+        this.reader = new TreeReader(rules);
+    }
 
     @Override
     protected byte[] write(Object value) {
         try {
-            return Utf8.ofJson(jsonb.toJson(value));
-        } catch (JsonbException e) {
-            throw unwritable(value.getClass(), root(e));
+            if (limits.writes(value)) {
+                return Utf8.ofJson(jsonb.toJson(value));
+            }
         } catch (RuntimeException | StackOverflowError e) {
-            throw unwritable(value.getClass(), e);
+            // The mapping either succeeds, or names the member and the remedy.
+            Object tree = TreeWriter.write(value, rules);
+            limits.misjudged();
+            return Json.write(tree);
         }
+        return Json.write(TreeWriter.write(value, rules));
     }
 
     @Override
     protected @Nullable Object read(byte[] utf8, Type type) {
-        try {
+        Optional<JsonShape> shape =
+                provided.computeIfAbsent(
+                        GenericTypes.canonical(type),
+                        key -> limits.reads(key) ? Optional.of(shapes.of(key)) : Optional.empty());
+        if (shape.isPresent()) {
             // JSON-B silently truncates numbers that do not fit, so check them first.
-            byte[] fitted = Json.fitted(utf8, shapes.of(type));
-            return jsonb.fromJson(new ByteArrayInputStream(fitted), type);
-        } catch (JsonbException e) {
-            throw unreadable(type, utf8, root(e));
-        } catch (RuntimeException | StackOverflowError e) {
-            throw unreadable(type, utf8, e);
+            byte[] fitted = Json.fitted(utf8, shape.get());
+            try {
+                return jsonb.fromJson(new String(fitted, StandardCharsets.UTF_8), type);
+            } catch (RuntimeException | StackOverflowError e) {
+                // The mapping below either succeeds, or names the member and the remedy.
+            }
         }
-    }
-
-    /** Returns the innermost cause with a message, because JSON-B wraps the real error. */
-    private static Throwable root(Throwable e) {
-        Throwable at = e;
-        while (at.getCause() != null && at.getCause().getMessage() != null) {
-            at = at.getCause();
-        }
-        return at;
+        return reader.read(tree(utf8, type), type);
     }
 
     @Override
     public void close() {
-        try {
-            jsonb.close();
-        } catch (Exception e) {
-            System.getLogger(JsonbCodec.class.getName())
-                    .log(System.Logger.Level.WARNING, "JSON-B did not close", e);
-        }
+        rules.converters().close();
     }
 
     @Override

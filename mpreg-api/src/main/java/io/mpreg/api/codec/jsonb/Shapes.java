@@ -1,25 +1,17 @@
 package io.mpreg.api.codec.jsonb;
 
+import io.mpreg.api.codec.mapping.Converter;
+import io.mpreg.api.codec.mapping.GenericTypes;
+import io.mpreg.api.codec.mapping.Property;
 import io.mpreg.wire.json.JsonException;
 import io.mpreg.wire.json.JsonShape;
 import io.mpreg.wire.json.Scalars;
-import java.lang.reflect.GenericArrayType;
-import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
-import java.lang.reflect.TypeVariable;
-import java.lang.reflect.WildcardType;
 import java.math.BigInteger;
-import java.util.ArrayList;
-import java.util.Collection;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.OptionalDouble;
-import java.util.OptionalInt;
-import java.util.OptionalLong;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,81 +24,51 @@ final class Shapes {
 
     private static final JsonShape ANY = new JsonShape() {};
 
-    private static final Map<Class<?>, Class<?>> OPTIONAL =
-            Map.of(
-                    OptionalInt.class, Integer.class,
-                    OptionalLong.class, Long.class,
-                    OptionalDouble.class, Double.class);
+    private final JsonbRules rules;
+    private final Map<Type, JsonShape> known = new ConcurrentHashMap<>();
 
-    /** A class with the shapes of its type arguments; none for a raw or plain class. */
-    private record Applied(Class<?> type, List<JsonShape> arguments) {}
-
-    private final Map<Applied, JsonShape> known = new ConcurrentHashMap<>();
+    Shapes(JsonbRules rules) {
+        this.rules = rules;
+    }
 
     JsonShape of(Type type) {
-        return of(type, variable -> ANY);
+        return of(type, Converter.Lookup.NONE);
     }
 
-    private JsonShape of(Type type, Function<TypeVariable<?>, JsonShape> bound) {
-        if (type instanceof Class<?> plain) {
-            return plain(plain);
-        }
-        if (type instanceof TypeVariable<?> variable) {
-            return bound.apply(variable);
-        }
-        if (type instanceof WildcardType wildcard) {
-            return of(wildcard.getUpperBounds()[0], bound);
-        }
-        if (type instanceof GenericArrayType array) {
-            return new Items(of(array.getGenericComponentType(), bound));
-        }
-        return type instanceof ParameterizedType generic ? generic(generic, bound) : ANY;
-    }
-
-    private JsonShape plain(Class<?> type) {
-        Class<?> scalar = OPTIONAL.getOrDefault(type, type);
-        if (Scalars.has(scalar)) {
-            return new Scalar(scalar);
-        }
-        if (type.isArray()) {
-            return new Items(plain(type.getComponentType()));
-        }
-        return Members.has(type)
-                ? known.computeIfAbsent(new Applied(type, List.of()), Fields::new)
-                : ANY;
-    }
-
-    private JsonShape generic(ParameterizedType type, Function<TypeVariable<?>, JsonShape> bound) {
-        Class<?> raw = (Class<?>) type.getRawType();
-        Type[] arguments = type.getActualTypeArguments();
-        if (raw == Optional.class) {
-            return of(arguments[0], bound);
-        }
-        if (Collection.class.isAssignableFrom(raw) && arguments.length == 1) {
-            return new Items(of(arguments[0], bound));
-        }
-        if (Map.class.isAssignableFrom(raw) && arguments.length == 2) {
-            return new Values(of(arguments[1], bound));
-        }
-        if (!Members.has(raw)) {
+    private JsonShape of(Type type, Converter.Lookup member) {
+        if (rules.converter(type, member, false) != null) {
             return ANY;
         }
-        // Resolve the arguments here, where the variables nested in them are in scope.
-        List<JsonShape> shapes = new ArrayList<>(arguments.length);
-        for (Type argument : arguments) {
-            shapes.add(of(argument, bound));
-        }
-        return known.computeIfAbsent(new Applied(raw, shapes), Fields::new);
+        Class<?> raw = GenericTypes.raw(type);
+        return switch (rules.model(raw).kind()) {
+            case SCALAR -> Scalars.has(raw) ? new Scalar(raw) : ANY;
+            case OPTIONAL -> of(GenericTypes.item(type), member);
+            case ARRAY, COLLECTION -> new Items(of(GenericTypes.item(type), member));
+            case MAP ->
+                    new Values(of(GenericTypes.key(type)), of(GenericTypes.value(type), member));
+            case OBJECT -> known.computeIfAbsent(type, Fields::new);
+            default -> ANY;
+        };
     }
 
     /** An array. */
     private record Items(JsonShape item) implements JsonShape {}
 
-    /** A map with arbitrary keys. */
-    private record Values(JsonShape value) implements JsonShape {
+    /** A map, as an object or as a list of entries. */
+    private record Values(JsonShape key, JsonShape value) implements JsonShape {
         @Override
         public JsonShape field(String name) {
             return value;
+        }
+
+        @Override
+        public JsonShape item() {
+            return new JsonShape() {
+                @Override
+                public JsonShape field(String name) {
+                    return name.equals("key") ? key : value;
+                }
+            };
         }
     }
 
@@ -115,37 +77,35 @@ final class Shapes {
      */
     private final class Fields implements JsonShape {
 
-        private final Map<String, Type> types;
-        private final Map<TypeVariable<?>, Type> inherited = new HashMap<>();
-        private final Map<TypeVariable<?>, JsonShape> arguments = new HashMap<>();
+        private final Type type;
+        private final Map<String, Property> properties =
+                rules.ignoresCase()
+                        ? new TreeMap<>(String.CASE_INSENSITIVE_ORDER)
+                        : new HashMap<>();
         private final Map<String, JsonShape> made = new ConcurrentHashMap<>();
 
-        Fields(Applied applied) {
-            this.types = Members.of(applied.type(), inherited);
-            for (int i = 0; i < applied.arguments().size(); i++) {
-                arguments.put(applied.type().getTypeParameters()[i], applied.arguments().get(i));
-            }
-        }
-
-        private JsonShape resolve(TypeVariable<?> variable) {
-            Type passed = inherited.get(variable);
-            return passed == null
-                    ? arguments.getOrDefault(variable, ANY)
-                    : Shapes.this.of(passed, this::resolve);
+        Fields(Type type) {
+            this.type = type;
+            rules.model(GenericTypes.raw(type))
+                    .read()
+                    .forEach(property -> properties.put(property.name(), property));
         }
 
         @Override
         public @Nullable JsonShape field(String name) {
             JsonShape shape = made.get(name);
-            if (shape == null) {
-                Type type = types.get(name);
-                if (type == null) {
-                    return null;
-                }
-                shape = Shapes.this.of(type, this::resolve);
-                made.put(name, shape);
+            if (shape != null) {
+                return shape;
             }
-            return shape;
+            Property property = properties.get(name);
+            return property == null
+                    ? null
+                    : made.computeIfAbsent(
+                            property.name(),
+                            absent ->
+                                    of(
+                                            GenericTypes.resolve(property.type(), type),
+                                            property.style().converters()));
         }
     }
 

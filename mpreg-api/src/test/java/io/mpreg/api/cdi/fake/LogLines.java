@@ -10,10 +10,16 @@ import java.util.logging.SimpleFormatter;
 /** The lines that the CDI integration logs until this is closed. */
 public final class LogLines extends Handler implements AutoCloseable {
 
-    private final Logger logger = Logger.getLogger("io.mpreg.api.cdi");
+    private final Logger logger;
     private final List<String> lines = new CopyOnWriteArrayList<>();
 
     public LogLines() {
+        this("io.mpreg.api.cdi");
+    }
+
+    /** Collects the lines of another logger. */
+    public LogLines(String name) {
+        logger = Logger.getLogger(name);
         logger.addHandler(this);
     }
 
