@@ -251,7 +251,9 @@ class ClusterKitTest {
                     .hasMessageContaining(key + " cannot be set");
         }
         try (TestCluster cluster =
-                TestCluster.start(2, Map.of("mpreg.cluster.gossip-interval", "2s"))) {
+                TestCluster.start(
+                        2, Map.of("mpreg.cluster.gossip-interval", "2s"), NextDesk.class)) {
+            assertThat(cluster.takeFailures().toString()).contains("cannot get 3 replicas");
             assertThatThrownBy(() -> cluster.node("c")).hasMessageContaining("[a, b]");
             assertThatThrownBy(() -> cluster.ownerOf("none")).hasMessageContaining("create it");
             assertThatThrownBy(() -> cluster.holderOf("none")).hasMessageContaining("nobody holds");

@@ -56,7 +56,7 @@ public final class ClusterNode {
      */
     public void kill() {
         process.checkRunning();
-        cluster.settle();
+        cluster.beginFault();
         cluster.network().kill(id);
         disk = disk.afterCrash();
         process.abort();
@@ -69,7 +69,7 @@ public final class ClusterNode {
      */
     public void stop() {
         process.checkRunning();
-        cluster.settle();
+        cluster.beginFault();
         process.stop();
         cluster.awaitReady();
     }
@@ -100,7 +100,7 @@ public final class ClusterNode {
      * TestCluster#heal}. Its beans keep running.
      */
     public void isolate() {
-        cluster.settle();
+        cluster.beginFault();
         cluster.network().isolate(id);
     }
 

@@ -2,8 +2,6 @@ package io.mpreg.test;
 
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
-import io.mpreg.api.MpregTimeoutException;
-import io.mpreg.api.MpregUnavailableException;
 import io.mpreg.api.Payload;
 import io.mpreg.api.cdi.definition.DefinitionErrors;
 import io.mpreg.api.cdi.node.ApplicationHost;
@@ -94,8 +92,7 @@ final class HandlerWatch implements ApplicationHost {
             attempt.run();
             failures.retried(work);
         } catch (RuntimeException e) {
-            // An outage is the test's doing, and the registration is repeated after it.
-            if (!(e instanceof MpregUnavailableException || e instanceof MpregTimeoutException)) {
+            if (!failures.isProvoked(e)) {
                 record(work, "the registration of " + description, e);
             }
             throw e;

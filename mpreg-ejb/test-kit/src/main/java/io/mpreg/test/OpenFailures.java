@@ -1,5 +1,7 @@
 package io.mpreg.test;
 
+import io.mpreg.api.MpregTimeoutException;
+import io.mpreg.api.MpregUnavailableException;
 import io.mpreg.api.queue.ConsumerSpec;
 import io.mpreg.api.queue.DeadLetter;
 import java.util.LinkedHashMap;
@@ -38,6 +40,7 @@ final class OpenFailures {
     // Guarded by this.
     private final Map<Object, HandlerFailure> byWork = new LinkedHashMap<>();
     private long omitted;
+    private boolean disrupted;
 
     static boolean isAssertion(Throwable failure) {
         return Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
@@ -53,6 +56,18 @@ final class OpenFailures {
         } else {
             omitted++;
         }
+    }
+
+    /** Notes that the test has killed, stopped or isolated a node. */
+    synchronized void disrupt() {
+        disrupted = true;
+    }
+
+    /** Returns whether a failure is an outage that the test may have caused. */
+    synchronized boolean isProvoked(RuntimeException failure) {
+        return disrupted
+                && (failure instanceof MpregUnavailableException
+                        || failure instanceof MpregTimeoutException);
     }
 
     synchronized void retried(Object work) {

@@ -122,6 +122,12 @@ public final class TestCluster implements AutoCloseable {
                                 .allMatch(process -> process.isReady(voters)));
     }
 
+    /** Prepares for the loss of a node. */
+    void beginFault() {
+        settle();
+        failures.disrupt();
+    }
+
     SimulatedNetwork network() {
         return network;
     }

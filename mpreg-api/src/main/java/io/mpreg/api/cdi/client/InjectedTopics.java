@@ -67,7 +67,7 @@ public final class InjectedTopics implements TopicClient {
         return new SubscriptionHandle(node, node.register(tracked(spec, type, listener)));
     }
 
-    public static <T> TrackedRegistration<Subscription> tracked(
+    private static <T> TrackedRegistration<Subscription> tracked(
             SubscriptionSpec spec, Type type, MessageListener<T> listener) {
         return new TrackedRegistration<>(
                 "the subscription to " + String.join(", ", spec.patterns()),
