@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -82,7 +83,8 @@ public interface CacheClient {
     /**
      * Returns the value of a key, loading and storing it on a miss. If several callers miss at
      * once, on any nodes that share the region, one loads on its own thread and all get its value.
-     * Nothing is stored if the load fails, or if the key is written or invalidated meanwhile.
+     * Nothing is stored if the load fails, or if the key is written or invalidated meanwhile. An
+     * entry that was written as {@linkplain MpregCache another version} of the type is a miss.
      *
      * @throws io.mpreg.api.MpregException {@link io.mpreg.api.ErrorCode#EXECUTION_FAILED} with the
      *     loader's exception as its cause, or if the load would wait for itself; {@link
@@ -124,6 +126,38 @@ public interface CacheClient {
                         ? Optional.empty()
                         : Optional.of(
                                 new UnguardedReservation(this, key, options, new AtomicBoolean())));
+    }
+
+    /**
+     * Works like {@link #get(String)}, but an entry that was written as another version of the
+     * reader's type is a miss. Applications use it through {@link MpregCache}; a client that wraps
+     * another one passes it on.
+     *
+     * @param origin MPREG's opaque description of the reader's type; empty to accept every entry
+     * @since 0.3
+     */
+    default Optional<Value> getFitting(String key, String origin) {
+        return get(key);
+    }
+
+    /**
+     * Works like {@link #getAll}, with the misses of {@link #getFitting}.
+     *
+     * @since 0.3
+     */
+    default Map<String, Value> getAllFitting(Collection<String> keys, String origin) {
+        Map<String, Value> found = new LinkedHashMap<>();
+        keys.forEach(key -> getFitting(key, origin).ifPresent(value -> found.put(key, value)));
+        return found;
+    }
+
+    /**
+     * Works like {@link #contains}, with the misses of {@link #getFitting}.
+     *
+     * @since 0.3
+     */
+    default boolean containsFitting(String key, String origin) {
+        return contains(key);
     }
 
     /** Returns whether there is an entry; not counted as a read. */
@@ -196,6 +230,30 @@ public interface CacheClient {
             @Nullable Object value,
             Duration timeToLive) {
         throw noLifetime();
+    }
+
+    /**
+     * Adds to a whole number with {@link #atomic}, and returns the sum. A missing entry counts as
+     * 0. The entry can be evicted like any other; a client's {@code counters()} are durable.
+     *
+     * @throws io.mpreg.api.MpregException {@link ErrorCode#BAD_REQUEST} if the entry is not a
+     *     number, or the sum is out of range
+     * @since 0.3
+     */
+    default long increment(String key, long amount) {
+        AtomicResult result = atomic(key, AtomicOperation.INCREMENT, null, amount);
+        if (!result.success()) {
+            throw MpregException.of(
+                    ErrorCode.BAD_REQUEST,
+                    "key '"
+                            + key
+                            + "' of region '"
+                            + region()
+                            + "' cannot be incremented: "
+                            + result.reason()
+                            + "; remove the entry or use another key");
+        }
+        return Objects.requireNonNull(result.newValue().as(Long.class));
     }
 
     /**

@@ -18,6 +18,12 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A {@code String} key is used unchanged; {@link CacheKey} converts other keys.
  *
+ * <p>An entry is a miss if it cannot be decoded, or if it was written as another version of {@code
+ * V}: a type of the same name in which a field, at any depth, was added, removed, renamed or
+ * retyped. A load replaces it. Values that were written as a type of another name, as a map, by
+ * REST, by {@link #putIfAbsent} or by an atomic operation are converted as far as they fit. {@link
+ * CacheClient#get(String, Class)} reads every version.
+ *
  * <p>See {@link CacheClient} for threads, transactions and failures.
  *
  * @param <K> the key type: a JDK value or a record of JDK values
@@ -98,7 +104,7 @@ public interface MpregCache<K, V> {
     void putAll(Map<? extends K, ? extends V> entries);
 
     /**
-     * Writes an entry if there is none.
+     * Writes an entry if there is none. An entry of another version of the value type stays.
      *
      * @return whether it was written
      */

@@ -21,6 +21,14 @@ import java.lang.annotation.Target;
  * positions. All other text is literal. Each value becomes one segment, escaped by {@link
  * CacheKey}, so that {@link CacheClient#invalidatePattern} can match it.
  *
+ * <p>A method gets no result of another method, bean class or application, even under the same key.
+ * The first result is stored under the key, and the others beside it. Invalidating the key, or a
+ * pattern that matches it, drops all of them. A value that a client puts under the key counts as
+ * the result of every method with that key.
+ *
+ * <p>A result is a miss if it cannot be decoded, or if it was cached before the declared result
+ * type changed: after a field was added, removed, renamed or retyped, at any depth.
+ *
  * <p>The annotation applies to calls from other beans, not to calls within the bean. If no node is
  * reachable, the method runs uncached.
  *
@@ -31,7 +39,7 @@ import java.lang.annotation.Target;
 @Target(ElementType.METHOD)
 public @interface MpregCached {
 
-    /** The region name. Methods with different result types need different regions or keys. */
+    /** The region name. Several methods may share a region. */
     String region();
 
     /** The key; empty for all parameters in their order, joined by dots. */

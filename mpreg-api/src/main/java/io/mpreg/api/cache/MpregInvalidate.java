@@ -16,7 +16,7 @@ import java.lang.annotation.Target;
  * }</pre>
  *
  * <p>Expressions work as in {@link MpregCached}. If only the region is given, the key consists of
- * all parameters.
+ * all parameters. A key or pattern reaches the results of all methods and application versions.
  *
  * @since 0.1
  */

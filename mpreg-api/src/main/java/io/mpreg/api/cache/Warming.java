@@ -3,6 +3,7 @@ package io.mpreg.api.cache;
 import io.mpreg.api.Correlation;
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
+import io.mpreg.wire.cache.EntryOrigin;
 import java.util.ArrayDeque;
 import java.util.Collection;
 import java.util.EnumSet;
@@ -125,7 +126,7 @@ final class Warming<T> {
         boolean[] mine = new boolean[1];
         MpregException failure = null;
         try {
-            if (!region.contains(key)) {
+            if (!region.containsFitting(key, EntryOrigin.of(options.put(), type))) {
                 region.getOrLoad(
                         key,
                         type,

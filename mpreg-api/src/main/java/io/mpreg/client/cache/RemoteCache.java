@@ -35,6 +35,7 @@ import io.mpreg.wire.cache.AtomicForms.Returned;
 import io.mpreg.wire.cache.Correlated;
 import io.mpreg.wire.cache.EntryForms;
 import io.mpreg.wire.cache.EntryForms.Selector;
+import io.mpreg.wire.cache.EntryOrigin;
 import io.mpreg.wire.cache.InRegion;
 import io.mpreg.wire.cache.RegionForms;
 import io.mpreg.wire.form.Nothing;
@@ -128,6 +129,18 @@ public final class RemoteCache implements CacheClient {
     }
 
     @Override
+    public Optional<Value> getFitting(String key, String origin) {
+        return origin.isEmpty()
+                ? get(key)
+                : value(connection.await(getting(key).with("origin", origin)));
+    }
+
+    @Override
+    public boolean containsFitting(String key, String origin) {
+        return getFitting(key, origin).isPresent();
+    }
+
+    @Override
     public Optional<CacheEntry> entry(String key) {
         Fields reply = connection.await(getting(key).with("metadata", true));
         return value(reply)
@@ -137,7 +150,7 @@ public final class RemoteCache implements CacheClient {
     @Override
     public <T> @Nullable T getOrLoad(
             String key, Class<T> type, CacheLoader<T> loader, PutOptions options) {
-        CacheLookup found = getOrReserve(key, options);
+        CacheLookup found = getOrReserve(key, EntryOrigin.markLoad(options, type));
         if (found.value().isPresent()) {
             found.reservation().ifPresent(reservation -> refresh(key, loader, reservation));
             return found.value().get().as(type);
@@ -232,7 +245,7 @@ public final class RemoteCache implements CacheClient {
 
     @Override
     public PutReceipt put(String key, @Nullable Object value, PutOptions options) {
-        return put(key, value, options, Optional.empty());
+        return put(key, value, EntryOrigin.markPut(options, value), Optional.empty());
     }
 
     /** Writes an entry, under a reservation if one is given. */
@@ -244,20 +257,28 @@ public final class RemoteCache implements CacheClient {
 
     @Override
     public Map<String, Value> getAll(Collection<String> keys) {
+        return getAllFitting(keys, EntryOrigin.NONE);
+    }
+
+    @Override
+    public Map<String, Value> getAllFitting(Collection<String> keys, String origin) {
+        Optional<String> reader = origin.isEmpty() ? Optional.empty() : Optional.of(origin);
         try {
             Map<String, Value> values = new LinkedHashMap<>();
-            call(EntryForms.GET_ALL, List.copyOf(keys))
+            call(EntryForms.GET_ALL, new EntryForms.GetAll(List.copyOf(keys), reader))
                     .forEach((key, value) -> values.put(key, new Value(value, codec)));
             return values;
         } catch (MpregException e) {
             requireSingleRequests(e);
-            return CacheClient.super.getAll(keys);
+            return CacheClient.super.getAllFitting(keys, origin);
         }
     }
 
     @Override
     public int putAll(Map<String, ?> values, PutOptions options) {
-        EntryForms.PutAll request = new EntryForms.PutAll(options, encoded(values));
+        EntryForms.PutAll request =
+                new EntryForms.PutAll(
+                        EntryOrigin.markPuts(options, values.values()), encoded(values));
         try {
             return call(EntryForms.PUT_ALL, request);
         } catch (MpregException e) {

@@ -30,6 +30,9 @@ public final class EntryForms {
     public record Put(
             String key, Payload value, Optional<String> reservation, PutOptions options) {}
 
+    /** A read of many entries, for a reader of an {@link EntryOrigin} if one is given. */
+    public record GetAll(List<String> keys, Optional<String> origin) {}
+
     /** A write of many entries. */
     public record PutAll(PutOptions options, Map<String, Payload> entries) {}
 
@@ -90,10 +93,11 @@ public final class EntryForms {
                             .build(),
                     INTEGER.in("stored"));
 
-    public static final Operation<InRegion<List<String>>, Correlated<Map<String, Payload>>>
-            GET_ALL =
-                    operation(
-                            "cache.getAll", TEXT.list().required().in("keys"), VALUES.in("values"));
+    public static final Operation<InRegion<GetAll>, Correlated<Map<String, Payload>>> GET_ALL =
+            operation(
+                    "cache.getAll",
+                    Form.builder(GetAll.class).as("keys", TEXT.list().required()).build(),
+                    VALUES.in("values"));
 
     public static final Operation<InRegion<Release>, Boolean> RELEASE =
             Operation.of(

@@ -9,6 +9,7 @@ import io.mpreg.api.cache.MpregCached;
 import io.mpreg.api.cache.MpregInvalidate;
 import io.mpreg.api.cache.Region;
 import io.mpreg.api.cdi.fake.MemoryNode;
+import io.mpreg.wire.cache.EntryOrigin;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Instance;
 import jakarta.enterprise.inject.se.SeContainer;
@@ -148,7 +149,7 @@ class CacheAnnotationTest {
                     .satisfies(
                             options -> {
                                 assertThat(options.timeToLive()).contains(Duration.ofMinutes(10));
-                                assertThat(options.tags())
+                                assertThat(EntryOrigin.with(options.tags(), EntryOrigin.NONE))
                                         .containsExactlyInAnyOrder("list", "customer-c.1");
                                 assertThat(options.dependsOn()).containsExactly("rates:a");
                             });

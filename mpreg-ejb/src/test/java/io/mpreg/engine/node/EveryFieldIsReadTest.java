@@ -43,6 +43,7 @@ class EveryFieldIsReadTest {
                     Map.entry("from", "'FIRST'"),
                     Map.entry("region", "'prices'"),
                     Map.entry("key", "'apple'"),
+                    Map.entry("keys", "['apple']"),
                     Map.entry("function", "'mpreg.echo'"),
                     Map.entry("name", "'one'"),
                     Map.entry("commands", "[{'name':'one','function':'mpreg.echo'}]"),

@@ -51,6 +51,20 @@ class RemoteCacheTest {
     }
 
     @Test
+    void anIncrementReturnsTheSumOrFails() {
+        try (RecordedNode node = new RecordedNode(data);
+                RemoteMpregClient client = node.connect()) {
+            CacheClient region = client.cache("r");
+            assertThat(region.increment("n", 5)).isEqualTo(5);
+            assertThat(region.increment("n", -1)).isEqualTo(4);
+            region.put("text", "7");
+            assertThatThrownBy(() -> region.increment("text", 1))
+                    .isInstanceOf(MpregRequestException.class)
+                    .hasMessageContaining("not a number");
+        }
+    }
+
+    @Test
     void anAtomicOperationGivesOnlyANewEntryItsLifetime() {
         try (RecordedNode node = new RecordedNode(data);
                 RemoteMpregClient client = node.connect()) {

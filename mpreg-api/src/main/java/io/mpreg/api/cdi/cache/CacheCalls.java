@@ -39,7 +39,7 @@ public final class CacheCalls {
 
     /** Intercepts a call of a cached method. */
     public @Nullable Object interceptCached(InvocationContext call) throws Exception {
-        Optional<CachedMethod> cached = methods.cached(call.getMethod());
+        Optional<CachedMethod> cached = methods.cached(call.getTarget(), call.getMethod());
         return cached.isPresent()
                 ? cachedCalls.call(
                         cached.get(),

@@ -23,7 +23,9 @@ import java.util.function.Consumer;
  */
 public final class CacheMethods {
 
-    private final Map<Method, CachedMethod> cached = new ConcurrentHashMap<>();
+    /** Each cached method by the bean classes that declare or inherit it. */
+    private final Map<Method, Map<Class<?>, CachedMethod>> cached = new ConcurrentHashMap<>();
+
     private final Map<Method, InvalidatingMethod> invalidations = new ConcurrentHashMap<>();
     private final DefinitionErrors problems = new DefinitionErrors();
 
@@ -37,7 +39,7 @@ public final class CacheMethods {
             MpregCached keeping = Annotations.read(annotated, MpregCached.class);
             if (keeping != null) {
                 region(MpregCached.class, method, keeping.region());
-                read(MpregCached.class, method, m -> cached.put(m, CachedMethod.of(m, keeping)));
+                read(MpregCached.class, method, m -> add(type, m, keeping));
             }
             MpregInvalidate dropping = Annotations.read(annotated, MpregInvalidate.class);
             if (dropping != null) {
@@ -48,6 +50,12 @@ public final class CacheMethods {
                         m -> invalidations.put(m, InvalidatingMethod.of(m, dropping)));
             }
         }
+    }
+
+    private void add(AnnotatedType<?> bean, Method method, MpregCached annotation) {
+        CachedMethod parsed = CachedMethod.of(bean, method, annotation);
+        cached.computeIfAbsent(method, first -> new ConcurrentHashMap<>())
+                .put(bean.getJavaClass(), parsed);
     }
 
     private void region(Class<? extends Annotation> annotation, Method method, String name) {
@@ -72,8 +80,19 @@ public final class CacheMethods {
         }
     }
 
-    Optional<CachedMethod> cached(Method method) {
-        return Optional.ofNullable(cached.get(method));
+    /**
+     * Returns a method of a bean instance, whose class may be a subclass that the container has
+     * made.
+     */
+    Optional<CachedMethod> cached(Object target, Method method) {
+        Map<Class<?>, CachedMethod> byBean = cached.getOrDefault(method, Map.of());
+        for (Class<?> type = target.getClass(); type != null; type = type.getSuperclass()) {
+            CachedMethod found = byBean.get(type);
+            if (found != null) {
+                return Optional.of(found);
+            }
+        }
+        return Optional.empty();
     }
 
     Optional<InvalidatingMethod> invalidation(Method method) {

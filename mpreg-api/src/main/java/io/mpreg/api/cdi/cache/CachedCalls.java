@@ -2,7 +2,6 @@ package io.mpreg.api.cdi.cache;
 
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
-import io.mpreg.api.MpregRequestException;
 import io.mpreg.api.MpregUnavailableException;
 import io.mpreg.api.Value;
 import io.mpreg.api.cache.CacheClient;
@@ -14,11 +13,11 @@ import io.mpreg.api.cdi.node.NodeTracker;
 import io.mpreg.api.cdi.transaction.ApplicationTransactions;
 import io.mpreg.api.cdi.transaction.CacheWork;
 import io.mpreg.concurrent.Futures;
+import io.mpreg.wire.cache.UnreadableEntries;
 import io.mpreg.wire.text.LogText;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -40,8 +39,7 @@ final class CachedCalls {
     private final ApplicationTransactions transactions;
     private final Map<LoadKey, CompletableFuture<Object>> stages = new ConcurrentHashMap<>();
 
-    /** The regions for which an unreadable entry has been logged. */
-    private final Set<String> unreadable = ConcurrentHashMap.newKeySet();
+    private final UnreadableEntries unreadable = new UnreadableEntries(LOG);
 
     CachedCalls(NodeTracker node, ApplicationTransactions transactions) {
         this.node = node;
@@ -135,10 +133,11 @@ final class CachedCalls {
             return method.call();
         }
         String key = cached.key().key(arguments);
+        PutOptions options = cached.options(node.application().name(), arguments);
         if (cached.async()) {
-            return callAsync(cache.get(), key, cached, arguments, method);
+            return callAsync(cache.get(), key, cached, options, method);
         }
-        Object value = value(cache.get(), key, cached, arguments, new Load(method, cached));
+        Object value = value(cache.get(), key, cached, options, new Load(method, cached));
         return cached.optional() ? Optional.ofNullable(value) : value;
     }
 
@@ -151,21 +150,17 @@ final class CachedCalls {
     }
 
     private @Nullable Object value(
-            CacheClient cache,
-            String key,
-            CachedMethod cached,
-            @Nullable Object[] arguments,
-            Load load)
+            CacheClient cache, String key, CachedMethod cached, PutOptions options, Load load)
             throws Exception {
         try {
-            Object found = getOrLoad(cache, key, cached.options(arguments), load);
+            Object found = getOrLoad(cache, key, options, load);
             try {
                 return found instanceof Value value ? value.as(cached.type()) : found;
-            } catch (MpregRequestException e) {
+            } catch (RuntimeException e) {
                 dropUnreadable(cache, key, e);
             }
             if (!load.ran) {
-                getOrLoad(cache, key, cached.options(arguments), load);
+                getOrLoad(cache, key, options, load);
             }
             return load.ran && load.failure == null ? load.result : load.runUncached();
         } catch (MpregException e) {
@@ -201,19 +196,9 @@ final class CachedCalls {
                 : cache.getOrLoad(key, type, loader, options);
     }
 
-    /**
-     * Removes an entry that the method's type does not fit, as after a change of that type. Each
-     * region is logged once.
-     */
-    private void dropUnreadable(CacheClient cache, String key, MpregException failure) {
-        if (unreadable.add(cache.region())) {
-            LOG.log(
-                    System.Logger.Level.WARNING,
-                    "the entry of key ''{0}'' in region ''{1}'' cannot be read, so it counts as a miss; further ones are not logged: {2}",
-                    LogText.of(key),
-                    cache.region(),
-                    LogText.of(failure).toString());
-        }
+    /** Removes an entry that the codec cannot decode as the method's type. */
+    private void dropUnreadable(CacheClient cache, String key, RuntimeException failure) {
+        unreadable.report(cache.region(), key, failure);
         cache.remove(key);
     }
 
@@ -236,25 +221,21 @@ final class CachedCalls {
 
     @SuppressWarnings("unchecked") // the stage has the method's result type
     private CompletionStage<Object> callAsync(
-            CacheClient cache,
-            String key,
-            CachedMethod cached,
-            @Nullable Object[] arguments,
-            Target method)
+            CacheClient cache, String key, CachedMethod cached, PutOptions options, Target method)
             throws Exception {
         CacheLookup found;
         try {
-            found = getOrReserve(cache, key, cached.options(arguments));
+            found = getOrReserve(cache, key, options);
             if (found.value().isPresent()) {
                 try {
                     Object value = found.value().get().as(cached.type());
                     found.reservation().ifPresent(old -> refresh(old, key, cached, method));
                     return CompletableFuture.completedFuture(
                             cached.optional() ? Optional.ofNullable(value) : value);
-                } catch (MpregRequestException e) {
+                } catch (RuntimeException e) {
                     found.reservation().ifPresent(CacheReservation::close);
                     dropUnreadable(cache, key, e);
-                    found = getOrReserve(cache, key, cached.options(arguments));
+                    found = getOrReserve(cache, key, options);
                 }
             }
         } catch (MpregUnavailableException e) {

@@ -3,7 +3,10 @@ package io.mpreg.api.cdi.cache;
 import io.mpreg.api.cache.MpregCached;
 import io.mpreg.api.cache.PutOptions;
 import io.mpreg.api.cdi.definition.MethodSignature;
+import io.mpreg.api.codec.mapping.GenericTypes;
 import io.mpreg.wire.DurationText;
+import io.mpreg.wire.cache.EntryOrigin;
+import jakarta.enterprise.inject.spi.AnnotatedType;
 import java.lang.reflect.Method;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
@@ -25,6 +28,7 @@ import org.jspecify.annotations.Nullable;
  * @param tags the tags of the entry
  * @param dependsOn the keys that the entry depends on
  * @param type the type that cached results are converted to
+ * @param origin the {@link EntryOrigin} of the results of this method in this bean class
  * @param async whether the method returns a stage of the result
  * @param optional whether the method returns an {@code Optional} of the result
  * @param cacheNull whether null is cached
@@ -36,28 +40,37 @@ record CachedMethod(
         List<KeyExpression> tags,
         List<KeyExpression> dependsOn,
         Type type,
+        String origin,
         boolean async,
         boolean optional,
         boolean cacheNull) {
 
     /**
-     * Parses the annotation of a method.
+     * Parses the annotation of a method that a bean class declares or inherits.
      *
      * @throws IllegalArgumentException if the annotation is invalid
      */
-    static CachedMethod of(Method method, MpregCached annotation) {
+    static CachedMethod of(AnnotatedType<?> bean, Method method, MpregCached annotation) {
         Class<?> returned = method.getReturnType();
         if (returned == void.class || returned == Void.class) {
             throw new IllegalArgumentException("it returns nothing that could be cached");
         }
         boolean async = returned == CompletionStage.class || returned == CompletableFuture.class;
-        Type inner =
-                async ? argument(method.getGenericReturnType()) : method.getGenericReturnType();
+        Type result = resultType(bean, method);
+        Type inner = async ? argument(result) : result;
         boolean optional = MethodSignature.erased(inner) == Optional.class;
         PutOptions options = PutOptions.NONE;
         if (!annotation.ttl().isEmpty()) {
             options = options.timeToLive(duration(annotation.ttl()));
         }
+        Type type = optional ? argument(inner) : inner;
+        // A changed key expression may give an old key another meaning.
+        String identity =
+                bean.getJavaClass().getName()
+                        + " "
+                        + method.getName()
+                        + Arrays.toString(method.getParameterTypes())
+                        + annotation.key();
         return new CachedMethod(
                 annotation.region(),
                 annotation.key().isEmpty()
@@ -66,10 +79,22 @@ record CachedMethod(
                 options,
                 expressions(annotation.tags(), method),
                 expressions(annotation.dependsOn(), method),
-                optional ? argument(inner) : inner,
+                type,
+                EntryOrigin.ofMethod(identity, type),
                 async,
                 optional,
                 annotation.cacheNull());
+    }
+
+    /** Returns the result type with the type arguments that the bean gives the declaring class. */
+    private static Type resultType(AnnotatedType<?> bean, Method method) {
+        for (Type owner : bean.getTypeClosure()) {
+            if (GenericTypes.raw(owner) == method.getDeclaringClass()) {
+                return GenericTypes.resolve(
+                        method.getGenericReturnType(), GenericTypes.canonical(owner));
+            }
+        }
+        return method.getGenericReturnType();
     }
 
     private static Duration duration(String text) {
@@ -95,7 +120,13 @@ record CachedMethod(
     }
 
     /** Returns the options for caching the result of a call with these arguments. */
-    PutOptions options(@Nullable Object[] arguments) {
+    PutOptions options(String application, @Nullable Object[] arguments) {
+        return EntryOrigin.mark(
+                declaredOptions(arguments),
+                EntryOrigin.distinguished(origin, key.distinction(application, arguments)));
+    }
+
+    private PutOptions declaredOptions(@Nullable Object[] arguments) {
         if (tags.isEmpty() && dependsOn.isEmpty()) {
             return options;
         }

@@ -127,6 +127,21 @@ record KeyExpression(List<Part> parts) {
         return CacheKey.bounded(text(arguments, CacheKey::segment));
     }
 
+    /**
+     * Returns a hash that tells apart calls whose keys are equal: those of two applications, the
+     * arguments {@code "a-b", "c"} and {@code "a", "b-c"} of <code>{0}-{1}</code>, or {@code 1} and
+     * {@code "1"}.
+     */
+    long distinction(String application, @Nullable Object[] arguments) {
+        long hash = ArgumentHash.add(0, application);
+        for (Part part : parts) {
+            if (part instanceof Placeholder at) {
+                hash = ArgumentHash.add(hash, at.path().of(arguments[at.parameter()]));
+            }
+        }
+        return hash;
+    }
+
     /** Returns the text for these arguments, without escaping. */
     String plain(@Nullable Object[] arguments) {
         return text(arguments, CacheKey::text);

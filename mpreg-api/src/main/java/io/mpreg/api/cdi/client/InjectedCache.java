@@ -85,6 +85,21 @@ final class InjectedCache implements CacheClient {
     }
 
     @Override
+    public Optional<Value> getFitting(String key, String origin) {
+        return cache().getFitting(key, origin);
+    }
+
+    @Override
+    public Map<String, Value> getAllFitting(Collection<String> keys, String origin) {
+        return cache().getAllFitting(keys, origin);
+    }
+
+    @Override
+    public boolean containsFitting(String key, String origin) {
+        return cache().containsFitting(key, origin);
+    }
+
+    @Override
     public Optional<CacheEntry> entry(String key) {
         return cache().entry(key);
     }

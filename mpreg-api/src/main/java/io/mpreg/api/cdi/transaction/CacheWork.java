@@ -9,6 +9,7 @@ import io.mpreg.api.cache.CacheLookup;
 import io.mpreg.api.cache.CacheReservation;
 import io.mpreg.api.cache.PutOptions;
 import io.mpreg.api.codec.ValueCodec;
+import io.mpreg.wire.cache.EntryOrigin;
 import io.mpreg.wire.text.LogText;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -57,7 +58,7 @@ public final class CacheWork implements TransactionEnd {
         this.id = id;
     }
 
-    private record Place(String region, String key) {}
+    private record Place(String region, String key, String origin) {}
 
     private record Written(CacheClient cache, Set<String> keys) {}
 
@@ -71,7 +72,7 @@ public final class CacheWork implements TransactionEnd {
             Class<T> type,
             CacheLoader<T> loader,
             PutOptions options) {
-        CacheLookup found = getOrReserve(cache, key, options);
+        CacheLookup found = getOrReserve(cache, key, EntryOrigin.markLoad(options, type));
         if (found.reservation().isPresent()) {
             try (CacheReservation reservation = found.reservation().get()) {
                 T value = loader.load(key);
@@ -102,7 +103,7 @@ public final class CacheWork implements TransactionEnd {
             return found;
         }
         CacheReservation reservation = found.reservation().get();
-        Place place = new Place(cache.region(), key);
+        Place place = new Place(cache.region(), key, EntryOrigin.in(options.tags()));
         Loaded earlier;
         synchronized (this) {
             earlier = loaded.get(place);

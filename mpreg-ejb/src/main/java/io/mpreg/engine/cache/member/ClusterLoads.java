@@ -82,7 +82,7 @@ final class ClusterLoads {
     }
 
     CompletableFuture<Optional<Payload>> turn(Region region, InFlightLoad load, Duration patience) {
-        ClusterLeases.Lease lease = leases.acquire("load " + load.id(), patience);
+        ClusterLeases.Lease lease = leases.acquire("load " + load.leaseName(), patience);
         var unused = load.ended().thenRunAsync(lease.release(), workers);
         return lease.granted()
                 .thenCompose(
@@ -94,7 +94,8 @@ final class ClusterLoads {
     }
 
     private static Optional<Payload> stored(Region region, InFlightLoad load) {
-        return Optional.ofNullable(region.peek(load.id().key())).map(entry -> entry.value());
+        return Optional.ofNullable(region.peek(load.id().key(), load.origin()))
+                .map(entry -> entry.value());
     }
 
     private CompletableFuture<Optional<Payload>> fetch(
@@ -109,7 +110,7 @@ final class ClusterLoads {
         WriteContent content = entry.copy();
         if (region.isReplicated()) {
             PeerCluster.keys(region).merge(entry.writes());
-        } else if (content != null) {
+        } else if (content != null && content.attributes().fits(load.origin())) {
             EntryAttributes attributes = content.attributes();
             // The invalidation of another tag or input would not have marked this load.
             if (load.tags().containsAll(attributes.tags())

@@ -183,14 +183,14 @@ final class AtomicUpdates {
                         ? change.createdLifetime()
                         : change.updatedLifetime();
         if (before != null && life.isEmpty() && !change.renews()) {
-            return before.attributes();
+            return before.attributes().withoutOrigin();
         }
         EntryAttributes fresh =
                 region.writer()
                         .attributes(life.map(PutOptions.NONE::timeToLive).orElse(PutOptions.NONE));
         return before == null || before.attributes().isPlain()
                 ? fresh
-                : before.attributes().endingWith(fresh);
+                : before.attributes().withoutOrigin().endingWith(fresh);
     }
 
     /**
@@ -255,7 +255,9 @@ final class AtomicUpdates {
 
     private static EntryAttributes attributes(
             Region region, @Nullable RegionEntry before, PutOptions created) {
-        return before == null ? region.writer().attributes(created) : before.attributes();
+        return before == null
+                ? region.writer().attributes(created)
+                : before.attributes().withoutOrigin();
     }
 
     /*

@@ -72,7 +72,7 @@ public final class ChangeFeed {
                 given.expires()
                         ? Optional.of(Duration.ofNanos(Math.max(1, given.lifeAt(clock.nanos()))))
                         : Optional.empty(),
-                given.tags(),
+                given.sentTags(),
                 CacheNames.dependsOn(entry.owner().name(), given.inputs()),
                 given.cost(),
                 false,

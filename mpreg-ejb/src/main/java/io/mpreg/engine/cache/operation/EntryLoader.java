@@ -12,11 +12,13 @@ import io.mpreg.engine.cache.region.KeyCoordination;
 import io.mpreg.engine.cache.region.Region;
 import io.mpreg.engine.cache.region.SharedRegionState;
 import io.mpreg.engine.cache.spi.KeyRef;
+import io.mpreg.engine.cache.spi.VariantKeys;
 import io.mpreg.engine.cache.store.EntryAttributes;
 import io.mpreg.engine.cache.store.RegionEntry;
 import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.monitor.Activity;
 import io.mpreg.engine.time.UlidSource;
+import io.mpreg.wire.cache.EntryOrigin;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -61,6 +63,19 @@ public final class EntryLoader {
         this.timeout = timeout;
     }
 
+    /** Returns the key of a call's result: that of a variant if another call has taken the key. */
+    String keyOfCall(Region region, String key, String origin) {
+        RegionEntry entry = region.peek(key);
+        String holder;
+        if (entry != null) {
+            holder = entry.attributes().origin();
+        } else {
+            InFlightLoad load = shared.loads().first(new KeyRef(region.name(), key));
+            holder = load == null ? EntryOrigin.NONE : load.origin();
+        }
+        return EntryOrigin.areOtherCalls(holder, origin) ? VariantKeys.of(key, origin) : key;
+    }
+
     /** The arguments of a load. */
     record Request<T>(
             Region region,
@@ -82,8 +97,14 @@ public final class EntryLoader {
         while (true) {
             InFlightLoad own = new InFlightLoad(request.id(), request.options(), self);
             InFlightLoad other = shared.loads().register(own);
+            if (other != null && !EntryOrigin.fits(other.origin(), own.origin())) {
+                // Neither the value nor the failure of that load concerns this caller.
+                join(other, other.result().exceptionally(failure -> Payload.NULL), self);
+
+                continue;
+            }
             if (other != null) {
-                Payload value = join(other, self);
+                Payload value = join(other, other.result(), self);
                 if (value == InFlightLoad.LOOK_AGAIN) {
                     continue;
                 }
@@ -101,7 +122,7 @@ public final class EntryLoader {
      * case. Callers that joined meanwhile must look again, because the entry may be gone by now.
      */
     private @Nullable RegionEntry present(InFlightLoad load, Region region) {
-        RegionEntry present = region.peek(load.id().key());
+        RegionEntry present = region.peek(load.id().key(), load.origin());
         if (present != null) {
             shared.loads().unregister(load);
             load.result().complete(InFlightLoad.LOOK_AGAIN);
@@ -204,7 +225,7 @@ public final class EntryLoader {
         }
 
         String generation() {
-            return load.generation();
+            return load.generation() + load.origin();
         }
 
         CompletableFuture<Optional<Payload>> turn() {
@@ -228,7 +249,7 @@ public final class EntryLoader {
             long took = shared.clock().nanos() - start;
 
             // Before completing the load, because invalid options must leave it open.
-            EntryAttributes attributes = attributes(region, how, took);
+            EntryAttributes attributes = attributes(region, load, how, took);
             if (!load.result().complete(value)) {
                 return null;
             }
@@ -271,7 +292,7 @@ public final class EntryLoader {
                             .keep(
                                     load,
                                     value,
-                                    attributes(request.region(), request.options(), took));
+                                    attributes(request.region(), load, request.options(), took));
             stored = true;
             load.result().complete(value);
             request.region().counters().countLoad(took);
@@ -292,10 +313,11 @@ public final class EntryLoader {
         }
     }
 
-    private static EntryAttributes attributes(Region region, PutOptions options, long took) {
+    private static EntryAttributes attributes(
+            Region region, InFlightLoad load, PutOptions options, long took) {
         PutOptions costed =
                 options.cost().isZero() ? options.cost(Duration.ofNanos(took)) : options;
-        return region.writer().attributes(costed);
+        return region.writer().attributes(VariantKeys.options(load.id().key(), costed));
     }
 
     private static <T> @Nullable T run(KeyRef id, CacheLoader<T> loader) {
@@ -309,7 +331,7 @@ public final class EntryLoader {
         }
     }
 
-    private Payload join(InFlightLoad load, Thread self) {
+    private Payload join(InFlightLoad load, CompletableFuture<Payload> result, Thread self) {
         if (!shared.loads().beginWait(load, self)) {
             throw MpregException.of(
                     ErrorCode.EXECUTION_FAILED,
@@ -320,7 +342,7 @@ public final class EntryLoader {
                     details(load.id()));
         }
         try {
-            return load.result().get(timeout.toNanos(), TimeUnit.NANOSECONDS);
+            return result.get(timeout.toNanos(), TimeUnit.NANOSECONDS);
         } catch (ExecutionException e) {
             throw copyFailure(load.id(), e.getCause());
         } catch (TimeoutException e) {

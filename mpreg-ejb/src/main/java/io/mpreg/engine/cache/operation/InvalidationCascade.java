@@ -9,6 +9,7 @@ import io.mpreg.engine.cache.spi.CacheNames;
 import io.mpreg.engine.cache.spi.Invalidation;
 import io.mpreg.engine.cache.spi.KeyPattern;
 import io.mpreg.engine.cache.spi.KeyRef;
+import io.mpreg.engine.cache.spi.VariantKeys;
 import io.mpreg.engine.cache.store.RegionEntry;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -371,6 +372,13 @@ public final class InvalidationCascade {
         Deque<KeyRef> open = new ArrayDeque<>(from);
         while (!open.isEmpty()) {
             KeyRef id = open.remove();
+            if (VariantKeys.isVariant(id.key())) {
+                // An entry that was computed from a variant names its base key as the input.
+                KeyRef base = new KeyRef(id.region(), VariantKeys.base(id.key()));
+                if (seen.add(base)) {
+                    open.add(base);
+                }
+            }
             // Loads first: a load that completes meanwhile has indexed its entry by then.
             for (KeyRef loading :
                     shared.loads()

@@ -31,6 +31,7 @@ import io.mpreg.engine.cache.spi.RegionDifferences;
 import io.mpreg.engine.cache.store.RegionEntry;
 import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.traffic.TrafficMeter;
+import io.mpreg.wire.cache.EntryOrigin;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
@@ -114,8 +115,17 @@ public final class RegionClient implements CacheClient, RegionDifferences, Clust
 
     @Override
     public <T> Optional<T> get(String key, Class<T> type) {
-        RegionEntry entry = read(key);
+        RegionEntry entry = read(key, EntryOrigin.NONE);
         return entry == null ? Optional.empty() : decoded.of(entry, type);
+    }
+
+    @Override
+    public Optional<Value> getFitting(String key, String origin) {
+        if (origin.isEmpty()) {
+            return get(key);
+        }
+        RegionEntry entry = read(key, origin);
+        return entry == null ? Optional.empty() : Optional.of(value(entry.value()));
     }
 
     @Override
@@ -147,12 +157,14 @@ public final class RegionClient implements CacheClient, RegionDifferences, Clust
             String key, Class<T> type, CacheLoader<T> loader, PutOptions options) {
         CacheNames.key(key);
         CacheNames.options(options);
-        RegionEntry entry = read(key);
+        String origin = EntryOrigin.of(options, type);
+        String place = loads.keyFor(key, origin);
+        RegionEntry entry = read(place, origin);
         try {
             if (entry == null) {
-                return loads.load(key, type, loader, options);
+                return loads.load(place, type, loader, options);
             }
-            loads.refresh(key, type, loader, options, entry);
+            loads.refresh(place, type, loader, options, entry);
             return decoded.of(entry, type).orElse(null);
         } catch (MpregException e) {
             throw traffic.refused(e);
@@ -163,9 +175,11 @@ public final class RegionClient implements CacheClient, RegionDifferences, Clust
     public CacheLookup getOrReserve(String key, PutOptions options) {
         CacheNames.key(key);
         CacheNames.options(options);
-        RegionEntry entry = read(key);
+        String origin = EntryOrigin.in(options.tags());
+        String place = loads.keyFor(key, origin);
+        RegionEntry entry = read(place, origin);
         try {
-            return loads.lookup(key, options, entry);
+            return loads.lookup(place, options, entry);
         } catch (MpregException e) {
             throw traffic.refused(e);
         }
@@ -173,8 +187,13 @@ public final class RegionClient implements CacheClient, RegionDifferences, Clust
 
     @Override
     public boolean contains(String key) {
+        return containsFitting(key, EntryOrigin.NONE);
+    }
+
+    @Override
+    public boolean containsFitting(String key, String origin) {
         Region region = counted(() -> handle.find(key));
-        return region != null && region.peek(key) != null;
+        return region != null && region.peek(key, origin) != null;
     }
 
     @Override
@@ -359,10 +378,10 @@ public final class RegionClient implements CacheClient, RegionDifferences, Clust
     }
 
     /* A read takes nanoseconds, so it is counted without a lambda, here and in get. */
-    private @Nullable RegionEntry read(String key) {
+    private @Nullable RegionEntry read(String key, String origin) {
         RegionEntry entry;
         try {
-            entry = reads.read(key);
+            entry = reads.read(key, origin);
         } catch (MpregException e) {
             throw refusedRead(e);
         }

@@ -10,6 +10,7 @@ import io.mpreg.api.cache.PutOptions;
 import io.mpreg.engine.cache.region.Region;
 import io.mpreg.engine.cache.store.RegionEntry;
 import io.mpreg.engine.gate.ClientContext;
+import io.mpreg.wire.cache.EntryOrigin;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -36,6 +37,12 @@ final class RegionLoads {
         this.handle = handle;
         this.rights = rights;
         this.cause = cause;
+    }
+
+    /** Returns the key under which a reader of that origin finds or stores its value. */
+    String keyFor(String key, String origin) {
+        Region region = EntryOrigin.hasCall(origin) ? handle.known() : null;
+        return region == null ? key : core.loader().keyOfCall(region, key, origin);
     }
 
     /** Loads a value that is missing. */
@@ -73,7 +80,7 @@ final class RegionLoads {
         }
         CacheReservation reservation = reserve(key, options, null);
         // The key may have been written between the miss and the reservation.
-        RegionEntry present = handle.obtain().peek(key);
+        RegionEntry present = handle.obtain().peek(key, EntryOrigin.in(options.tags()));
         if (present != null) {
             reservation.close();
         }
@@ -100,7 +107,13 @@ final class RegionLoads {
     private <T> EntryLoader.Request<T> request(
             String key, Class<T> type, CacheLoader<T> loader, PutOptions options) {
         return new EntryLoader.Request<>(
-                handle.obtain(), key, type, loader, options, context, cause.orCurrent());
+                handle.obtain(),
+                key,
+                type,
+                loader,
+                EntryOrigin.markLoad(options, type),
+                context,
+                cause.orCurrent());
     }
 
     private Value value(Payload payload) {

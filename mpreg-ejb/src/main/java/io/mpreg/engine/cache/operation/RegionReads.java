@@ -5,6 +5,7 @@ import io.mpreg.engine.cache.region.Region;
 import io.mpreg.engine.cache.region.RegionEventFilter;
 import io.mpreg.engine.cache.spi.CacheNames;
 import io.mpreg.engine.cache.store.RegionEntry;
+import io.mpreg.wire.cache.EntryOrigin;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,22 +37,23 @@ final class RegionReads {
         handle.checkAwake(region);
         Payload hot = region == null ? null : region.readHot(key);
         if (region == null || hot == null) {
-            RegionEntry entry = read(key, region);
+            RegionEntry entry = read(key, EntryOrigin.NONE, region);
             return entry == null ? null : entry.value();
         }
         countHotRead(region, key);
         return hot;
     }
 
-    @Nullable RegionEntry read(String key) {
-        return read(key, null);
+    /** Reads an entry. One that does not fit the reader's origin is a miss. */
+    @Nullable RegionEntry read(String key, String origin) {
+        return read(key, origin, null);
     }
 
     /**
      * Reads an entry; {@code checked} is a region for which {@link RegionHandle#checkAwake} has
      * just run.
      */
-    private @Nullable RegionEntry read(String key, @Nullable Region checked) {
+    private @Nullable RegionEntry read(String key, String origin, @Nullable Region checked) {
         rights.read();
         core.ensureOpen();
         Region region = handle.known();
@@ -66,7 +68,7 @@ final class RegionReads {
             region = handle.known();
             entry = region == null ? null : region.read(key);
         }
-        if (region == null || entry == null) {
+        if (region == null || entry == null || !entry.attributes().fits(origin)) {
             return missed(region, key);
         }
         entry.hit();

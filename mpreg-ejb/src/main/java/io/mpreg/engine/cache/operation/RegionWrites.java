@@ -16,6 +16,7 @@ import io.mpreg.engine.cache.spi.Invalidation;
 import io.mpreg.engine.cache.spi.KeyRef;
 import io.mpreg.engine.gate.Action;
 import io.mpreg.engine.gate.ClientContext;
+import io.mpreg.wire.cache.EntryOrigin;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -54,7 +55,7 @@ final class RegionWrites {
         core.ensureOpen();
         CacheNames.key(key);
         CacheNames.options(options);
-        return store(key, context.encodeCounted(value), options);
+        return store(key, context.encodeCounted(value), EntryOrigin.markPut(options, value));
     }
 
     private PutReceipt store(String key, Payload payload, PutOptions options) {
@@ -82,9 +83,10 @@ final class RegionWrites {
         Map<String, Payload> encoded = new LinkedHashMap<>();
         values.forEach(
                 (key, value) -> encoded.put(CacheNames.key(key), context.encodeCounted(value)));
+        PutOptions marked = EntryOrigin.markPuts(options, values.values());
         int stored = 0;
         for (Map.Entry<String, Payload> entry : encoded.entrySet()) {
-            stored += store(entry.getKey(), entry.getValue(), options).stored() ? 1 : 0;
+            stored += store(entry.getKey(), entry.getValue(), marked).stored() ? 1 : 0;
         }
         return stored;
     }

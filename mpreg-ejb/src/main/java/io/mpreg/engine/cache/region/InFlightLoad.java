@@ -5,7 +5,9 @@ import io.mpreg.api.Payload;
 import io.mpreg.api.cache.PutOptions;
 import io.mpreg.engine.cache.spi.CacheNames;
 import io.mpreg.engine.cache.spi.KeyRef;
+import io.mpreg.engine.cache.spi.VariantKeys;
 import io.mpreg.engine.monitor.Activity;
+import io.mpreg.wire.cache.EntryOrigin;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
@@ -36,6 +38,7 @@ public final class InFlightLoad {
 
     private final KeyRef id;
     private final Set<String> tags;
+    private final String origin;
     private final Set<KeyRef> inputs;
     private final @Nullable Thread owner;
     private final CompletableFuture<Payload> result = new CompletableFuture<>();
@@ -54,7 +57,9 @@ public final class InFlightLoad {
     public InFlightLoad(KeyRef id, PutOptions options, @Nullable Thread owner) {
         this.id = id;
         this.tags = options.tags();
-        this.inputs = CacheNames.inputs(id.region(), options.dependsOn());
+        this.origin = EntryOrigin.in(tags);
+        this.inputs =
+                CacheNames.inputs(id.region(), VariantKeys.options(id.key(), options).dependsOn());
         this.owner = owner;
     }
 
@@ -64,6 +69,19 @@ public final class InFlightLoad {
 
     public Set<String> tags() {
         return tags;
+    }
+
+    /** Returns the {@link EntryOrigin} of the value that is loaded. */
+    public String origin() {
+        return origin;
+    }
+
+    /**
+     * Returns the name under which loads queue. Different cached methods do not wait for each
+     * other.
+     */
+    public String leaseName() {
+        return id + EntryOrigin.call(origin);
     }
 
     public Set<KeyRef> inputs() {

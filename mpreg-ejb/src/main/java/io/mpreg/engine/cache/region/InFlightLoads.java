@@ -59,6 +59,12 @@ public final class InFlightLoads {
                 });
     }
 
+    /** Returns one of the loads of a key, or null. */
+    public @Nullable InFlightLoad first(KeyRef id) {
+        List<InFlightLoad> others = detached.get(id);
+        return others == null ? loads.get(id) : others.get(0);
+    }
+
     public void unregister(InFlightLoad load) {
         load.ended().complete(null);
         if (!loads.remove(load.id(), load) && !detached.isEmpty()) {

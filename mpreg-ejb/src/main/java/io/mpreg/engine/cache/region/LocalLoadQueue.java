@@ -24,7 +24,7 @@ public final class LocalLoadQueue implements KeyCoordination {
     @Override
     public CompletableFuture<Optional<Payload>> turn(
             Region region, InFlightLoad load, Duration patience) {
-        String name = load.id().toString();
+        String name = load.leaseName();
         KeyLeases.Ticket ticket = new KeyLeases.Ticket("", tickets.incrementAndGet());
         CompletableFuture<String> grant = leases.acquire(name, ticket);
         // A load ends under its key lock, and a grant answers a client.
@@ -38,7 +38,7 @@ public final class LocalLoadQueue implements KeyCoordination {
         return grant.thenApply(
                 previous -> {
                     timer.cancel();
-                    return Optional.ofNullable(region.peek(load.id().key()))
+                    return Optional.ofNullable(region.peek(load.id().key(), load.origin()))
                             .map(entry -> entry.value());
                 });
     }

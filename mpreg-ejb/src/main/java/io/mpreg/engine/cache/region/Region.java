@@ -182,6 +182,14 @@ public final class Region implements RegionEntry.Owner {
         return contents.peek(key);
     }
 
+    /**
+     * Works like {@link #peek(String)}, but ignores an entry that does not fit a reader's origin.
+     */
+    public @Nullable RegionEntry peek(String key, String origin) {
+        RegionEntry entry = peek(key);
+        return entry != null && entry.attributes().fits(origin) ? entry : null;
+    }
+
     public Iterable<RegionEntry> entries() {
         return store.entries();
     }

@@ -4,11 +4,13 @@ import io.mpreg.api.cache.EntryEvent;
 import io.mpreg.api.cache.RegionSpec;
 import io.mpreg.engine.cache.spi.CacheSettings;
 import io.mpreg.engine.cache.spi.KeyRef;
+import io.mpreg.engine.cache.spi.VariantKeys;
 import io.mpreg.engine.cache.store.EntryAttributes;
 import io.mpreg.engine.cache.store.EntryStore;
 import io.mpreg.engine.cache.store.EntryStores;
 import io.mpreg.engine.cache.store.RegionEntry;
 import io.mpreg.engine.cache.store.RemovalReason;
+import io.mpreg.wire.cache.EntryOrigin;
 import java.util.List;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -33,6 +35,7 @@ public final class RegionContents implements EntryStore.Listener {
     private final EntryIndex<String> tags = new EntryIndex<>();
     private volatile boolean removed;
     private volatile boolean withheld;
+    private volatile boolean hasVariants;
 
     RegionContents(
             RegionSpec spec,
@@ -152,6 +155,12 @@ public final class RegionContents implements EntryStore.Listener {
      * @param repeats whether the write is no change if it replaces an equal value
      */
     RegionEntry place(RegionEntry entry, boolean repeats) {
+        if (VariantKeys.isVariant(entry.key())) {
+            hasVariants = true;
+        } else if (hasVariants && !EntryOrigin.hasCall(entry.attributes().origin())) {
+            // A value that is put replaces the results of all methods with that key.
+            shared.orphanVariants(entry.id());
+        }
         // Index before storing, so that an invalidation finds every readable entry.
         index(entry);
         if (shared.changes().watches(entry.owner())) {

@@ -1,6 +1,7 @@
 package io.mpreg.engine.cache.region;
 
 import io.mpreg.engine.cache.spi.KeyRef;
+import io.mpreg.engine.cache.spi.VariantKeys;
 import io.mpreg.engine.cache.store.PendingChanges;
 import io.mpreg.engine.cache.store.RegionEntry;
 import io.mpreg.engine.cache.store.RemovalReason;
@@ -160,13 +161,27 @@ public final class SharedRegionState {
         while (!open.isEmpty()) {
             for (RegionEntry dependent : dependents.of(open.remove())) {
                 if (!dependent.orphaned()) {
-                    dependent.orphan();
-                    orphaned.add(dependent);
-                    evictionsPending = true;
+                    orphan(dependent);
                     open.add(dependent.id());
                 }
             }
         }
+    }
+
+    /** Makes the variants of a key unreadable, as {@link #recordEviction} does with dependents. */
+    void orphanVariants(KeyRef base) {
+        for (RegionEntry dependent : dependents.of(base)) {
+            if (VariantKeys.isVariant(dependent.key())
+                    && VariantKeys.base(dependent.key()).equals(base.key())) {
+                orphan(dependent);
+            }
+        }
+    }
+
+    private void orphan(RegionEntry entry) {
+        entry.orphan();
+        orphaned.add(entry);
+        evictionsPending = true;
     }
 
     /** Returns whether evictions await processing. */

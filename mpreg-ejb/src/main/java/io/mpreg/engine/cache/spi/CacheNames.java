@@ -3,6 +3,7 @@ package io.mpreg.engine.cache.spi;
 import io.mpreg.api.MpregRequestException;
 import io.mpreg.api.cache.GuardedRegions;
 import io.mpreg.api.cache.PutOptions;
+import io.mpreg.wire.cache.EntryOrigin;
 import io.mpreg.wire.name.NameGrammar;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -52,9 +53,10 @@ public final class CacheNames {
         if (options == PutOptions.NONE) {
             return;
         }
-        if (options.tags().size() > MAX_TAGS) {
+        int tags = options.tags().size() - (EntryOrigin.in(options.tags()).isEmpty() ? 0 : 1);
+        if (tags > MAX_TAGS) {
             throw MpregRequestException.field(
-                    "tags", "there are " + options.tags().size() + "; the limit is " + MAX_TAGS);
+                    "tags", "there are " + tags + "; the limit is " + MAX_TAGS);
         }
         options.tags().forEach(CacheNames::tag);
         if (options.dependsOn().size() > MAX_INPUTS) {

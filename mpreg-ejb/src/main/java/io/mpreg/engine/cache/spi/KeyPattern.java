@@ -42,6 +42,6 @@ public final class KeyPattern {
     }
 
     public boolean matches(String key) {
-        return SegmentMatcher.matches(pattern, key);
+        return SegmentMatcher.matches(pattern, VariantKeys.base(key));
     }
 }

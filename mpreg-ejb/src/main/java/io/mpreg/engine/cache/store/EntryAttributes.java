@@ -1,6 +1,7 @@
 package io.mpreg.engine.cache.store;
 
 import io.mpreg.engine.cache.spi.KeyRef;
+import io.mpreg.wire.cache.EntryOrigin;
 import java.time.Duration;
 import java.util.Set;
 
@@ -15,6 +16,7 @@ import java.util.Set;
  * @param expires whether the deadline applies
  * @param deadline the expiry time on the monotonic clock, in nanoseconds
  * @param lifetime the identity of the deadline on all nodes: its value on the node that set it
+ * @param origin the {@link EntryOrigin} of the value
  */
 public record EntryAttributes(
         Set<String> tags,
@@ -24,7 +26,8 @@ public record EntryAttributes(
         double quality,
         boolean expires,
         long deadline,
-        long lifetime) {
+        long lifetime,
+        String origin) {
 
     /** The weight that stands for the size of the value. */
     public static final int BY_SIZE = -1;
@@ -32,6 +35,46 @@ public record EntryAttributes(
     /** The default attributes: no tags, inputs or deadline. */
     public static final EntryAttributes PLAIN =
             new EntryAttributes(Set.of(), Set.of(), Duration.ZERO, BY_SIZE, 0, false, 0, 0);
+
+    /** Creates attributes from tags that may include the origin, as clients and peers send them. */
+    public EntryAttributes(
+            Set<String> tags,
+            Set<KeyRef> inputs,
+            Duration cost,
+            int weight,
+            double quality,
+            boolean expires,
+            long deadline,
+            long lifetime) {
+        this(
+                EntryOrigin.with(tags, EntryOrigin.NONE),
+                inputs,
+                cost,
+                weight,
+                quality,
+                expires,
+                deadline,
+                lifetime,
+                EntryOrigin.in(tags));
+    }
+
+    /** Returns the tags together with the origin, as they are sent to other nodes. */
+    public Set<String> sentTags() {
+        return EntryOrigin.with(tags, origin);
+    }
+
+    /** Returns whether a reader of that origin may have the value. */
+    public boolean fits(String reader) {
+        return EntryOrigin.fits(origin, reader);
+    }
+
+    /** Returns these attributes for a value that an atomic operation has changed. */
+    public EntryAttributes withoutOrigin() {
+        return origin.isEmpty()
+                ? this
+                : new EntryAttributes(
+                        tags, inputs, cost, weight, quality, expires, deadline, lifetime);
+    }
 
     /** Returns the remaining nanoseconds, at least 0; {@link Long#MAX_VALUE} without a deadline. */
     public long lifeAt(long now) {
@@ -41,7 +84,7 @@ public record EntryAttributes(
     /** Returns a copy with a deadline. */
     public EntryAttributes expiringAfter(Duration life, long now) {
         long end = now + nanos(life);
-        return new EntryAttributes(tags, inputs, cost, weight, quality, true, end, end);
+        return new EntryAttributes(tags, inputs, cost, weight, quality, true, end, end, origin);
     }
 
     /** Returns a copy with a new lifetime; 0 for no limit. */
@@ -60,7 +103,15 @@ public record EntryAttributes(
     /** Returns a copy with the deadline of others. */
     public EntryAttributes endingWith(EntryAttributes other) {
         return new EntryAttributes(
-                tags, inputs, cost, weight, quality, other.expires, other.deadline, other.lifetime);
+                tags,
+                inputs,
+                cost,
+                weight,
+                quality,
+                other.expires,
+                other.deadline,
+                other.lifetime,
+                origin);
     }
 
     /** Converts a duration to nanoseconds, capped at a hundred years. */

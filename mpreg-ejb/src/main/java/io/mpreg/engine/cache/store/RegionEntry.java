@@ -25,6 +25,7 @@ public final class RegionEntry extends EntryReadFields {
 
     private static final int OVERHEAD = 300;
     private static final int DEADLINE = 70;
+    private static final int ORIGIN = 160;
 
     private final Owner owner;
     private final String key;
@@ -173,6 +174,7 @@ public final class RegionEntry extends EntryReadFields {
         }
         if (!attributes.isPlain()) {
             bytes += attributes.expires() ? DEADLINE : 0;
+            bytes += attributes.origin().isEmpty() ? 0 : ORIGIN;
             for (String tag : attributes.tags()) {
                 bytes += OVERHEAD + tag.length();
             }

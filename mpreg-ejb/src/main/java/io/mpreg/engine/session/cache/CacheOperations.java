@@ -40,6 +40,7 @@ import io.mpreg.wire.Fields;
 import io.mpreg.wire.cache.AtomicForms;
 import io.mpreg.wire.cache.Correlated;
 import io.mpreg.wire.cache.EntryForms;
+import io.mpreg.wire.cache.EntryOrigin;
 import io.mpreg.wire.cache.InRegion;
 import io.mpreg.wire.cache.RegionForms;
 import io.mpreg.wire.cache.RegionForms.Creation;
@@ -240,10 +241,12 @@ public final class CacheOperations {
         return reserved != null;
     }
 
-    private static Map<String, Payload> getAll(CacheClient cache, List<String> keys) {
+    private static Map<String, Payload> getAll(CacheClient cache, EntryForms.GetAll asked) {
+        List<String> keys = asked.keys();
+        String origin = CacheReads.origin(asked.origin().orElse(EntryOrigin.NONE));
         keys.forEach(key -> CacheNames.key("keys", key));
         Map<String, Payload> values = new LinkedHashMap<>();
-        cache.getAll(keys).forEach((key, value) -> values.put(key, value.payload()));
+        cache.getAllFitting(keys, origin).forEach((key, value) -> values.put(key, value.payload()));
         return values;
     }
 

@@ -1,5 +1,6 @@
 package io.mpreg.engine.session.cache;
 
+import io.mpreg.api.MpregRequestException;
 import io.mpreg.api.Payload;
 import io.mpreg.api.Value;
 import io.mpreg.api.cache.CacheClient;
@@ -11,6 +12,7 @@ import io.mpreg.engine.cache.spi.QueuedReservation;
 import io.mpreg.engine.session.core.PendingReply;
 import io.mpreg.wire.Fields;
 import io.mpreg.wire.cache.EntryForms;
+import io.mpreg.wire.cache.EntryOrigin;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -37,6 +39,9 @@ final class CacheReads {
         List<@Nullable Object> reservation = List.of();
         Optional<Value> value;
         if (fields.flag("reserve", false)) {
+            if (fields.has("origin")) {
+                throw fields.invalid("origin", "with reserve: true, give it as one of the tags");
+            }
             PutOptions options = EntryForms.OPTIONS.read(fields);
             CacheLookup found = cache.getOrReserve(key, options);
             value = found.value();
@@ -57,7 +62,8 @@ final class CacheReads {
                     throw fields.invalid(name, "it needs reserve: true");
                 }
             }
-            value = cache.get(key);
+            String origin = origin(fields.text("origin", EntryOrigin.NONE));
+            value = cache.getFitting(key, origin);
         }
         Optional<CacheEntry> entry =
                 metadata && value.isPresent() ? cache.entry(key) : Optional.empty();
@@ -74,9 +80,18 @@ final class CacheReads {
         answer.ok(reply.toArray());
     }
 
+    /** Checks the field {@code origin} of a read. */
+    static String origin(String text) {
+        if (!text.isEmpty() && !EntryOrigin.isOrigin(text)) {
+            throw MpregRequestException.field(
+                    "origin", "it is not the origin of a Java type; leave it out");
+        }
+        return text;
+    }
+
     private void awaitTurn(
             CacheClient cache, String correlation, String key, Fields fields, PendingReply answer) {
-        for (String name : List.of("metadata", "reserve", "tags", "dependsOn")) {
+        for (String name : List.of("metadata", "reserve", "tags", "dependsOn", "origin")) {
             if (fields.has(name)) {
                 throw fields.invalid(name, "it cannot be combined with reservation");
             }

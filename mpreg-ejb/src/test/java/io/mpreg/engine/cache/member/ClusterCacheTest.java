@@ -19,6 +19,7 @@ import io.mpreg.engine.cache.spi.ClusteredRegion;
 import io.mpreg.engine.cache.spi.QueuedReservation;
 import io.mpreg.engine.cluster.SimulatedNetwork;
 import io.mpreg.engine.node.SimulatedNodes;
+import io.mpreg.wire.cache.EntryOrigin;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -104,6 +105,63 @@ class ClusterCacheTest {
             nodes.await(((ClusteredRegion) on("a")).delivered());
             assertThat(List.of("b", "c")).noneMatch(node -> on(node).contains("k.1"));
         }
+    }
+
+    private String call(String node, String method, String result) {
+        PutOptions options =
+                EntryOrigin.mark(PutOptions.NONE, EntryOrigin.ofMethod(method, String.class));
+        String got = on(node).getOrLoad("k.1", String.class, key -> result, options);
+        pass(10);
+        return got;
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void twoMethodsOfOneKeyKeepTheirResultsUntilAnyNodeInvalidatesIt(boolean replicated) {
+        if (replicated) {
+            replicate();
+        }
+        List<Consumer<CacheClient>> changes =
+                List.of(
+                        r -> r.invalidate("k.1"),
+                        r -> r.invalidatePattern("*.1"),
+                        CacheClient::clear);
+        int round = 0;
+        for (Consumer<CacheClient> change : changes) {
+            round++;
+            assertThat(call("a", "name", "name" + round)).isEqualTo("name" + round);
+            assertThat(call("b", "email", "email" + round)).isEqualTo("email" + round);
+            assertThat(call("a", "email", "email" + round)).isEqualTo("email" + round);
+            assertThat(call("a", "name", "again")).isEqualTo("name" + round);
+            assertThat(call("a", "email", "again")).isEqualTo("email" + round);
+            assertThat(call("b", "email", "again")).isEqualTo("email" + round);
+            change.accept(on("c"));
+            pass(10);
+            assertThat(ALL)
+                    .allMatch(node -> on(node).scan("#", 9, Optional.empty()).keys().isEmpty());
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aLoadTakesNoValueOfAnotherShapeFromTheNodeBeforeIt(boolean replicated) {
+        if (replicated) {
+            replicate();
+        }
+        PutOptions old = EntryOrigin.mark(PutOptions.NONE, EntryOrigin.ofMethod("m", int.class));
+        PutOptions next = EntryOrigin.mark(PutOptions.NONE, EntryOrigin.ofMethod("m", long.class));
+        CacheReservation first = on("a").getOrReserve("k", old).reservation().orElseThrow();
+        assertThat(nodes.await(turn(first))).isEmpty();
+        CacheReservation second = on("b").getOrReserve("k", next).reservation().orElseThrow();
+        CompletableFuture<Optional<Payload>> waiting = turn(second);
+        pass(10);
+        first.keep(1);
+        assertThat(nodes.await(waiting)).isEmpty();
+        second.close();
+        assertThat(on("b").getOrLoad("k", long.class, key -> 2L, next)).isEqualTo(2);
+        pass(10);
+        assertThat(on("b").getOrLoad("k", long.class, key -> 3L, next)).isEqualTo(2);
+        assertThat(on("a").getOrLoad("k", int.class, key -> 1, old)).isEqualTo(1);
     }
 
     @Test

@@ -99,7 +99,7 @@ public final class WriteRecordCodec {
         out.text(content.value().contentType())
                 .sized(content.value().bytes())
                 .flag(attributes.expires())
-                .list(attributes.tags(), (tag, to) -> writeKey(to, tag))
+                .list(attributes.sentTags(), (tag, to) -> writeKey(to, tag))
                 .list(attributes.inputs(), (input, to) -> write(to, input))
                 .number(EntryAttributes.nanos(attributes.cost()))
                 .number(Integer.toUnsignedLong(attributes.weight()))
