@@ -132,7 +132,7 @@ public class MpregExtension implements Extension {
     }
 
     void anyBean(@Observes ProcessBean<?> bean) {
-        codec.inspect(bean.getBean());
+        codec.inspect(bean.getBean(), bean.getAnnotated());
     }
 
     void injected(@Observes ProcessInjectionPoint<?, ?> point) {

@@ -51,7 +51,11 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Annotations and settings act on the values that MPREG maps itself as they do in the provider. */
-@SuppressWarnings({"unused", "JavaUtilDate"}) // the types that applications have
+@SuppressWarnings({
+    "try",
+    "unused",
+    "JavaUtilDate"
+}) // Jsonb.close, and the types that applications have
 class JsonbSettingsTest {
     /** The provider cannot convert this record, so MPREG maps all of its content. */
     private record Wrapper(Annotated x) {}
@@ -305,6 +309,22 @@ class JsonbSettingsTest {
                                         "fraction");
                             }
                         });
+    }
+
+    public record Serial(Long number) {}
+
+    @Test
+    void theNumberCheckSkipsAdaptedTypesAndCoversAnnotatedSubtypes() {
+        try (JsonbCodec codec = new JsonbCodec(new JsonbConfig().withAdapters(new Hex()))) {
+            assertThat(codec.<Serial>decode(RoundTripTest.json("{'number':'xff'}"), Serial.class))
+                    .isEqualTo(new Serial(255L));
+            RoundTripTest.assertRefused(
+                    () ->
+                            codec.decode(
+                                    RoundTripTest.json("{'kind':'round','@type':'circle','r':1.5}"),
+                                    Figure.class),
+                    "fraction");
+        }
     }
 
     @Test

@@ -75,11 +75,12 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Ordinary types go round within each codec and between them, or are refused with a remedy. */
 @SuppressWarnings({
+    "try",
     "unused",
     "JavaUtilDate",
     "ArrayRecordComponent",
     "EffectivelyPrivate"
-}) // the types that applications have
+}) // Jsonb.close, and the types that applications have
 class RoundTripTest {
     private static final ApplicationCodec JSONB =
             Codecs.standard(RoundTripTest.class.getClassLoader());

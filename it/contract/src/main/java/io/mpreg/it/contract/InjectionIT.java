@@ -24,6 +24,7 @@ import io.mpreg.client.RemoteMpregClient;
 import io.mpreg.client.RemoteOptions;
 import io.mpreg.it.probe.name.Biller;
 import io.mpreg.it.probe.name.Texter;
+import io.mpreg.it.probe.payload.Cashier;
 import io.mpreg.it.probe.region.EarlyWriter;
 import io.mpreg.it.probe.stream.Archivist;
 import io.mpreg.it.probe.stream.StreamRules;
@@ -56,6 +57,7 @@ public class InjectionIT {
     public static WebArchive shared() {
         return Artefacts.shared("shared.war")
                 .addPackage(StreamRules.class.getPackage())
+                .addPackage(Cashier.class.getPackage())
                 .addClasses(Biller.class, EarlyWriter.class, Texter.class);
     }
 
@@ -63,6 +65,7 @@ public class InjectionIT {
     public static WebArchive bundled() {
         return Artefacts.bundled("bundled.war")
                 .addPackage(StreamRules.class.getPackage())
+                .addPackage(Cashier.class.getPackage())
                 .addClasses(Biller.class, EarlyWriter.class, Texter.class);
     }
 
@@ -70,6 +73,7 @@ public class InjectionIT {
     public static WebArchive remote() {
         return Artefacts.remote("remote.war")
                 .addPackage(StreamRules.class.getPackage())
+                .addPackage(Cashier.class.getPackage())
                 .addClasses(Biller.class, EarlyWriter.class, Texter.class);
     }
 
@@ -86,6 +90,20 @@ public class InjectionIT {
     @Test
     void overWebSocket() throws Exception {
         assertScenario("remote", "REMOTE");
+    }
+
+    @Test
+    void ordinaryTypesAndSuppliedSettingsWorkWithEveryAttachment() throws Exception {
+        try (RemoteMpregClient client = MpregClients.connect(RemoteOptions.to(Node.webSocket()))) {
+            awaitProviders(client, "cashier.echo");
+        }
+        for (String application : List.of("shared", "bundled", "remote")) {
+            assertThat(Node.get("/" + application + "/bill").replace('"', '\''))
+                    .as(application)
+                    .isEqualTo(
+                            "{'currency':'EUR','locale':'de-DE','payments':[{'@type':'Cash'},"
+                                    + "{'@type':'Card','expires':'04/2030','token':'t'}]}");
+        }
     }
 
     @Test

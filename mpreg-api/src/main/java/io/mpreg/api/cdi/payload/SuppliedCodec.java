@@ -12,6 +12,7 @@ import io.mpreg.api.codec.mapping.PlainRules;
 import jakarta.enterprise.context.Dependent;
 import jakarta.enterprise.context.spi.CreationalContext;
 import jakarta.enterprise.inject.AmbiguousResolutionException;
+import jakarta.enterprise.inject.spi.Annotated;
 import jakarta.enterprise.inject.spi.Bean;
 import jakarta.enterprise.inject.spi.BeanManager;
 import jakarta.enterprise.inject.spi.CDI;
@@ -45,8 +46,10 @@ public final class SuppliedCodec {
     private @Nullable JsonbRules jsonb;
 
     /** Collects a bean if it has the qualifier. */
-    public void inspect(Bean<?> bean) {
-        if (bean.getQualifiers().stream().anyMatch(MpregCodec.class::isInstance)) {
+    public void inspect(Bean<?> bean, @Nullable Annotated declaration) {
+        // If an application sees two copies of this jar, Weld takes the qualifier of only one.
+        if ((declaration != null && declaration.isAnnotationPresent(MpregCodec.class))
+                || bean.getQualifiers().stream().anyMatch(MpregCodec.class::isInstance)) {
             beans.add(bean);
         }
     }

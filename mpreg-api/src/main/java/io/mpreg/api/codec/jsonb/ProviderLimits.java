@@ -88,8 +88,10 @@ final class ProviderLimits {
         return isStandard(part)
                 && switch (model.kind()) {
                     case COLLECTION, MAP -> GenericTypes.isJdk(type) && type != EnumMap.class;
+                    // The number check cannot follow a discriminator.
                     case OBJECT ->
-                            creates(model)
+                            model.subtypes().cases().isEmpty()
+                                    && creates(model)
                                     && !Iterable.class.isAssignableFrom(type)
                                     && model.read().stream().allMatch(ProviderLimits::isAccessible);
                     default -> true;
