@@ -1,9 +1,6 @@
 package io.mpreg.test;
 
 import io.mpreg.api.MpregClient;
-import io.mpreg.api.cdi.node.Application;
-import io.mpreg.api.codec.ApplicationCodec;
-import io.mpreg.api.codec.Codecs;
 import io.mpreg.config.NodeConfiguration;
 import io.mpreg.engine.cluster.SimulatedGroup;
 import io.mpreg.engine.cluster.ThreadedGroup;
@@ -25,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 final class NodeProcess {
     private final VirtualPlatform shared;
     private final GivenKeys keys;
-    private final ApplicationCodec codec = Codecs.standard(Application.contextLoader());
+    private final TestCodec codec = new TestCodec();
     private final ThreadedGroup group;
     private final LocalNode node;
     private final HandlerWatch watch;
@@ -118,6 +115,7 @@ final class NodeProcess {
                         keys,
                         beans);
         container = started;
+        codec.follow(started);
         return started;
     }
 

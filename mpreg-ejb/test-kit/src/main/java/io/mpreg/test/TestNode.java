@@ -2,9 +2,6 @@ package io.mpreg.test;
 
 import io.mpreg.api.MpregClient;
 import io.mpreg.api.MpregConfigException;
-import io.mpreg.api.cdi.node.Application;
-import io.mpreg.api.codec.ApplicationCodec;
-import io.mpreg.api.codec.Codecs;
 import io.mpreg.api.lock.FencedLock;
 import io.mpreg.api.lock.LockSpec;
 import io.mpreg.config.NodeConfiguration;
@@ -40,7 +37,7 @@ public final class TestNode implements AutoCloseable {
     private static final Duration LONGEST_WAIT = Duration.ofDays(30);
 
     private final VirtualPlatform platform = new VirtualPlatform();
-    private final ApplicationCodec codec = Codecs.standard(Application.contextLoader());
+    private final TestCodec codec = new TestCodec();
     private final OpenFailures failures = new OpenFailures();
     private final LocalNode node;
     private final HandlerWatch watch;
@@ -99,6 +96,7 @@ public final class TestNode implements AutoCloseable {
                         configuration,
                         beans);
         container = started;
+        codec.follow(started);
         settle();
         return started;
     }
