@@ -399,6 +399,7 @@ class CachedValuesTest {
             {"a", "b-c"},
             {1, 2},
             {"1", 2},
+            {1, "2"},
             {new Narrow(1), 0},
             {new V1.Added(1), 0},
             {new Box(new Narrow(1)), 0},

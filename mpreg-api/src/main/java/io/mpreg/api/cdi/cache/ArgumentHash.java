@@ -1,5 +1,6 @@
 package io.mpreg.api.cdi.cache;
 
+import io.mpreg.wire.json.Utf8;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.util.Arrays;
@@ -17,6 +18,17 @@ final class ArgumentHash {
     private static final long MIX = 0x9E3779B97F4A7C15L;
 
     private ArgumentHash() {}
+
+    /**
+     * Adds a value whose end the key shows. Of a text or number only the kind counts, so most
+     * methods have one hash for all calls.
+     */
+    static long addDelimited(long seed, @Nullable Object value) {
+        if (value instanceof String text && !Utf8.hasLoneSurrogate(text)) {
+            return add(seed, "t");
+        }
+        return value instanceof Number ? add(seed, 1) : add(seed, value);
+    }
 
     /** Adds a value that has been converted to a key, and so has no cycle. */
     static long add(long seed, @Nullable Object value) {

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,6 +33,7 @@ import org.jspecify.annotations.Nullable;
  * @param async whether the method returns a stage of the result
  * @param optional whether the method returns an {@code Optional} of the result
  * @param cacheNull whether null is cached
+ * @param latest the options of the latest call, which most calls can reuse
  */
 record CachedMethod(
         String region,
@@ -43,7 +45,14 @@ record CachedMethod(
         String origin,
         boolean async,
         boolean optional,
-        boolean cacheNull) {
+        boolean cacheNull,
+        AtomicReference<@Nullable Marked> latest) {
+
+    /**
+     * The options with the origin of calls of one {@linkplain KeyExpression#distinction
+     * distinction}.
+     */
+    record Marked(long distinction, String origin, PutOptions options) {}
 
     /**
      * Parses the annotation of a method that a bean class declares or inherits.
@@ -83,7 +92,8 @@ record CachedMethod(
                 EntryOrigin.ofMethod(identity, type),
                 async,
                 optional,
-                annotation.cacheNull());
+                annotation.cacheNull(),
+                new AtomicReference<>());
     }
 
     /** Returns the result type with the type arguments that the bean gives the declaring class. */
@@ -121,18 +131,21 @@ record CachedMethod(
 
     /** Returns the options for caching the result of a call with these arguments. */
     PutOptions options(String application, @Nullable Object[] arguments) {
-        return EntryOrigin.mark(
-                declaredOptions(arguments),
-                EntryOrigin.distinguished(origin, key.distinction(application, arguments)));
-    }
-
-    private PutOptions declaredOptions(@Nullable Object[] arguments) {
+        long distinction = key.distinction(application, arguments);
+        Marked marked = latest.get();
+        if (marked == null || marked.distinction() != distinction) {
+            String call = EntryOrigin.distinguished(origin, distinction);
+            marked = new Marked(distinction, call, EntryOrigin.mark(options, call));
+            latest.lazySet(marked);
+        }
         if (tags.isEmpty() && dependsOn.isEmpty()) {
-            return options;
+            return marked.options();
         }
         return new PutOptions(
                 options.timeToLive(),
-                new HashSet<>(tags.stream().map(tag -> tag.plain(arguments)).toList()),
+                EntryOrigin.with(
+                        new HashSet<>(tags.stream().map(tag -> tag.plain(arguments)).toList()),
+                        marked.origin()),
                 new HashSet<>(dependsOn.stream().map(key -> key.key(arguments)).toList()),
                 options.cost(),
                 options.ifAbsent());

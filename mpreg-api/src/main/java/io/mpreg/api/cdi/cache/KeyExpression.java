@@ -134,12 +134,24 @@ record KeyExpression(List<Part> parts) {
      */
     long distinction(String application, @Nullable Object[] arguments) {
         long hash = ArgumentHash.add(0, application);
-        for (Part part : parts) {
-            if (part instanceof Placeholder at) {
-                hash = ArgumentHash.add(hash, at.path().of(arguments[at.parameter()]));
+        for (int i = 0; i < parts.size(); i++) {
+            if (parts.get(i) instanceof Placeholder at) {
+                Object value = at.path().of(arguments[at.parameter()]);
+                hash =
+                        endsVisibly(i)
+                                ? ArgumentHash.addDelimited(hash, value)
+                                : ArgumentHash.add(hash, value);
             }
         }
         return hash;
+    }
+
+    /**
+     * Returns whether a part is the last one or is followed by a dot, which no escaped value has.
+     */
+    private boolean endsVisibly(int part) {
+        return part == parts.size() - 1
+                || (parts.get(part + 1) instanceof Literal next && next.literal().contains("."));
     }
 
     /** Returns the text for these arguments, without escaping. */

@@ -112,6 +112,19 @@ class CacheInTransactionTest extends TransactionFixture {
     }
 
     @Test
+    void twoMethodsOfOneKeyKeepTheirOwnResultsInATransaction() throws Exception {
+        Prices prices = prices(JOIN);
+        committed(
+                () -> {
+                    assertThat(prices.read("apple")).isEqualTo(10);
+                    prices.price = 2;
+                    assertThat(prices.readLater("apple").toCompletableFuture())
+                            .isCompletedWithValue(2);
+                    assertThat(prices.read("apple")).isEqualTo(10);
+                });
+    }
+
+    @Test
     void aMethodWhoseOwnTransactionRollsBackSilentlyCachesNothing() {
         Prices prices = prices(JOIN);
         assertThat(prices.quote(server::setRollbackOnly)).isEqualTo(10);
