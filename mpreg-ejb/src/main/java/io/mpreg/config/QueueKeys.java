@@ -48,6 +48,7 @@ final class QueueKeys {
                 keys.number("mpreg.queue.max-dead-letters", preset.maxDeadLetters(), 1, MANY),
                 keys.duration("mpreg.queue.group-time", preset.groupTime(), NONE, YEAR),
                 keys.duration("mpreg.queue.quiet-time", preset.quietTime(), NONE, DAY),
+                keys.duration("mpreg.queue.unreadable-wait", preset.unreadableWait(), NONE, YEAR),
                 new ReplicaSettings(
                         keys.rules(
                                 "mpreg.queue.replicas",

@@ -2,6 +2,8 @@ package io.mpreg.reactive;
 
 import static java.util.Objects.requireNonNull;
 
+import io.mpreg.api.Payload;
+import io.mpreg.wire.queue.UnreadablePayload;
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.Value;
@@ -82,7 +84,7 @@ final class QueueSource implements MessageSource {
                 new ChannelWarning(
                         threads,
                         settings.description()
-                                + " has made dead letters of payloads that do not fit");
+                                + " has rejected payloads that do not fit");
         pause = new RetryPause(threads, loop::signal, unreachable);
     }
 
@@ -224,7 +226,8 @@ final class QueueSource implements MessageSource {
                 unconverted.report(
                         1,
                         "message " + held.delivery.messageId() + ": " + ChannelWarning.describe(e));
-                settle(held, Refusal.deadLetter(ChannelWarning.describe(e)));
+                // No version of a channel can carry null.
+settle(held, held.delivery.payload().equals(Payload.NULL) ? Refusal.deadLetter(ChannelWarning.describe(e)) : Refusal.unreadable(String.valueOf(e.getMessage())));
             }
         }
         return null;

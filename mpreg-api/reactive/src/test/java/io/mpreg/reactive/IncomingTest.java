@@ -73,12 +73,12 @@ class IncomingTest extends ChannelCase {
     }
 
     @Test
-    void aPayloadThatDoesNotFitIsADeadLetterAndTheChannelGoesOn() throws Exception {
+    void aPayloadThatDoesNotFitWaitsForAnotherVersionAndTheChannelGoesOn() throws Exception {
         send(List.of("text", Payload.NULL, new Order(3, List.of())));
 
         assertThat(consume(Order.class, 1).acknowledge(1)).containsExactly(new Order(3, List.of()));
-        assertThat(deadLetters(2)).allMatch(dead -> dead.lastError().contains("cannot become"));
-        assertThat(warnings).singleElement().asString().contains(name, "dead letters", "Order");
+        assertThat(deadLetters(1)).allMatch(dead -> dead.lastError().contains("null cannot become"));
+        assertThat(warnings).singleElement().asString().contains(name, "do not fit", "Order"); assertThat(consume(String.class, 1).acknowledge(1)).containsExactly("text");
     }
 
     public record Unloadable(int id) {
@@ -87,11 +87,11 @@ class IncomingTest extends ChannelCase {
 
     @Test
     void aTypeThatCannotBeLoadedDoesNotStallTheChannel() {
-        send(List.of(Payload.json("{\"id\":1}"), Payload.json("{\"id\":2}")));
+        send(List.of(Payload.json("{\"id\":1}"), Payload.json("{\"id\":2}"), Payload.NULL));
 
         consume(Unloadable.class, 1);
 
-        assertThat(deadLetters(2)).allMatch(dead -> dead.lastError().contains("Unloadable"));
+        assertThat(deadLetters(1)).allMatch(dead -> dead.lastError().contains("null cannot become"));
     }
 
     @Test

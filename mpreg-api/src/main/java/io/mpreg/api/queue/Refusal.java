@@ -1,5 +1,6 @@
 package io.mpreg.api.queue;
 
+import io.mpreg.api.ErrorCode;
 import java.time.Duration;
 import java.util.Objects;
 
@@ -49,6 +50,18 @@ public record Refusal(Action action, Duration delay, String reason) {
     /** Creates a rejection that gives back an unprocessed delivery. */
     public static Refusal release() {
         return new Refusal(Action.RELEASE, Duration.ZERO, "");
+    }
+
+    /**
+     * Creates the rejection of a payload that this version of the application cannot decode. It
+     * costs no attempt. The message waits for another consumer, and becomes a dead letter after
+     * {@code mpreg.queue.unreadable-wait}, or at once if it is plain text, untyped bytes or
+     * malformed JSON. A typed consumer does this by itself.
+     *
+     * @since 0.3
+     */
+    public static Refusal unreadable(String reason) {
+        return deadLetter("not readable: " + ErrorCode.CONVERSION.id() + ": " + reason);
     }
 
     public static Refusal deadLetter(String reason) {

@@ -20,6 +20,7 @@ import io.mpreg.wire.Fields;
 import io.mpreg.wire.bin.QueueCodec;
 import io.mpreg.wire.form.Operation;
 import io.mpreg.wire.queue.ConsumerForms;
+import io.mpreg.wire.queue.UnreadablePayload;
 import io.mpreg.wire.text.LogText;
 import java.time.Duration;
 import java.util.Optional;
@@ -37,6 +38,7 @@ final class RemoteConsumer<T> implements Consumer, Restorable {
 
     private static final System.Logger LOG = System.getLogger(RemoteConsumer.class.getName());
     private static final int CAPACITY = 65_536;
+    private static final long WARNING_PAUSE_MS = 60_000;
 
     /**
      * Retries for a consumer id that is still in use. Together they outlast the node's timeout for
@@ -57,6 +59,9 @@ final class RemoteConsumer<T> implements Consumer, Restorable {
     private final AtomicBoolean open = new AtomicBoolean(true);
     private final CompletableFuture<Void> finished = new CompletableFuture<>();
     private volatile Optional<StreamStart> start = Optional.empty();
+
+    /** Used only by the callbacks. */
+    private long nextWarning = Long.MIN_VALUE;
 
     RemoteConsumer(
             String id,
@@ -189,12 +194,8 @@ final class RemoteConsumer<T> implements Consumer, Restorable {
         try {
             delivery.convert(listener);
         } catch (RuntimeException e) {
-            // A redelivery would fail in the same way.
-            logRejection(e);
-            ErrorCode code =
-                    e instanceof MpregException known ? known.code() : ErrorCode.CONVERSION;
-            String error = code.id() + ": " + reason(e);
-            settled(delivery.nack(Refusal.deadLetter("not readable: " + error)));
+            logUnreadable(e);
+            settled(delivery.nack(UnreadablePayload.refusal(e)));
             Correlation.leave(before);
             return;
         }
@@ -209,6 +210,18 @@ final class RemoteConsumer<T> implements Consumer, Restorable {
         } finally {
             delivery.passed();
             Correlation.leave(before);
+        }
+    }
+
+    private void logUnreadable(RuntimeException e) {
+        long now = connection.threads().millis();
+        if (now >= nextWarning) {
+            nextWarning = now + WARNING_PAUSE_MS;
+            LOG.log(
+                    System.Logger.Level.WARNING,
+                    "{0} cannot decode a message, and leaves it to a version that can: {1}",
+                    name(),
+                    LogText.message(UnreadablePayload.error(e)));
         }
     }
 

@@ -1,5 +1,6 @@
 package io.mpreg.client.topic;
 
+import io.mpreg.api.MpregException;
 import io.mpreg.client.ConnectionState;
 import io.mpreg.client.connection.Connection;
 import io.mpreg.client.request.Request;
@@ -8,6 +9,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -48,8 +50,7 @@ final class MarkAcks {
     /** Acknowledges a message whose listener has returned. */
     void handled(Mark mark) {
         synchronized (this) {
-            Mark gap = gaps.get(mark.durable);
-            if (gap != null && gap.link == mark.link && mark.isAfter(gap)) {
+            if (followsGap(mark)) {
                 return;
             }
             if (inFlight.putIfAbsent(mark.durable, mark) != null) {
@@ -59,6 +60,25 @@ final class MarkAcks {
             }
         }
         send(mark);
+    }
+
+    /**
+     * Gives back a message that the listener cannot decode. It waits for the answer, because the
+     * next acknowledgement would end the message.
+     */
+    void unreadable(Mark mark, String error) {
+        if (isCurrent(mark) && !followsGap(mark)) {
+            try {
+                connection.await(request(mark, Optional.of(error)));
+            } catch (MpregException e) {
+                dropped(mark);
+            }
+        }
+    }
+
+    private synchronized boolean followsGap(Mark mark) {
+        Mark gap = gaps.get(mark.durable);
+        return gap != null && gap.link == mark.link && mark.isAfter(gap);
     }
 
     /* Returns whether it is the first gap of its link. */
@@ -98,7 +118,13 @@ final class MarkAcks {
     }
 
     private static Request request(Mark mark) {
-        return Request.of(TopicForms.ACK, new TopicForms.Acknowledgement(mark.durable, mark.number))
+        return request(mark, Optional.empty());
+    }
+
+    private static Request request(Mark mark, Optional<String> unreadable) {
+        return Request.of(
+                        TopicForms.ACK,
+                        new TopicForms.Acknowledgement(mark.durable, mark.number, unreadable))
                 .onLink(mark.link);
     }
 

@@ -18,6 +18,7 @@ import io.mpreg.client.connection.Restorable;
 import io.mpreg.client.request.Request;
 import io.mpreg.concurrent.SerialExecutor;
 import io.mpreg.wire.Fields;
+import io.mpreg.wire.queue.UnreadablePayload;
 import io.mpreg.wire.rpc.CallDenial;
 import io.mpreg.wire.text.LogText;
 import io.mpreg.wire.topic.ListenerStop;
@@ -47,6 +48,7 @@ final class RemoteSubscription<T> implements Subscription, Restorable {
     private static final System.Logger LOG = System.getLogger(RemoteSubscription.class.getName());
 
     private static final int CAPACITY = 65_536;
+    private static final long WARNING_PAUSE_MS = 60_000;
 
     /** Number of messages counted in one step. */
     private static final int TOGETHER = 16;
@@ -81,6 +83,10 @@ final class RemoteSubscription<T> implements Subscription, Restorable {
 
     /** Whether the listener has declined a message, so that no later one may be acknowledged. */
     private volatile boolean stopped;
+
+    // Used only by the callbacks.
+    private @Nullable String decodingError;
+    private long nextWarning = Long.MIN_VALUE;
 
     private volatile int replayed;
     private volatile boolean truncated;
@@ -198,9 +204,10 @@ final class RemoteSubscription<T> implements Subscription, Restorable {
                     new Callback() {
                         @Override
                         public void run() {
+                            decodingError = null;
                             boolean handled = deliver(taken);
                             if (mark != null && handled) {
-                                topics.acks().handled(mark);
+                                settle(mark);
                             }
                         }
 
@@ -216,6 +223,14 @@ final class RemoteSubscription<T> implements Subscription, Restorable {
         }
         if (count < pushed.size()) {
             drop(pushed.subList(count, pushed.size()), mark);
+        }
+    }
+
+    private void settle(MarkAcks.Mark mark) {
+        if (decodingError == null) {
+            topics.acks().handled(mark);
+        } else {
+            topics.acks().unreadable(mark, decodingError);
         }
     }
 
@@ -280,7 +295,10 @@ final class RemoteSubscription<T> implements Subscription, Restorable {
                         TraceScope.ofMessage(
                                 given != null ? given : message.id(), message.headers()));
         try {
-            listener.accept(message);
+            Message<T> decoded = decode(message);
+            if (decoded != null) {
+                listener.listener().onMessage(decoded);
+            }
         } catch (ListenerStop e) {
             stopped = true;
         } catch (Exception | AssertionError | LinkageError | StackOverflowError e) {
@@ -294,6 +312,25 @@ final class RemoteSubscription<T> implements Subscription, Restorable {
                     LogText.of(e));
         } finally {
             ThreadScope.restoreSpan(before);
+        }
+    }
+
+    private @Nullable Message<T> decode(Message<Payload> message) {
+        try {
+            return listener.decode(message);
+        } catch (RuntimeException e) {
+            decodingError = UnreadablePayload.error(e);
+            long now = connection.threads().millis();
+            if (now >= nextWarning) {
+                nextWarning = now + WARNING_PAUSE_MS;
+                LOG.log(
+                        System.Logger.Level.WARNING,
+                        "{0} cannot decode a message on {1}, and skips all such messages: {2}",
+                        name(),
+                        LogText.of(message.topic()),
+                        LogText.message(decodingError));
+            }
+            return null;
         }
     }
 

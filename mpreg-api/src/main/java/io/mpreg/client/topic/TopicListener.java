@@ -13,14 +13,8 @@ import java.lang.reflect.Type;
  */
 record TopicListener<T>(ValueCodec codec, Type type, MessageListener<T> listener) {
 
-    void accept(Message<Payload> message) throws Exception {
-        Message<T> readable = body(message);
-
-        listener.onMessage(readable);
-    }
-
     @SuppressWarnings("unchecked") // the body is the payload itself, and so the message is the same
-    private Message<T> body(Message<Payload> message) {
+    Message<T> decode(Message<Payload> message) {
         T body = codec.decode(message.payload(), type);
         return body == message.body() ? (Message<T>) message : message.withBody(body);
     }

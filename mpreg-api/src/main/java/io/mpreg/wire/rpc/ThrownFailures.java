@@ -45,6 +45,9 @@ public final class ThrownFailures {
         types.add(cause.getClass().getName());
         if (cause instanceof MpregException typed) {
             types.add(typed.code().id());
+            if (UnreadableArguments.is(typed)) {
+                types.add(UnreadableArguments.TYPE);
+            }
         }
         for (Class<?> type = cause.getClass().getSuperclass();
                 type != Object.class;

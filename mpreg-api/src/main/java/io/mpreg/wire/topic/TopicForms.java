@@ -44,8 +44,12 @@ public final class TopicForms {
     public record Subscribe(
             SubscriptionSpec spec, String tag, boolean joined, boolean acks, boolean continues) {}
 
-    /** The report that the listener of a durable name has handled all messages up to a mark. */
-    public record Acknowledgement(String durable, long mark) {}
+    /**
+     * The report that the listener of a durable name has handled all messages up to a mark.
+     *
+     * @param unreadable the error with which it has failed to decode the last one
+     */
+    public record Acknowledgement(String durable, long mark, Optional<String> unreadable) {}
 
     /**
      * The id of a new subscription, the number of earlier messages that it gets, and whether some

@@ -16,6 +16,8 @@ import io.mpreg.api.rpc.MpregFunction;
 import io.mpreg.api.rpc.RpcContext;
 import io.mpreg.api.topic.MpregSubscribe;
 import io.mpreg.api.topic.SlowConsumerPolicy;
+import io.mpreg.wire.rpc.ThrownFailures;
+import io.mpreg.wire.rpc.UnreadableArguments;
 import jakarta.annotation.PreDestroy;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.context.Dependent;
@@ -176,7 +178,8 @@ class ServedMethodsTest {
             List<?> args, Map<String, ?> kwargs) {
         return assertThatThrownBy(() -> call("prices.total", args, kwargs))
                 .hasCauseInstanceOf(MpregRequestException.class)
-                .cause();
+                .cause()
+                .matches(e -> ThrownFailures.of(e).types().contains(UnreadableArguments.TYPE));
     }
 
     /** Subscribers of both kinds. */

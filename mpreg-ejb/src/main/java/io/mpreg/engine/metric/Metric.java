@@ -27,6 +27,7 @@ public enum Metric {
             Type.COUNTER, "Waiting messages examined by the selectors of consumers", "queue"),
     QUEUE_RESCANS(Type.COUNTER, "Times that a selector had to examine messages again", "queue"),
     QUEUE_FORGOTTEN_KEYS(Type.COUNTER, "Resting ordering keys taken from their consumers", "queue"),
+    QUEUE_UNREADABLE(Type.COUNTER, "Deliveries that their consumers could not decode", "queue"),
     QUEUE_MISSED_PUBLICATIONS(
             Type.COUNTER,
             "Publications without a guarantee that a bound queue did not take",

@@ -143,6 +143,11 @@ final class NodeClient implements SessionClient {
     }
 
     @Override
+    public void unreadable(String durable, long mark, String error) {
+        systems.exchange().unreadable(context.caller(), durable, mark, error);
+    }
+
+    @Override
     public boolean hasProvisionalChanges() {
         return systems.sharedRegistry()
                 .filter(shared -> shared.status().provisional() > 0)

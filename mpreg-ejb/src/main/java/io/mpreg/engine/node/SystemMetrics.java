@@ -98,6 +98,9 @@ final class SystemMetrics {
             out.value(Metric.QUEUE_RESCANS, queue.counts().rescans(), name);
             out.value(Metric.QUEUE_FORGOTTEN_KEYS, queue.counts().forgottenKeys(), name);
         }
+        if (queue.counts().unreadable() > 0) {
+            out.value(Metric.QUEUE_UNREADABLE, queue.counts().unreadable(), name);
+        }
         out.histogram(Metric.QUEUE_WORK_SECONDS, queue.work(), name);
         queue.throttling()
                 .ifPresent(

@@ -305,6 +305,11 @@ public final class Exchange implements AutoCloseable {
         persistent.ifPresent(names -> names.acknowledge(caller, durable, mark));
     }
 
+    /** Keeps the message with a mark for a subscriber that can decode it. */
+    public void unreadable(Caller caller, String durable, long mark, String error) {
+        persistent.ifPresent(names -> names.unreadable(caller, durable, mark, error));
+    }
+
     /** Returns whether a caller's persistent name is known to this node alone. */
     public boolean isProvisional(Caller caller, String durable) {
         return persistent.filter(names -> names.isProvisional(caller, durable)).isPresent();

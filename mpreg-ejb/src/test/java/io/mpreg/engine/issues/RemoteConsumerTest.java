@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.mpreg.api.Correlation;
 import io.mpreg.api.MpregClient;
+import io.mpreg.api.Payload;
 import io.mpreg.api.queue.Consumer;
 import io.mpreg.api.queue.DeadLetter;
 import io.mpreg.api.queue.Delivery;
@@ -50,7 +51,7 @@ class RemoteConsumerTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void anUnreadablePayloadIsADeadLetterAtOnce(boolean remote) throws InterruptedException {
+    void aPayloadThatIsNoJsonIsADeadLetterAtOnce(boolean remote) throws InterruptedException {
         node.direct.queues().create(QueueSpec.named("retries"));
         BlockingQueue<Object> readable = new ArrayBlockingQueue<>(9);
         client(remote)
@@ -62,7 +63,9 @@ class RemoteConsumerTest {
                             readable.add(delivery.body());
                             delivery.ack();
                         });
-        node.direct.queues().send("retries", List.of("no number"));
+        node.direct
+                .queues()
+                .send("retries", new Payload("application/octet-stream", new byte[] {1}));
         node.direct.queues().send("retries", 7);
         assertThat(next(readable)).isEqualTo(7);
         List<DeadLetter> dead = node.direct.queues().deadLetters("retries", 9);

@@ -329,10 +329,11 @@ class QueueEngineTest {
     }
 
     @Test
-    void aPayloadThatDoesNotConvertIsADeadLetterAtOnce() {
+    void aPayloadThatDoesNotConvertIsADeadLetterAfterADay() {
         send("q", "text");
         world.client.<Integer>consume(ConsumerSpec.of("q"), Integer.class, Delivery::ack);
         world.settle();
+        world.pass(Duration.ofDays(1));
         DeadLetter dead = world.client.deadLetters("q", 1).get(0);
         assertThat(dead.reason()).startsWith("not readable: MPREG-2002");
         assertThat(world.stats("q").deadLettered()).isEqualTo(1);

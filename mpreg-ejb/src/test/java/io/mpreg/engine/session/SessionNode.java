@@ -348,6 +348,11 @@ public final class SessionNode implements AutoCloseable {
         }
 
         @Override
+        public void unreadable(String durable, long mark, String error) {
+            exchange.unreadable(context.caller(), durable, mark, error);
+        }
+
+        @Override
         public Burst burst() {
             return exchange.burst();
         }

@@ -5,6 +5,7 @@ import io.mpreg.api.MpregException;
 import io.mpreg.api.Value;
 import io.mpreg.api.cdi.definition.MethodSignature;
 import io.mpreg.api.rpc.RpcContext;
+import io.mpreg.wire.rpc.UnreadableArguments;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
 import java.util.ArrayList;
@@ -25,6 +26,14 @@ record ArgumentBinder(String function, MethodSignature signature) {
 
     /** Returns the arguments to call the method with. */
     @Nullable Object[] bind(RpcContext context) {
+        try {
+            return values(context);
+        } catch (MpregException e) {
+            throw UnreadableArguments.of(e);
+        }
+    }
+
+    private @Nullable Object[] values(RpcContext context) {
         @Nullable Object[] values = new Object[signature.method().getParameterCount()];
         java.util.Arrays.fill(values, context);
         List<Value> args = context.args();

@@ -23,6 +23,7 @@ import io.mpreg.engine.pubsub.spi.StoringListener;
 import io.mpreg.engine.pubsub.spi.SubscriptionTerms;
 import io.mpreg.engine.route.ControlView;
 import io.mpreg.engine.route.UnifiedMessage;
+import io.mpreg.wire.queue.UnreadablePayload;
 import io.mpreg.wire.rpc.CallDenial;
 import io.mpreg.wire.text.LogText;
 import io.mpreg.wire.topic.ListenerStop;
@@ -34,6 +35,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
+import java.util.function.ObjIntConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -62,6 +64,9 @@ public final class ListenerAdapter {
      * Whether the listener has thrown a {@link ListenerStop}; confined to the delivering thread.
      */
     private boolean stopped;
+
+    /** The error of the message in hand; confined to the delivering thread. */
+    private @Nullable String decodingError;
 
     // Guarded by this.
     private boolean ended;
@@ -244,6 +249,15 @@ public final class ListenerAdapter {
      * @return the number of delivered messages
      */
     public int deliver(DeliveryBatch batch, DeliveryRecorder deliveries, BooleanSupplier still) {
+        return deliver(batch, deliveries, still, (error, index) -> {});
+    }
+
+    /** Delivers messages, and reports the error and the index of each that cannot be decoded. */
+    public int deliver(
+            DeliveryBatch batch,
+            DeliveryRecorder deliveries,
+            BooleanSupplier still,
+            ObjIntConsumer<String> unreadable) {
         if (batch.count() == 0) {
             return 0;
         }
@@ -263,6 +277,10 @@ public final class ListenerAdapter {
                 }
                 if (stopped) {
                     break;
+                }
+                if (decodingError != null) {
+                    unreadable.accept(decodingError, done);
+                    decodingError = null;
                 }
                 done++;
             }
@@ -418,6 +436,7 @@ public final class ListenerAdapter {
 
     /** Reports a message that is skipped because it cannot be read. */
     private void unreadable(UnifiedMessage message, RuntimeException e) {
+        decodingError = UnreadablePayload.error(e);
         shared.events.unreadable.increment();
         String code = e instanceof MpregException known ? known.code().id() : "MPREG-2002";
         if (shared.events.warnings.allows()) {

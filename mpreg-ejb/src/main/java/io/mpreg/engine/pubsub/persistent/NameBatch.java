@@ -11,7 +11,9 @@ import io.mpreg.engine.pubsub.spi.SubscriptionTerms;
 import io.mpreg.engine.queue.spi.client.NodeDelivery;
 import io.mpreg.engine.route.UnifiedMessage;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
+import java.util.function.BiPredicate;
 import java.util.function.BooleanSupplier;
 
 /**
@@ -79,14 +81,25 @@ final class NameBatch {
     /**
      * Calls the listener while it is the current one. Messages with marks always go, or they would
      * return twice.
+     *
+     * @param keeps gets each message that the listener cannot decode, with the error, and says
+     *     whether the name keeps it
      */
-    void deliver(DeliveryRecorder deliveries, BooleanSupplier current) {
+    void deliver(
+            DeliveryRecorder deliveries,
+            BooleanSupplier current,
+            BiPredicate<NameWindow.Item, String> keeps) {
+        BitSet kept = new BitSet(0);
         deliveries.begin(count());
         delivered =
-                to.deliver(messages, deliveries, () -> to.acknowledges() || current.getAsBoolean());
+                to.deliver(
+                        messages,
+                        deliveries,
+                        () -> to.acknowledges() || current.getAsBoolean(),
+                        (error, index) -> kept.set(index, keeps.test(items.get(index), error)));
         deliveries.end();
         for (int i = 0; i < delivered; i++) {
-            if (messages.mark(i) == MessageBatch.NO_MARK) {
+            if (messages.mark(i) == MessageBatch.NO_MARK && !kept.get(i)) {
                 done.add(items.get(i).delivery());
             }
         }

@@ -1,5 +1,6 @@
 package io.mpreg.engine.pubsub.persistent;
 
+import io.mpreg.api.Guarantee;
 import io.mpreg.concurrent.CooperativeTask;
 import io.mpreg.concurrent.Futures;
 import io.mpreg.engine.pubsub.buffer.DeliveryBatch;
@@ -15,8 +16,10 @@ import io.mpreg.engine.queue.spi.client.NodeDelivery;
 import io.mpreg.engine.queue.spi.client.SubscriptionQueues;
 import io.mpreg.engine.queue.spi.subscription.Tenancy;
 import io.mpreg.engine.route.UnifiedMessage;
+import io.mpreg.wire.queue.UnreadablePayload;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -56,6 +59,8 @@ final class NameFeed implements CooperativeTask {
 
     /** True while a replacement changes the queue's terms ahead of this feed's. */
     private volatile boolean changing;
+
+    private volatile boolean skipping;
 
     // Guarded by the lock.
     private NameWindow window = new NameWindow();
@@ -229,6 +234,33 @@ final class NameFeed implements CooperativeTask {
         releaseIfIdle();
     }
 
+    /** Gives the message with a mark back to the queue, because the client cannot decode it. */
+    void unreadable(long mark, String error) {
+        Optional<NameWindow.Item> item;
+        synchronized (lock) {
+            item = window.withMark(mark);
+        }
+        item.ifPresent(found -> keepUnreadable(found, error));
+    }
+
+    /* A coalesced value must not come after the one that has replaced it. */
+    private boolean keepUnreadable(NameWindow.Item item, String error) {
+        if (item.message().guarantee() == Guarantee.FIRE_AND_FORGET || terms.coalesceBy() != null) {
+            return false;
+        }
+        skipping = true;
+        var unused = item.delivery().nack(UnreadablePayload.refusal(error));
+        return true;
+    }
+
+    /**
+     * Returns whether the queue may keep messages from this feed that its listener could not
+     * decode.
+     */
+    boolean isSkipping() {
+        return skipping;
+    }
+
     /* A message whose acknowledgement fails comes again. */
     private static void settle(List<NodeDelivery> done) {
         var unused = NodeDelivery.ackAll(done);
@@ -309,7 +341,7 @@ final class NameFeed implements CooperativeTask {
                 return false;
             }
             try {
-                batch.deliver(deliveries, () -> listener == batch.to);
+                batch.deliver(deliveries, () -> listener == batch.to, this::keepUnreadable);
                 settle(batch.done());
                 directory.find(queue).ifPresent(batch::reportExpired);
             } finally {

@@ -7,6 +7,7 @@ import java.util.ArrayDeque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -114,6 +115,10 @@ final class NameWindow {
             marked.remove();
         }
         marked.add(new Marked(mark, item));
+    }
+
+    Optional<Item> withMark(long mark) {
+        return marked.stream().filter(one -> one.mark == mark).map(Marked::item).findFirst();
     }
 
     int marked() {

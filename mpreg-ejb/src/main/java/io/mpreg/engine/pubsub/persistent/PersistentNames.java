@@ -152,6 +152,7 @@ public final class PersistentNames implements AutoCloseable {
             SubscribeRequest request, @Nullable LocalSubscription before) {
         if (!(before instanceof NameHandle handle)
                 || handle.isOver()
+                || handle.feed.isSkipping()
                 || !handle.feed.name.equals(request.name())
                 || handle.feed.tenancy != request.tenancy()) {
             return Optional.empty();
@@ -308,6 +309,13 @@ public final class PersistentNames implements AutoCloseable {
     public void acknowledge(Caller caller, String durable, long mark) {
         for (NameReceiver receiver : directory.of(new PersistentName(caller.owner(), durable))) {
             directory.feeds(receiver.queue()).forEach(feed -> feed.acknowledge(mark));
+        }
+    }
+
+    /** Keeps the message with a mark for a subscriber that can decode it. */
+    public void unreadable(Caller caller, String durable, long mark, String error) {
+        for (NameReceiver receiver : directory.of(new PersistentName(caller.owner(), durable))) {
+            directory.feeds(receiver.queue()).forEach(feed -> feed.unreadable(mark, error));
         }
     }
 

@@ -31,6 +31,7 @@ public final class QueueCounters {
     public long examined;
     public long rescans;
     public long forgottenKeys;
+    public long unreadable;
 
     private final EventRate sending;
     private final EventRate delivering;
@@ -110,6 +111,7 @@ public final class QueueCounters {
                 examined,
                 rescans,
                 forgottenKeys,
+                unreadable,
                 sending.perSecond(now),
                 acknowledging.perSecond(now));
     }

@@ -24,6 +24,9 @@ public final class GroupCursor {
 
     private static final int VERSION = 1;
 
+    /** The bit of a count which says that the age is {@link Failures#unreadableSince}. */
+    private static final int UNREADABLE = 1 << 16;
+
     /** The size after which no further failure is written; the longest one still fits. */
     private static final int LAST_FAILURE_AT = StreamStore.MAX_CURSOR_BYTES - 64;
 
@@ -91,7 +94,10 @@ public final class GroupCursor {
         long offset = 0;
         while (in.hasMoreFields()) {
             offset += in.number();
-            cursor.failures.put(offset, new Failures((int) in.number(), in.number()));
+            int count = (int) in.number();
+            long age = in.number();
+            cursor.failures.put(
+                    offset, new Failures(count & ~UNREADABLE, count < UNREADABLE ? age : ~age));
         }
         return new Found(cursor, highestEpoch);
     }
@@ -118,9 +124,12 @@ public final class GroupCursor {
             if (out.size() > LAST_FAILURE_AT) {
                 return;
             }
+            Failures failed = one.getValue();
             out.number(one.getKey() - last)
-                    .number(one.getValue().count())
-                    .number(one.getValue().retryAge());
+                    .number(
+                            failed.count()
+                                    | (failed.unreadableSince().isPresent() ? UNREADABLE : 0))
+                    .number(failed.unreadableSince().orElse(failed.retryAge()));
             last = one.getKey();
         }
     }

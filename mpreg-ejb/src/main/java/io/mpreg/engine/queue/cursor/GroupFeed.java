@@ -27,6 +27,12 @@ public final class GroupFeed {
     private static final int MAX_RANGE_BYTES = 20;
     private static final int USUAL_FAILURE_BYTES = 7;
 
+    /**
+     * The unreadable messages whose start of the wait is stored. More would take the room of the
+     * window. The wait of the others begins again after a restart.
+     */
+    private static final int MAX_STORED_WAITS = 128;
+
     private final GroupCursor cursor;
     private long end;
     private long position;
@@ -195,8 +201,10 @@ public final class GroupFeed {
 
     /** Records the failed deliveries of an offset in the window. */
     public void failed(long offset, Failures failures) {
-        cursor.failures.put(offset, failures);
-        changed = true;
+        if (failures.unreadableSince().isEmpty() || cursor.failures.size() < MAX_STORED_WAITS) {
+            cursor.failures.put(offset, failures);
+            changed = true;
+        }
     }
 
     /**

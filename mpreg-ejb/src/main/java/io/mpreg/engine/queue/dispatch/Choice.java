@@ -11,10 +11,10 @@ import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The choice of the next copy for a consumer with a selector or key affinity. Its own copies come
- * first, then those of its keys and of its group in their common order. A copy that the selector
- * has not seen holds back the later ones until a <i>scan</i> has examined it. Guarded by the
- * queue's lock.
+ * The choice of the next copy for a consumer with a selector, key affinity, or messages that it
+ * cannot decode. Its own copies come first, then those of its keys and of its group in their common
+ * order. A copy that the selector has not seen holds back the later ones until a <i>scan</i> has
+ * examined it. Guarded by the queue's lock.
  */
 public final class Choice {
 
@@ -146,6 +146,12 @@ public final class Choice {
             }
         }
         return certain;
+    }
+
+    /** Has the copy at a position examined again, if a line has it. */
+    public void reconsider(CopyPosition position) {
+        forget(position);
+        selections.values().forEach(selection -> selection.entered(position, false));
     }
 
     /** Makes the arrivals during the latest scans count. */

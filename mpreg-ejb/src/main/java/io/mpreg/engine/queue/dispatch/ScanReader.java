@@ -7,6 +7,7 @@ import io.mpreg.engine.queue.spi.QueueStore;
 import io.mpreg.engine.selector.MessageSelector;
 import java.lang.System.Logger;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -24,6 +25,9 @@ public record ScanReader(QueueStore store, BoundedCounter readAhead) {
 
     /** Returns a verdict for each candidate. */
     public List<Verdict> examine(List<Candidate> batch, MessageSelector selector) {
+        if (selector.isAll()) {
+            return Collections.nCopies(batch.size(), Verdict.MATCHES);
+        }
         long[] refs = new long[batch.size()];
         int uncached = 0;
         long bytes = 0;

@@ -183,6 +183,7 @@ public record Diagnosis(FlowReading flow, QueueSettings settings, boolean readab
             case THREAD -> noThread(group);
             case CREDIT -> full(group, able);
             case TAKE -> noTake(group);
+            case READABLE -> unreadable(group);
             case MATCH -> skipped(group);
         };
     }
@@ -226,6 +227,14 @@ public record Diagnosis(FlowReading flow, QueueSettings settings, boolean readab
                 .says(
                         "%s for a pull consumer%s to take, and none asks now%s.",
                         waiting(group.ready()), of(group), standby(group));
+    }
+
+    private Standstill unreadable(Group group) {
+        return found(Reason.UNREADABLE, group)
+                .at(group.ready().first())
+                .says(
+                        "%s, and the consumers%s cannot decode the next ones; deploy a version that can, or edit, move or remove them.",
+                        waiting(group.ready()), of(group));
     }
 
     private Standstill skipped(Group group) {

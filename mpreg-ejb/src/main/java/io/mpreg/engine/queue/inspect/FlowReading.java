@@ -68,6 +68,8 @@ public record FlowReading(
         CREDIT,
         /** It pulls, and asks for nothing now. */
         TAKE,
+        /** It cannot decode the copies that are left for it. */
+        READABLE,
         /** Its selector has skipped every copy. */
         MATCH
     }

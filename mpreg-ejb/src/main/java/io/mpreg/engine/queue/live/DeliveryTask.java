@@ -17,6 +17,7 @@ import io.mpreg.engine.queue.state.Copy;
 import io.mpreg.engine.queue.state.Dispatcher;
 import io.mpreg.engine.route.TrafficClass;
 import io.mpreg.engine.time.Deadlines;
+import io.mpreg.wire.queue.UnreadablePayload;
 import io.mpreg.wire.text.LogText;
 import java.lang.System.Logger;
 import java.lang.reflect.Type;
@@ -168,7 +169,7 @@ final class DeliveryTask implements CooperativeTask {
                     "message " + delivery.messageId() + " is unreadable",
                     LogText.of(e));
             if (e.code() == ErrorCode.STORAGE_CORRUPT) {
-                live.settlements().unreadable(delivery, LocalConsumer.reason(e));
+                live.settlements().damaged(delivery, LocalConsumer.reason(e));
             } else {
                 live.run(s -> s.deliveries().postpone(delivery, POSTPONE_MS));
             }
@@ -199,7 +200,7 @@ final class DeliveryTask implements CooperativeTask {
         try {
             delivery.body(body(content.payload()));
         } catch (RuntimeException e) {
-            live.settlements().unreadable(delivery, LocalConsumer.undecodable(e));
+            live.settlements().reject(delivery, UnreadablePayload.refusal(e));
             return;
         }
         Object before =

@@ -287,12 +287,6 @@ public final class LocalConsumer extends ConsumerState implements NodeConsumer {
         return message == null || message.isEmpty() ? e.getClass().getName() : message;
     }
 
-    /** Returns the error of a delivery whose payload cannot be decoded. */
-    public static String undecodable(RuntimeException e) {
-        ErrorCode code = e instanceof MpregException known ? known.code() : ErrorCode.CONVERSION;
-        return code.id() + ": " + reason(e);
-    }
-
     private final class OpenGrant implements PullGrant {
         private final CompletableFuture<Integer> result = new CompletableFuture<>();
 

@@ -13,6 +13,8 @@ import io.mpreg.engine.queue.state.DeliveryState;
 import io.mpreg.engine.queue.state.HeldCopies.Settlement;
 import io.mpreg.engine.queue.state.QueueEffects;
 import io.mpreg.engine.time.Deadlines;
+import io.mpreg.engine.time.RateLimit;
+import io.mpreg.wire.queue.UnreadablePayload;
 import io.mpreg.wire.rpc.CallDenial;
 import io.mpreg.wire.text.LogText;
 import java.lang.System.Logger;
@@ -34,10 +36,12 @@ public final class Settlements {
 
     private final LiveQueue queue;
     private final QueueContext shared;
+    private final RateLimit warnings;
 
     Settlements(LiveQueue queue) {
         this.queue = queue;
         this.shared = queue.shared();
+        this.warnings = new RateLimit(Duration.ofMinutes(1), shared.platform.clock());
     }
 
     CompletableFuture<Boolean> acknowledge(LocalDelivery delivery) {
@@ -156,6 +160,9 @@ public final class Settlements {
         String error = refusal.reason();
         boolean last = refusal.action() == Refusal.Action.DEAD_LETTER;
         long delay = delay(refusal);
+        if (UnreadablePayload.is(refusal)) {
+            return unreadable(delivery, error.substring(UnreadablePayload.REASON.length()));
+        }
         boolean release = refusal.action() == Refusal.Action.RELEASE;
 
         if (release) {
@@ -172,9 +179,41 @@ public final class Settlements {
         return fail(delivery, error, wait, last ? reason : null);
     }
 
-    /** Makes an unreadable message a dead letter, since every redelivery would fail too. */
-    void unreadable(LocalDelivery delivery, String error) {
-        fail(delivery, error, Deliveries.DEFAULT_PAUSE, "not readable: " + error);
+    /** Keeps a message for a consumer that can decode it, unless there can be none. */
+    private CompletableFuture<Boolean> unreadable(LocalDelivery delivery, String error) {
+        long wait =
+                delivery.hasCopy() && !isGarbage(delivery)
+                        ? Deadlines.millis(shared.settings.unreadableWait())
+                        : 0;
+        if (warnings.allows()) {
+            LOG.log(
+                    Logger.Level.WARNING,
+                    "consumer ''{0}'' of queue ''{1}'' cannot decode message {2}: {3}. {4}",
+                    LogText.of(delivery.consumer().id()),
+                    LogText.of(queue.name()),
+                    delivery.messageId(),
+                    LogText.message(error),
+                    wait == 0
+                            ? "It is not delivered again; correct its sender"
+                            : "Such messages wait for another consumer, and become dead letters after mpreg.queue.unreadable-wait. Deploy a version that can read them, or edit or remove them");
+        }
+        PendingSettlement settling = new PendingSettlement();
+        boolean done = queue.call(settling, s -> s.deliveries().unreadable(delivery, error, wait));
+        return done ? settling.outcome : CompletableFuture.completedFuture(false);
+    }
+
+    private static boolean isGarbage(LocalDelivery delivery) {
+        try {
+            return UnreadablePayload.isGarbage(delivery.payload());
+        } catch (MpregException e) {
+            // The next delivery deals with a message that the store cannot read.
+            return false;
+        }
+    }
+
+    /** Makes a damaged message a dead letter, since every redelivery would fail too. */
+    void damaged(LocalDelivery delivery, String error) {
+        fail(delivery, error, Deliveries.DEFAULT_PAUSE, UnreadablePayload.REASON + error);
     }
 
     private CompletableFuture<Boolean> fail(

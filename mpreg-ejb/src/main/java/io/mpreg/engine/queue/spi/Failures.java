@@ -2,6 +2,7 @@ package io.mpreg.engine.queue.spi;
 
 import io.mpreg.api.Ulid;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /**
  * The failed deliveries of a copy, and the pause before its next one.
@@ -9,7 +10,8 @@ import java.util.Optional;
  * @param count their number
  * @param retryAge the age of the message, in milliseconds, at which the pause after the last one
  *     ends; 0 for no pause. An age needs no conversion between the clocks of two nodes. A pause
- *     takes the place of the delay that the message was sent with.
+ *     takes the place of the delay that the message was sent with. A negative value is the
+ *     complement of {@link #unreadableSince}, which earlier releases read as no pause.
  * @param error the beginning of the last one's text
  * @param move present if another queue may have the message too; the pause has no end then
  */
@@ -36,6 +38,14 @@ public record Failures(int count, long retryAge, String error, Optional<Move> mo
 
     /** Returns whether the delay that the message was sent with no longer applies. */
     public boolean endsDelay() {
-        return count > 0 || retryAge > 0;
+        return count > 0 || retryAge != 0;
+    }
+
+    /**
+     * Returns the age at which a consumer first failed to decode the message, if it waits for that
+     * reason.
+     */
+    public OptionalLong unreadableSince() {
+        return retryAge < 0 ? OptionalLong.of(~retryAge) : OptionalLong.empty();
     }
 }

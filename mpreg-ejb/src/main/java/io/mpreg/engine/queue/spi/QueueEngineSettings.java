@@ -40,6 +40,9 @@ import java.util.Optional;
  *     absent receiver.
  * @param quietTime {@code mpreg.queue.quiet-time}: how long a closing consumer or node waits for a
  *     running listener
+ * @param unreadableWait {@code mpreg.queue.unreadable-wait}: how long a message waits for a
+ *     consumer that can decode it, from the first one that could not. With 0 it is a dead letter at
+ *     once.
  * @param replication the settings of replicated queues
  * @param owners the settings for queues on other nodes
  * @param sends the options of a send that names none
@@ -61,6 +64,7 @@ public record QueueEngineSettings(
         int maxDeadLetters,
         Duration groupTime,
         Duration quietTime,
+        Duration unreadableWait,
         ReplicaSettings replication,
         OwnerSettings owners,
         SendDefaults sends,
@@ -75,6 +79,7 @@ public record QueueEngineSettings(
         notNegative("maxBackoff", maxBackoff);
         notNegative("groupTime", groupTime);
         notNegative("quietTime", quietTime);
+        notNegative("unreadableWait", unreadableWait);
         atLeast("maxBytes", maxBytes, 1);
         atLeast("maxQueues", maxQueues, 1);
         atLeast("prefetch", prefetch, 1);
@@ -109,6 +114,7 @@ public record QueueEngineSettings(
                 10_000,
                 Duration.ofHours(24),
                 Duration.ofSeconds(30),
+                Duration.ofHours(24),
                 ReplicaSettings.PRESET,
                 OwnerSettings.PRESET,
                 SendDefaults.PRESET,

@@ -59,6 +59,7 @@ public record QueueGauges(
      *     again
      * @param forgottenKeys the ordering keys without messages that their bound has taken from their
      *     consumers
+     * @param unreadable the deliveries that their consumers could not decode
      */
     public record Counts(
             long sent,
@@ -69,6 +70,7 @@ public record QueueGauges(
             long examined,
             long rescans,
             long forgottenKeys,
+            long unreadable,
             double sentPerSecond,
             double acknowledgedPerSecond) {}
 }

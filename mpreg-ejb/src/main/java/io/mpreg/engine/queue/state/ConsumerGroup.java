@@ -18,11 +18,20 @@ public final class ConsumerGroup {
     final ReadyCopies ready;
     final List<ConsumerState> consumers = new ArrayList<>(1);
 
-    /** The consumers without a selector that have credit and wait for a message. */
+    /** The consumers that skip nothing, have credit and wait for a message. */
     final ArrayDeque<ConsumerState> idle = new ArrayDeque<>(1);
 
     /** The number of consumers that pull. */
     int pulling;
+
+    /** The number of consumers that skip copies. */
+    int skipping;
+
+    /**
+     * The standby that becomes the single active consumer once the present one has settled its
+     * deliveries. Neither takes a copy of the group meanwhile.
+     */
+    @Nullable ConsumerState successor;
 
     @Nullable String name;
 
@@ -60,6 +69,11 @@ public final class ConsumerGroup {
     /** Returns whether a consumer would find a copy to take, or messages to load. */
     boolean hasWork() {
         return ready.deliverable() > 0 || (feed != null && feed.canLoad());
+    }
+
+    /** Returns whether a consumer may be waiting for a message. */
+    boolean mayHaveIdle() {
+        return !idle.isEmpty() || skipping > 0;
     }
 
     /** Marks the next idle consumer as busy and returns it. */

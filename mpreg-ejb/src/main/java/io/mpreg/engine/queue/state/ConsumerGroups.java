@@ -6,6 +6,7 @@ import io.mpreg.api.MpregLimitException;
 import io.mpreg.api.queue.QueueType;
 import io.mpreg.engine.queue.cursor.GroupFeed;
 import io.mpreg.engine.queue.dispatch.ConsumerRanks;
+import io.mpreg.engine.queue.dispatch.CopyPosition;
 import io.mpreg.engine.queue.spi.BrowsePosition;
 import io.mpreg.engine.queue.spi.StoredQueue;
 import io.mpreg.engine.queue.state.ConsumerState.Seat;
@@ -238,6 +239,7 @@ public final class ConsumerGroups {
     boolean isActive(ConsumerState consumer) {
         return !singleActive
                 || (!consumer.provisional
+                        && consumer.group.successor == null
                         && !consumer.group.consumers.isEmpty()
                         && consumer.group.consumers.get(0) == consumer);
     }
@@ -253,7 +255,7 @@ public final class ConsumerGroups {
     /** Returns the next active consumer that can take a FIRE_AND_FORGET message. */
     @Nullable ConsumerState nextForUrgent(ConsumerGroup group, Set<ConsumerState> selected) {
         int there = group.consumers.size();
-        if (paused || there == 0 || !isActive(group.consumers.get(0))) {
+        if (paused || there == 0 || (singleActive && group.consumers.get(0).provisional)) {
             return null;
         }
         return group.nextForUrgent(singleActive ? 1 : there, selected);
@@ -270,7 +272,7 @@ public final class ConsumerGroups {
         }
         consumer.activity = ConsumerState.Activity.IDLE;
         // A selector might skip the copy for which one consumer is woken; it watches the line.
-        if (isActive(consumer) && !consumer.options.selects()) {
+        if (isActive(consumer) && !consumer.skips) {
             consumer.group.idle.addLast(consumer);
         }
     }
@@ -293,7 +295,7 @@ public final class ConsumerGroups {
     /** Wakes a consumer if it is idle. */
     void wake(ConsumerState consumer) {
         if (consumer.activity == ConsumerState.Activity.IDLE) {
-            if (!consumer.options.selects()) {
+            if (!consumer.skips) {
                 consumer.group.idle.remove(consumer);
             }
             consumer.activity = ConsumerState.Activity.BUSY;
@@ -321,8 +323,14 @@ public final class ConsumerGroups {
      * that may have waited for the end of a load.
      */
     void wakeToLoad(ConsumerGroup group) {
-        if (group.feed != null && !group.idle.isEmpty() && group.feed.canLoad()) {
+        if (group.feed != null && group.mayHaveIdle() && group.feed.canLoad()) {
             wakeOne(group);
+            for (int i = 0; group.skipping > 0 && !paused && i < group.consumers.size(); i++) {
+                ConsumerState consumer = group.consumers.get(i);
+                if (consumer.skips && isActive(consumer)) {
+                    wake(consumer);
+                }
+            }
         }
         if (group.feed != null && group.pulling > 0) {
             group.consumers.stream().filter(ConsumerState::isDraining).forEach(this::wake);
@@ -341,7 +349,7 @@ public final class ConsumerGroups {
         for (ConsumerGroup group : all) {
             wakeAll(group);
             for (ConsumerState consumer : group.consumers) {
-                if (consumer.hasOwnWork() || (consumer.options.selects() && group.hasWork())) {
+                if (consumer.hasOwnWork() || (consumer.skips && group.hasWork())) {
                     wake(consumer);
                 }
             }
@@ -381,9 +389,69 @@ public final class ConsumerGroups {
         there.add(at, consumer);
         count(consumer, 1);
         consumer.markAvailable(step.now());
+        reviewSuccessor(consumer.group);
+    }
+
+    /**
+     * Lets a standby take over that has yet to try one of these messages, which the single active
+     * consumer cannot decode.
+     */
+    void findSuccessor(ConsumerGroup group, Set<Long> unreadable) {
+        if (!singleActive || group.successor != null || group.consumers.size() < 2) {
+            return;
+        }
+        ConsumerState active = group.consumers.get(0);
+        if (!active.unreadable.containsAll(unreadable)) {
+            return;
+        }
+        String selector = active.options.selector().text();
+        group.successor =
+                group.consumers.stream()
+                        .filter(
+                                other ->
+                                        !other.unreadable.containsAll(unreadable)
+                                                && other.options.selector().text().equals(selector))
+                        .findFirst()
+                        .orElse(null);
+        if (group.successor != null) {
+            group.idle.remove(active);
+            if (active.keys != null) {
+                group.ready.disown(active.keys);
+            }
+            handOverIfSettled(group);
+        }
+    }
+
+    private void reviewSuccessor(ConsumerGroup group) {
+        boolean handedOver = group.successor != null;
+        group.successor = null;
+        if (!group.consumers.isEmpty()) {
+            findSuccessor(group, group.consumers.get(0).unreadable);
+            if (handedOver) {
+                wake(group.consumers.get(0));
+            }
+        }
+    }
+
+    /** Makes a group's successor its active consumer, if the present one has no delivery. */
+    void handOverIfSettled(ConsumerGroup group) {
+        ConsumerState successor = group.successor;
+        List<ConsumerState> there = group.consumers;
+        if (successor == null || there.get(0).unsettled > 0) {
+            return;
+        }
+        group.successor = null;
+        while (there.get(0) != successor) {
+            ConsumerState passed = there.remove(0);
+            passed.rank = there.get(there.size() - 1).rank;
+            there.add(passed);
+        }
+        successor.markAvailable(step.now());
+        wake(successor);
     }
 
     private void count(ConsumerState consumer, int change) {
+        consumer.group.skipping += consumer.skips ? change : 0;
         if (consumer.grant != null) {
             consumer.group.pulling += change;
             pulled = all.stream().anyMatch(group -> group.pulling > 0);
@@ -422,6 +490,7 @@ public final class ConsumerGroups {
             group.consumers.get(0).markAvailable(step.now());
             wake(group.consumers.get(0));
         }
+        reviewSuccessor(group);
     }
 
     /** Raises a consumer's limit of unsettled deliveries. */
@@ -467,6 +536,26 @@ public final class ConsumerGroups {
     /** Returns the place in the order of browsing of a copy that is not delayed. */
     BrowsePosition positionOf(Copy copy) {
         return new BrowsePosition(false, byPriority ? copy.terms.priority() : 0, copy.order);
+    }
+
+    /** Returns the position of a copy in its line. */
+    CopyPosition linePosition(Copy copy) {
+        return new CopyPosition(byPriority ? copy.terms.priority() : 0, copy.order);
+    }
+
+    /** Lets the consumers that could not decode a copy take it again. */
+    void offerAgain(Copy copy) {
+        for (ConsumerState consumer :
+                copy instanceof Copy.Directed directed
+                        ? List.of(directed.target)
+                        : at(copy.group).consumers) {
+            if (consumer.unreadable.remove(copy.ref)
+                    && consumer.choice != null
+                    && copy.state == Copy.State.READY) {
+                consumer.choice.reconsider(linePosition(copy));
+                wake(consumer);
+            }
+        }
     }
 
     void forEachReady(Consumer<ReadyCopies> sink) {

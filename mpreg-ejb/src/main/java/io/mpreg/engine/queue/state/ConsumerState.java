@@ -10,6 +10,7 @@ import io.mpreg.engine.queue.spi.ConsumerName;
 import io.mpreg.engine.queue.spi.StoredMessage;
 import io.mpreg.engine.queue.spi.subscription.Tenancy;
 import java.util.ArrayDeque;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -65,8 +66,14 @@ public abstract class ConsumerState {
     /** Null unless the consumer pulls. */
     final @Nullable OneShotCredit grant;
 
-    /** Null unless the consumer is attached, and has a selector or key affinity. */
+    /** Null unless the consumer is attached, and {@link #skips} or has key affinity. */
     @Nullable Choice choice;
+
+    /** The references of the messages that it could not decode, and does not get again. */
+    final Set<Long> unreadable = new HashSet<>(0);
+
+    /** True if its choice passes over copies: by its selector, or as {@link #unreadable}. */
+    boolean skips;
 
     /** Null unless the consumer is attached, and has key affinity. */
     ReadyCopies.@Nullable Owner keys;
@@ -118,6 +125,7 @@ public abstract class ConsumerState {
             int prefetch,
             DispatchOptions options) {
         this.options = options;
+        this.skips = options.selects();
         this.grant = options.pulls() ? new OneShotCredit() : null;
         this.group = group;
         this.name = name;
@@ -142,7 +150,9 @@ public abstract class ConsumerState {
         return key;
     }
 
-    /** Returns the consumer's seniority, which does not change once it is attached. */
+    /**
+     * Returns the consumer's seniority. It changes only when a single active consumer gives way.
+     */
     public final long rank() {
         return rank;
     }

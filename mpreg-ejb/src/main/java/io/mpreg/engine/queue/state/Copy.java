@@ -114,6 +114,12 @@ public sealed class Copy {
     /** The number of array elements of a packed copy. */
     static final int PACKED_LONGS = 6;
 
+    /** A listener may have had the copy, apart from its failed deliveries. */
+    static final int SEEN = 1;
+
+    /** The copy waits for a consumer that can decode it. */
+    static final int UNREADABLE = 2;
+
     private final long idHigh;
     private final long idLow;
     final long ref;
@@ -133,8 +139,8 @@ public sealed class Copy {
     /** The number of failed deliveries. */
     short failed;
 
-    /** True if a listener may have had the copy, apart from its failed deliveries. */
-    boolean seen;
+    /** The bits {@link #SEEN} and {@link #UNREADABLE}. A second field would cost eight bytes. */
+    private byte marks;
 
     State state = State.NEW;
     @Nullable MessageContent cached;
@@ -164,7 +170,7 @@ public sealed class Copy {
         this.order = original.order;
         this.group = original.group;
         this.siblings = original.siblings;
-        this.seen = original.seen;
+        mark(SEEN, original.is(SEEN));
     }
 
     /** Restores a copy that {@link #pack} has written. */
@@ -175,7 +181,7 @@ public sealed class Copy {
         this.sentAt = packed[at + 3];
         this.order = packed[at + 4];
         this.size = (int) (packed[at + 5] >>> Integer.SIZE) & Integer.MAX_VALUE;
-        this.seen = packed[at + 5] < 0;
+        mark(SEEN, packed[at + 5] < 0);
         this.since = (int) packed[at + 5];
         this.group = group;
         this.terms = DeliveryTerms.PLAIN;
@@ -192,6 +198,7 @@ public sealed class Copy {
                 && terms.isPlain()
                 && siblings == null
                 && failed == 0
+                && !is(UNREADABLE)
                 && state == State.READY;
     }
 
@@ -203,7 +210,7 @@ public sealed class Copy {
         packed[at + 3] = sentAt;
         packed[at + 4] = order;
         packed[at + 5] =
-                (seen ? Long.MIN_VALUE : 0)
+                (is(SEEN) ? Long.MIN_VALUE : 0)
                         | ((long) size << Integer.SIZE)
                         | Integer.toUnsignedLong(since);
     }
@@ -263,12 +270,20 @@ public sealed class Copy {
 
     /** Returns whether a listener may have had this copy. */
     public boolean mayBeSeen() {
-        return seen || failed > 0;
+        return is(SEEN) || failed > 0;
     }
 
     /** Records that a listener may have had this copy, also for a copy that takes its place. */
     void markSeen() {
-        seen = true;
+        mark(SEEN, true);
+    }
+
+    final boolean is(int mark) {
+        return (marks & mark) != 0;
+    }
+
+    final void mark(int mark, boolean set) {
+        marks = (byte) (set ? marks | mark : marks & ~mark);
     }
 
     /** Returns the content, or null if only the store has it. */

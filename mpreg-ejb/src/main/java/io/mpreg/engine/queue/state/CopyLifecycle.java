@@ -68,6 +68,7 @@ import io.mpreg.engine.queue.spi.StoredMark;
 import io.mpreg.engine.queue.state.Copy.Event;
 import io.mpreg.engine.queue.state.Copy.State;
 import io.mpreg.engine.queue.timeout.CopySchedule;
+import io.mpreg.engine.queue.timeout.UnreadableWaits;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -209,6 +210,7 @@ final class CopyLifecycle {
 
     final CopySchedule<Copy> schedule = new CopySchedule<>(Copy::mayExpire);
     final FailureNotes<Copy> notes = new FailureNotes<>();
+    final UnreadableWaits<Copy> unreadable = new UnreadableWaits<>();
     final Set<Copy> unclaimed = new LinkedHashSet<>(0);
     final AwayCopies away = new AwayCopies();
 
@@ -353,6 +355,9 @@ final class CopyLifecycle {
     /** Makes a new copy ready, or lets it wait for the rest of the pause after its last failure. */
     void offer(Copy copy, Failures failures) {
         notes.found(copy, failures);
+        if (failures.unreadableSince().isPresent()) {
+            beginUnreadable(copy, failures.unreadableSince().getAsLong());
+        }
         long due =
                 failures.retryAge() <= Failures.RELEASED
                         ? step.now()
@@ -361,6 +366,21 @@ final class CopyLifecycle {
             fire(copy, FOUND_BACKING_OFF, due);
         } else {
             fire(copy, OFFER);
+        }
+    }
+
+    /** Lets a copy wait for a consumer that can decode it; returns the age since which it does. */
+    long beginUnreadable(Copy copy, long age) {
+        copy.mark(Copy.UNREADABLE, true);
+        return unreadable.begin(copy, age);
+    }
+
+    /** Forgets that any consumer could not decode a copy. */
+    void endUnreadable(Copy copy) {
+        if (copy.is(Copy.UNREADABLE)) {
+            copy.mark(Copy.UNREADABLE, false);
+            unreadable.forget(copy);
+            groups.offerAgain(copy);
         }
     }
 
@@ -489,6 +509,7 @@ final class CopyLifecycle {
     private void release(Copy copy, boolean acknowledged) {
         unload(copy);
         notes.forget(copy);
+        endUnreadable(copy);
         if (copy instanceof Copy.Directed directed) {
             copy.fanOut().remove(directed);
             directed.target.copies.remove(directed);
@@ -515,7 +536,7 @@ final class CopyLifecycle {
     }
 
     void storeFailures(Copy copy, long retryAge) {
-        Failures failures = notes.stored(copy, copy.failed, retryAge);
+        Failures failures = notes.stored(copy, copy.failed, unreadable.storedAge(copy, retryAge));
         if (copy instanceof Copy.Streamed streamed) {
             streamed.feed.failed(copy.offset(), failures);
             step.effects().storeCursors();

@@ -10,6 +10,7 @@ import io.mpreg.engine.queue.spi.subscription.DroppedMessage;
 import io.mpreg.engine.queue.state.Copy.Event;
 import io.mpreg.engine.queue.timeout.AckTimeouts;
 import io.mpreg.engine.time.Deadlines;
+import io.mpreg.wire.queue.UnreadablePayload;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
@@ -157,6 +158,7 @@ public final class Deliveries {
             copy.failed++;
         }
         copies.notes.failed(copy, error);
+        copies.endUnreadable(copy);
         if (deadReason != null || redelivery.isExhausted(copy.failed)) {
             String reason = deadReason != null ? deadReason : redelivery.exhausted(error);
             DeadLetterCause cause = new DeadLetterCause(reason, copy.failed, error, step.millis());
@@ -177,6 +179,54 @@ public final class Deliveries {
             pause(copy, Event.BACK_OFF, wait);
         } else {
             requeue(copy, Event.RETRY);
+        }
+        return true;
+    }
+
+    /**
+     * Takes back a delivery that its consumer cannot decode, without counting an attempt. The copy
+     * keeps its place and its ordering key, and that consumer skips it. At the end of the wait all
+     * consumers may take it again, and the next such rejection makes it a dead letter.
+     *
+     * @param wait the milliseconds for which a copy waits, from its first such rejection
+     */
+    public boolean unreadable(DeliveryState delivery, String error, long wait) {
+        if (!delivery.hasCopy() || delivery.settled) {
+            return false;
+        }
+        Copy copy = delivery.copy();
+        ConsumerState consumer = delivery.consumer();
+        consumer.useCredit();
+        counters.unreadable++;
+        if (wait > 0 && copy instanceof Copy.Directed directed && directed.isOrphan()) {
+            return release(delivery);
+        }
+        boolean first = !copy.is(Copy.UNREADABLE);
+        long age = step.ageAt(copy, step.now());
+        long since =
+                copies.beginUnreadable(
+                        copy, copy.terms.isDirected() ? copy.fanOut().unreadableSince(age) : age);
+        long left = wait - Math.max(0, age - since);
+        if (left <= 0) {
+            return fail(delivery, error, DEFAULT_PAUSE, UnreadablePayload.REASON + error);
+        }
+        settle(delivery);
+        step.effects().report(delivery, Optional.of(error), Optional.empty());
+        if (step.hasExpired(copy)) {
+            expire(copy, Event.DISCARD);
+            return true;
+        }
+        counters.requeued++;
+        copies.notes.failed(copy, error);
+        copies.unreadable.endAt(copy, Deadlines.after(step.now(), left));
+        step.tickBy(copies.unreadable.next());
+        consumer.unreadable.add(copy.ref);
+        if (consumer.choice != null) {
+            consumer.choice.forget(groups.linePosition(copy));
+        }
+        copies.fire(copy, first ? Event.RETRY : Event.RETURN);
+        if (!copy.terms.isDirected()) {
+            groups.findSuccessor(consumer.group, Set.of(copy.ref));
         }
         return true;
     }
@@ -273,6 +323,7 @@ public final class Deliveries {
         delivery.consumer().unsettled--;
         delivery.consumer().bytesLeft += delivery.copy().size;
         groups.credited(delivery.consumer());
+        groups.handOverIfSettled(delivery.consumer().group);
         return true;
     }
 

@@ -11,6 +11,7 @@ import io.mpreg.engine.queue.dispatch.CopyPosition;
 import io.mpreg.engine.queue.dispatch.Line;
 import io.mpreg.engine.queue.dispatch.OneShotCredit;
 import io.mpreg.engine.queue.state.Copy.Event;
+import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -53,16 +54,22 @@ public final class Dispatcher {
 
     /** Gives a new consumer with a selector or key affinity its {@link Choice}. */
     void attached(ConsumerState consumer) {
-        boolean selects = consumer.options.selects();
-        if (!selects && !consumer.options.keyAffinity()) {
+        if (consumer.options.keyAffinity()) {
+            consumer.keys = consumer.group.ready.newOwner(() -> counters.forgottenKeys++);
+        }
+        beginChoice(consumer);
+    }
+
+    private void beginChoice(ConsumerState consumer) {
+        boolean selects = consumer.skips;
+        if (!selects && consumer.keys == null) {
             return;
         }
         ReadyCopies shared = consumer.group.ready;
         Map<Source, Line> lines = new EnumMap<>(Source.class);
         lines.put(Source.OWN, consumer.ready.line);
         lines.put(Source.GROUP, shared.line);
-        if (consumer.options.keyAffinity()) {
-            consumer.keys = shared.newOwner(() -> counters.forgottenKeys++);
+        if (consumer.keys != null) {
             lines.put(Source.KEYS, consumer.keys.line);
         }
         Choice choice = new Choice(lines, selects, () -> counters.rescans++);
@@ -90,14 +97,34 @@ public final class Dispatcher {
 
     /** Ends the choice of a consumer, and frees its ordering keys. */
     void detached(ConsumerState consumer) {
-        if (consumer.choice != null) {
-            consumer.ready.line.unwatch(consumer.choice);
-            consumer.group.ready.line.unwatch(consumer.choice);
-            consumer.choice = null;
-        }
+        endChoice(consumer);
         if (consumer.keys != null) {
             consumer.group.ready.disown(consumer.keys);
             consumer.keys = null;
+        }
+    }
+
+    private static void endChoice(ConsumerState consumer) {
+        if (consumer.choice != null) {
+            consumer.ready.line.unwatch(consumer.choice);
+            consumer.group.ready.line.unwatch(consumer.choice);
+            if (consumer.keys != null) {
+                consumer.keys.line.unwatch(consumer.choice);
+            }
+            consumer.choice = null;
+        }
+    }
+
+    /* A consumer without a selector scans only while a message waits that it cannot decode. */
+    private void reviewChoice(ConsumerState consumer) {
+        boolean skips = !consumer.unreadable.isEmpty() || consumer.options.selects();
+        if (skips != consumer.skips && !consumer.gone) {
+            endChoice(consumer);
+            consumer.skips = skips;
+            consumer.group.skipping += skips ? 1 : -1;
+            beginChoice(consumer);
+            // It may have been woken for such a message, in the place of another consumer.
+            groups.wakeAll(consumer.group);
         }
     }
 
@@ -110,6 +137,7 @@ public final class Dispatcher {
      *     0 the consumer waits until it is woken
      */
     public int take(ConsumerState consumer, DeliveryState[] into) {
+        reviewChoice(consumer);
         OneShotCredit grant = consumer.grant;
         if (grant != null && !grant.isOpen()) {
             groups.suspend(consumer);
@@ -229,14 +257,34 @@ public final class Dispatcher {
         return batch.isEmpty()
                 || consumer.choice == null
                 || consumer.choice.endScan(
-                        batch, verdicts, (source, position) -> skip(consumer, source, position));
+                        batch,
+                        withoutUnreadable(consumer, batch, verdicts),
+                        (source, position) -> skip(consumer, source, position));
+    }
+
+    private static List<Verdict> withoutUnreadable(
+            ConsumerState consumer, List<Candidate> batch, List<Verdict> verdicts) {
+        if (consumer.unreadable.isEmpty()) {
+            return verdicts;
+        }
+        List<Verdict> all = new ArrayList<>(verdicts);
+        for (int i = 0; i < batch.size(); i++) {
+            if (consumer.unreadable.contains(batch.get(i).ref())) {
+                all.set(i, Verdict.SKIPPED);
+            }
+        }
+        return all;
     }
 
     /* A copy that only this consumer could take would wait for as long as the consumer lives. */
     private void skip(ConsumerState consumer, Source source, CopyPosition position) {
         Copy copy = line(consumer, source).at(position);
         if (copy instanceof Copy.Directed directed) {
-            fanOut.decline(directed);
+            // An unreadable one stays, so that it reaches the next version or becomes a dead
+            // letter.
+            if (!consumer.unreadable.contains(copy.ref)) {
+                fanOut.decline(directed);
+            }
         } else {
             consumer.group.ready.disown(copy);
             groups.wakeOne(consumer.group);

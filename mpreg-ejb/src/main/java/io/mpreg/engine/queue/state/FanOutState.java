@@ -152,6 +152,17 @@ final class FanOutState extends Copy.Siblings {
         inherited = (short) Math.max(inherited, copy.failed);
     }
 
+    /**
+     * Returns the age at which a consumer first failed to decode the message, or else the given
+     * one. A consumer may come back under another name.
+     */
+    long unreadableSince(long age) {
+        return failures.values().stream()
+                .flatMapToLong(one -> one.unreadableSince().stream())
+                .min()
+                .orElse(age);
+    }
+
     Failures failuresOf(ConsumerName name) {
         return failures.getOrDefault(name, Failures.NONE);
     }

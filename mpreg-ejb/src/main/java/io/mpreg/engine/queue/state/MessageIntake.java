@@ -109,7 +109,7 @@ public final class MessageIntake {
         long since = step.now() - Math.max(0, step.millis() - message.head().sentAt());
         Copy copy = new Copy.Streamed(message, since, group.bit, feed);
         copy.order = nextOrder++;
-        copy.seen = feed.mayBeSeen(message.offset());
+        copy.mark(Copy.SEEN, feed.mayBeSeen(message.offset()));
         capacity.force(0);
         start(copy, message.content(), feed.cursor().failures(message.offset()));
     }
@@ -126,7 +126,7 @@ public final class MessageIntake {
         if (head.terms().isDirected()) {
             Copy original = new Copy(ref, head, size, since, QueueStore.ALL);
             original.order = order;
-            original.seen = offered;
+            original.mark(Copy.SEEN, offered);
             original.siblings = new FanOutState(original, head.addressees(), stored);
             DeadLetterCause cause = stored.dead().get(QueueStore.ALL);
             if (cause == null) {
@@ -162,7 +162,7 @@ public final class MessageIntake {
                 holds.found(copy, stored.hold(group).orElseThrow());
             } else if (cause == null) {
                 // A group's name is stored before its first delivery.
-                copy.seen = offered && groups.at(group).name != null;
+                copy.mark(Copy.SEEN, offered && groups.at(group).name != null);
                 start(copy, content, failures);
                 if (copies.subscription != null) {
                     copies.subscription.added(copy, content);
@@ -190,7 +190,7 @@ public final class MessageIntake {
         boolean delayed = copy.terms.notBefore() != 0 && !failures.endsDelay();
         long due = delayed ? step.toMonotonic(copy, copy.terms.notBefore()) : step.now();
         if (due > step.now()) {
-            copy.seen = false;
+            copy.mark(Copy.SEEN, false);
             copies.fire(copy, Event.DELAY, due);
         } else {
             enqueue(copy);

@@ -314,10 +314,16 @@ public final class QueueReadings {
         return switch (consumer.activity) {
             case HELD -> FlowReading.Wait.TURN;
             case REFUSED -> FlowReading.Wait.THREAD;
-            case IDLE ->
-                    consumer.options.selects() ? FlowReading.Wait.MATCH : FlowReading.Wait.NOTHING;
+            case IDLE -> idleWait(consumer);
             case BUSY, STALLED -> FlowReading.Wait.NOTHING;
         };
+    }
+
+    private static FlowReading.Wait idleWait(ConsumerState consumer) {
+        if (!consumer.unreadable.isEmpty()) {
+            return FlowReading.Wait.READABLE;
+        }
+        return consumer.options.selects() ? FlowReading.Wait.MATCH : FlowReading.Wait.NOTHING;
     }
 
     /** Returns the gauges of a queue, whose records count as some more ready messages. */

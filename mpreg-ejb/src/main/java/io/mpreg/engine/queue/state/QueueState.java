@@ -325,6 +325,11 @@ public final class QueueState {
                 delayEnded(due.copy());
             }
         }
+        Copy unread;
+        while ((unread = copies.unreadable.poll(step.now())) != null) {
+            groups.offerAgain(unread);
+        }
+        step.tickBy(copies.unreadable.next());
         deliveries.timeOutDue();
         groups.abandoned(step.now(), groupTimeout).forEach(this::removeGroup);
         step.tickBy(Math.min(copies.schedule.next(), deliveries.inFlight.next()));

@@ -230,9 +230,9 @@ public final class Repairs {
     public void endEdit(Editing message) {
         for (Copy copy : message.waiting.copies) {
             copies.uncache(copy);
+            copies.endUnreadable(copy);
             ConsumerGroup group = state.groups.at(copy.group);
-            CopyPosition position =
-                    new CopyPosition(group.byPriority ? copy.terms.priority() : 0, copy.order);
+            CopyPosition position = state.groups.linePosition(copy);
             for (ConsumerState consumer : group.consumers) {
                 if (consumer.choice != null) {
                     consumer.choice.forget(position);
@@ -253,7 +253,7 @@ public final class Repairs {
         } else if (waits != State.SCHEDULED && copy.failed == 0 && isBeforeItsTime(copy)) {
             retryAge = Failures.RELEASED;
         }
-        return copies.notes.stored(copy, copy.failed, retryAge);
+        return copies.notes.stored(copy, copy.failed, copies.unreadable.storedAge(copy, retryAge));
     }
 
     private boolean isBeforeItsTime(Copy copy) {

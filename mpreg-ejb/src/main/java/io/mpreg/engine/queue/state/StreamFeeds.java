@@ -78,7 +78,7 @@ public final class StreamFeeds {
         for (int i = 0; i < all.size(); i++) {
             ConsumerGroup group = all.get(i);
             if (group.feed != null) {
-                boolean couldLoad = group.idle.isEmpty() || group.feed.canLoad();
+                boolean couldLoad = !group.mayHaveIdle() || group.feed.canLoad();
                 group.feed.extendTo(end);
                 // One consumer loads for the whole group, so a batch of appends wakes one.
                 if (!couldLoad) {

@@ -273,8 +273,7 @@ final class Throttle {
         long credit = 0;
         int copies = group.ready.deliverable();
         for (ConsumerState consumer : group.consumers) {
-            boolean skipsAll =
-                    consumer.options.selects() && consumer.activity == ConsumerState.Activity.IDLE;
+            boolean skipsAll = consumer.skips && consumer.activity == ConsumerState.Activity.IDLE;
             credit += groups.isActive(consumer) && !skipsAll ? Math.max(0, consumer.credit()) : 0;
             copies += consumer.keyed();
         }

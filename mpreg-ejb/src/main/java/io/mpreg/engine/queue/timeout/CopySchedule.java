@@ -52,6 +52,10 @@ public final class CopySchedule<C> {
         return delays.size();
     }
 
+    boolean isDelayed(C copy) {
+        return byCopy.containsKey(copy);
+    }
+
     public void delay(C copy, long due) {
         add(new Due<>(Math.min(due, ENDLESS), count++, copy, false));
     }

@@ -2,6 +2,7 @@ package io.mpreg.engine.rpc.graph;
 
 import io.mpreg.api.MpregRpcException;
 import io.mpreg.wire.rpc.FunctionFailure;
+import io.mpreg.wire.rpc.UnreadableArguments;
 import java.util.List;
 
 /**
@@ -28,6 +29,11 @@ public record FailureType(List<String> names, boolean refusal) {
         return failure.kind() == FunctionFailure.Kind.UNSENDABLE
                 ? UNSENDABLE_VALUE
                 : new FailureType(failure.types(), failure.kind() == FunctionFailure.Kind.REFUSAL);
+    }
+
+    /** Returns whether the function has not run, because the arguments do not fit it. */
+    public boolean isUnreadable() {
+        return names.contains(UnreadableArguments.TYPE);
     }
 
     /** Returns the most specific type; empty if there is none. */

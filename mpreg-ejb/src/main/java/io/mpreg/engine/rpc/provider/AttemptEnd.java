@@ -30,6 +30,11 @@ public sealed interface AttemptEnd {
         public CommandEnd outcome() {
             return new CommandEnd.Failed(ErrorCode.EXECUTION_FAILED, message, type);
         }
+
+        @Override
+        public boolean allowsFailOver(boolean idempotent) {
+            return type.isUnreadable();
+        }
     }
 
     /** The provider does not serve this caller; the function did not run. */

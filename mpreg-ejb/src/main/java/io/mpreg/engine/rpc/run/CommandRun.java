@@ -41,6 +41,7 @@ import org.jspecify.annotations.Nullable;
  * RUNNING  progress                               RUNNING  progress event
  * RUNNING  attempt returned, or result is cached  ENDED    succeeded
  * RUNNING  attempt raised                         ENDED    failed
+ * RUNNING  arguments unreadable, another provider RUNNING  next attempt
  * RUNNING  attempt refused or lost, fail-over     RUNNING  next attempt
  * RUNNING  attempt refused or lost, no fail-over  ENDED    failed (MPREG-1429, MPREG-1006)
  * either   timeout, cancellation, abort           ENDED    the attempt is cancelled
@@ -80,6 +81,10 @@ final class CommandRun implements Attempt.Listener {
     private boolean cached;
     private boolean lost;
     private int earlierAttempts;
+
+    /** The providers that could not read the arguments. They do not use up the attempts. */
+    private int unreadable;
+
     private int sampleWeight;
     private long startedAt;
     private long endedAt;
@@ -87,6 +92,9 @@ final class CommandRun implements Attempt.Listener {
     private @Nullable FunctionMeter meter;
     private ResultCache.@Nullable Place reservation;
     private @Nullable CommandEnd outcome;
+
+    /** The failure of the last provider that was full or lost. */
+    private @Nullable CommandEnd trouble;
 
     /**
      * Creates a waiting command.
@@ -139,7 +147,7 @@ final class CommandRun implements Attempt.Listener {
 
     private void tryNextProvider(Invocation invocation, @Nullable CommandEnd lastFailure) {
         Optional<Provider> next =
-                attempts() < services.settings().maxAttempts()
+                attempts() - unreadable < services.settings().maxAttempts()
                         ? services.selector()
                                 .choose(plan.requirements(), invocation.priority(), tried)
                         : Optional.empty();
@@ -224,7 +232,13 @@ final class CommandRun implements Attempt.Listener {
         if (end.allowsFailOver(last.descriptor().spec().idempotent())) {
             // The next provider may offer another version, which has another cache key.
             releaseReservation();
-            tryNextProvider(invocation, end.outcome());
+            if (end instanceof AttemptEnd.Raised) {
+                unreadable++;
+            } else {
+                trouble = end.outcome();
+            }
+            // A provider that was lost may have run the function, which the caller has to learn.
+            tryNextProvider(invocation, trouble == null ? end.outcome() : trouble);
         } else {
             end(end.outcome());
         }

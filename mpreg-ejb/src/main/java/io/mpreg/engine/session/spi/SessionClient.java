@@ -64,6 +64,9 @@ public interface SessionClient extends MpregClient {
     /** Ends the messages that one of the caller's persistent names has sent, up to a mark. */
     void acknowledge(String durable, long mark);
 
+    /** Keeps the message with a mark for a subscriber that can decode it. */
+    void unreadable(String durable, long mark, String error);
+
     /** Returns whether one of the caller's persistent names is known to this node alone. */
     default boolean isProvisionalName(String durable) {
         return false;

@@ -215,6 +215,9 @@ public final class TopicOperations {
                     "this connection has got none; subscribe under a persistent name with acks first");
         }
         if (!abandoned.contains(ack.durable())) {
+            ack.unreadable()
+                    .ifPresent(
+                            error -> session.client().unreadable(ack.durable(), ack.mark(), error));
             session.client().acknowledge(ack.durable(), ack.mark());
         }
     }

@@ -29,7 +29,14 @@ import org.junit.jupiter.api.Test;
 class RoamingConsumerTest {
     private static final ConsumerSpec SPEC = ConsumerSpec.of("q");
     private final OwnerLab lab =
-            new OwnerLab(1, "mpreg.queue.ack-timeout", "1s", "mpreg.queue.backoff", "0");
+            new OwnerLab(
+                    1,
+                    "mpreg.queue.ack-timeout",
+                    "1s",
+                    "mpreg.queue.backoff",
+                    "0",
+                    "mpreg.queue.unreadable-wait",
+                    "0");
     private final List<Delivery<Integer>> held = new ArrayList<>();
 
     @BeforeEach

@@ -48,7 +48,7 @@ final class DispatchOracle {
         if (steady != null) {
             steady.retainAll(matches());
         }
-        if (consumer.activity == ConsumerState.Activity.IDLE && consumer.options.selects()) {
+        if (consumer.activity == ConsumerState.Activity.IDLE && consumer.skips) {
             assertThat(matches()).as("matches of an idle consumer").isEmpty();
         }
     }

@@ -105,10 +105,10 @@ public final class QueueValidator {
                         .forEach(d -> unsettled[0] += d.consumer() == consumer ? 1 : 0);
                 assertThat(consumer.unsettled).isEqualTo(unsettled[0]);
                 if (consumer.activity == ConsumerState.Activity.IDLE && !state.groups.isPaused()) {
-                    assertThat(consumer.hasOwnWork())
+                    assertThat(consumer.hasOwnWork() && consumer.unreadable.isEmpty())
                             .as("own copies of an idle consumer")
                             .isFalse();
-                    if (consumer.options.selects()) {
+                    if (consumer.skips) {
                         assertThat(consumer.next(state.groups.isActive(consumer)))
                                 .as("the next copy of an idle consumer with a selector")
                                 .isNull();
@@ -140,7 +140,7 @@ public final class QueueValidator {
             }
             boolean atWork =
                     group.consumers.stream()
-                            .filter(c -> !c.options.selects())
+                            .filter(c -> !c.skips)
                             .anyMatch(c -> c.activity == ConsumerState.Activity.BUSY);
             if (!state.groups.isPaused() && !group.idle.isEmpty() && !atWork) {
                 assertThat(group.ready.deliverable())

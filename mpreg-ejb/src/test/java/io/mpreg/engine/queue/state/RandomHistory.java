@@ -148,6 +148,16 @@ final class RandomHistory {
             if (random.nextInt(4) == 0) {
                 step(this::repair);
             }
+            if (random.nextInt(8) == 0) {
+                step(
+                        () ->
+                                removeAny(open)
+                                        .ifPresent(
+                                                delivery ->
+                                                        state.deliveries()
+                                                                .unreadable(
+                                                                        delivery, "what", 3000)));
+            }
         }
         outputs.add(QueueReadings.stats(state, 0).toString());
         return outputs.stream().map(line -> line.replace(salt, "")).toList();
@@ -414,8 +424,9 @@ final class RandomHistory {
     }
 
     private final class Member extends ConsumerState {
-        final DispatchOracle oracle = new DispatchOracle(state, this, this::wants);
-        final int skips = random.nextInt(3);
+        final DispatchOracle oracle =
+                new DispatchOracle(state, this, ref -> wants(ref) && !unreadable.contains(ref));
+        final int unwanted = random.nextInt(3);
         List<Candidate> scanning;
         int granted;
 
@@ -430,7 +441,7 @@ final class RandomHistory {
         }
 
         boolean wants(long ref) {
-            return !options.selects() || ref % 3 != skips;
+            return !options.selects() || ref % 3 != unwanted;
         }
 
         @Override

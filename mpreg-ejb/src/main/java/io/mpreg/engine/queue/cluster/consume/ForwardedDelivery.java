@@ -18,6 +18,7 @@ import io.mpreg.engine.time.Deadlines;
 import io.mpreg.wire.bin.BinaryReader;
 import io.mpreg.wire.bin.BinaryWriter;
 import io.mpreg.wire.bin.StreamMark;
+import io.mpreg.wire.queue.UnreadablePayload;
 import io.mpreg.wire.text.LogText;
 import java.lang.System.Logger;
 import java.time.Duration;
@@ -137,7 +138,7 @@ public final class ForwardedDelivery implements NodeDelivery {
                             ? payload()
                             : request.client().context().codec().decode(payload(), request.type());
         } catch (RuntimeException e) {
-            nack(Refusal.deadLetter("not readable: " + LocalConsumer.undecodable(e)));
+            nack(UnreadablePayload.refusal(e));
             return;
         }
         Object before =

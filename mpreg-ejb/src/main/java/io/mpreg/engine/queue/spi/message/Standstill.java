@@ -27,6 +27,7 @@ public record Standstill(
         KEY_FAILING,
         HELD,
         NO_THREAD,
+        UNREADABLE,
         SELECTORS,
         SINGLE_ACTIVE,
         CONSUMERS_FULL,
