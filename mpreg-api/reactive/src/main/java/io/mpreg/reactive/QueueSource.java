@@ -2,10 +2,9 @@ package io.mpreg.reactive;
 
 import static java.util.Objects.requireNonNull;
 
-import io.mpreg.api.Payload;
-import io.mpreg.wire.queue.UnreadablePayload;
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
+import io.mpreg.api.Payload;
 import io.mpreg.api.Value;
 import io.mpreg.api.queue.Delivery;
 import io.mpreg.api.queue.QueueClient;
@@ -82,9 +81,7 @@ final class QueueSource implements MessageSource {
                                 + "' and keeps trying");
         unconverted =
                 new ChannelWarning(
-                        threads,
-                        settings.description()
-                                + " has rejected payloads that do not fit");
+                        threads, settings.description() + " has rejected payloads that do not fit");
         pause = new RetryPause(threads, loop::signal, unreachable);
     }
 
@@ -227,7 +224,11 @@ final class QueueSource implements MessageSource {
                         1,
                         "message " + held.delivery.messageId() + ": " + ChannelWarning.describe(e));
                 // No version of a channel can carry null.
-settle(held, held.delivery.payload().equals(Payload.NULL) ? Refusal.deadLetter(ChannelWarning.describe(e)) : Refusal.unreadable(String.valueOf(e.getMessage())));
+                settle(
+                        held,
+                        held.delivery.payload().equals(Payload.NULL)
+                                ? Refusal.deadLetter(ChannelWarning.describe(e))
+                                : Refusal.unreadable(String.valueOf(e.getMessage())));
             }
         }
         return null;

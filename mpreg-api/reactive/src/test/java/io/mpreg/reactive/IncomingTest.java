@@ -77,8 +77,10 @@ class IncomingTest extends ChannelCase {
         send(List.of("text", Payload.NULL, new Order(3, List.of())));
 
         assertThat(consume(Order.class, 1).acknowledge(1)).containsExactly(new Order(3, List.of()));
-        assertThat(deadLetters(1)).allMatch(dead -> dead.lastError().contains("null cannot become"));
-        assertThat(warnings).singleElement().asString().contains(name, "do not fit", "Order"); assertThat(consume(String.class, 1).acknowledge(1)).containsExactly("text");
+        assertThat(deadLetters(1))
+                .allMatch(dead -> dead.lastError().contains("null cannot become"));
+        assertThat(warnings).singleElement().asString().contains(name, "do not fit", "Order");
+        assertThat(consume(String.class, 1).acknowledge(1)).containsExactly("text");
     }
 
     public record Unloadable(int id) {
@@ -91,7 +93,8 @@ class IncomingTest extends ChannelCase {
 
         consume(Unloadable.class, 1);
 
-        assertThat(deadLetters(1)).allMatch(dead -> dead.lastError().contains("null cannot become"));
+        assertThat(deadLetters(1))
+                .allMatch(dead -> dead.lastError().contains("null cannot become"));
     }
 
     @Test

@@ -86,6 +86,7 @@ final class RemoteSubscription<T> implements Subscription, Restorable {
 
     // Used only by the callbacks.
     private @Nullable String decodingError;
+    private long undecoded;
     private long nextWarning = Long.MIN_VALUE;
 
     private volatile int replayed;
@@ -320,14 +321,16 @@ final class RemoteSubscription<T> implements Subscription, Restorable {
             return listener.decode(message);
         } catch (RuntimeException e) {
             decodingError = UnreadablePayload.error(e);
+            undecoded++;
             long now = connection.threads().millis();
             if (now >= nextWarning) {
                 nextWarning = now + WARNING_PAUSE_MS;
                 LOG.log(
                         System.Logger.Level.WARNING,
-                        "{0} cannot decode a message on {1}, and skips all such messages: {2}",
+                        "{0} cannot decode a message on {1}, and has skipped {2} such messages so far: {3}",
                         name(),
                         LogText.of(message.topic()),
+                        undecoded,
                         LogText.message(decodingError));
             }
             return null;

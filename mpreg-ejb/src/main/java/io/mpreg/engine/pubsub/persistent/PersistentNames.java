@@ -147,7 +147,7 @@ public final class PersistentNames implements AutoCloseable {
         }
     }
 
-    /* A replacement under the same name keeps the consumer, so nothing is repeated. */
+    /* A replacement under the same name keeps the consumer, so nothing is repeated. Only a new consumer gets the messages that the former one could not decode. */
     private Optional<NameSeats.Seated> kept(
             SubscribeRequest request, @Nullable LocalSubscription before) {
         if (!(before instanceof NameHandle handle)
