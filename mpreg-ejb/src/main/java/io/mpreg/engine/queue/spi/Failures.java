@@ -11,7 +11,7 @@ import java.util.OptionalLong;
  * @param retryAge the age of the message, in milliseconds, at which the pause after the last one
  *     ends; 0 for no pause. An age needs no conversion between the clocks of two nodes. A pause
  *     takes the place of the delay that the message was sent with. A negative value is the
- *     complement of {@link #unreadableSince}, which earlier releases read as no pause.
+ *     complement of {@link #unreadableSince}.
  * @param error the beginning of the last one's text
  * @param move present if another queue may have the message too; the pause has no end then
  */

@@ -280,8 +280,7 @@ public final class Dispatcher {
     private void skip(ConsumerState consumer, Source source, CopyPosition position) {
         Copy copy = line(consumer, source).at(position);
         if (copy instanceof Copy.Directed directed) {
-            // An unreadable one stays, so that it reaches the next version or becomes a dead
-            // letter.
+            // An unreadable one stays for the next version, or becomes a dead letter.
             if (!consumer.unreadable.contains(copy.ref)) {
                 fanOut.decline(directed);
             }
