@@ -57,6 +57,11 @@
     </dependency>
     <dependency>
       <groupId>io.mpreg</groupId>
+      <artifactId>mpreg-test</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>io.mpreg</groupId>
       <artifactId>mpreg-packaging</artifactId>
     </dependency>
   </dependencies>
@@ -100,6 +105,34 @@
                   <zipentry zipfile="${folder}/mpreg.ear" name="META-INF/THIRD-PARTY.txt"/>
                   <zipentry zipfile="${folder}/bin/mpreg-cli.jar" name="META-INF/THIRD-PARTY.txt"/>
                 </concat>
+                <replace file="${folder}/bin/mpreg-local">
+                  <replacefilter token="@liberty.version@" value="${liberty.version}"/>
+                  <replacefilter token="@wildfly.version@" value="${wildfly.version}"/>
+                </replace>
+
+                <!-- A Maven repository with the artifacts that applications and their tests depend on. -->
+                <property name="group" location="${folder}/repository/io/mpreg"/>
+                <macrodef name="publish">
+                  <attribute name="artifact"/>
+                  <attribute name="module"/>
+                  <attribute name="type" default="jar"/>
+                  <sequential>
+                    <copy file="${root}/@{module}/pom.xml" tofile="${group}/@{artifact}/${project.version}/@{artifact}-${project.version}.pom"/>
+                    <copy file="${io.mpreg:@{artifact}:@{type}}" tofile="${group}/@{artifact}/${project.version}/@{artifact}-${project.version}.jar"/>
+                  </sequential>
+                </macrodef>
+                <copy file="${root}/pom.xml" tofile="${group}/mpreg/${project.version}/${release}.pom"/>
+                <publish artifact="mpreg-api" module="mpreg-api"/>
+                <publish artifact="mpreg-jms" module="mpreg-api/jms"/>
+                <publish artifact="mpreg-jcache" module="mpreg-api/jcache"/>
+                <publish artifact="mpreg-reactive" module="mpreg-api/reactive"/>
+                <publish artifact="mpreg-test" module="mpreg-ejb/test-kit"/>
+                <publish artifact="mpreg-ejb" module="mpreg-ejb" type="ejb"/>
+                <copy file="${folder}/mpreg-api-javadoc.jar" tofile="${group}/mpreg-api/${project.version}/mpreg-api-${project.version}-javadoc.jar"/>
+                <zip basedir="${root}/mpreg-ejb/test-kit/src/main/java" destfile="${group}/mpreg-test/${project.version}/mpreg-test-${project.version}-sources.jar"/>
+                <checksum algorithm="SHA-1" fileext=".sha1">
+                  <fileset dir="${group}"/>
+                </checksum>
 
                 <!-- The manual's links follow the files that have moved. Links to samples and benchmarks become text. -->
                 <fileset id="manual" dir="${folder}" includes="**/*.md"/>
@@ -109,7 +142,7 @@
                 <replaceregexp match="\[([^\]]+)\]\([./]*(it/[^)#]+)[^)]*\)" replace="\1 (`\2` in the sources)" flags="g" encoding="UTF-8">
                   <fileset refid="manual"/>
                 </replaceregexp>
-                <java classname="io.mpreg.packaging.ReleaseLinks" classpath="${io.mpreg:mpreg-packaging:jar}" fork="true" failonerror="true">
+                <java classname="io.mpreg.packaging.ManualLinks" classpath="${io.mpreg:mpreg-packaging:jar}" fork="true" failonerror="true">
                   <arg file="${folder}"/>
                 </java>
 
@@ -123,11 +156,11 @@
                   <filterchain><replacestring from="target/${release}/" to=""/></filterchain>
                 </concat>
                 <delete dir="${folder}.sums"/>
-                <chmod file="${folder}/bin/mpreg" perm="755"/>
+                <chmod dir="${folder}/bin" includes="mpreg,mpreg-local" perm="755"/>
 
                 <zip destfile="${folder}.zip">
-                  <zipfileset dir="${folder}" prefix="${release}" excludes="bin/mpreg"/>
-                  <zipfileset dir="${folder}" prefix="${release}" includes="bin/mpreg" filemode="755"/>
+                  <zipfileset dir="${folder}" prefix="${release}" excludes="bin/mpreg,bin/mpreg-local"/>
+                  <zipfileset dir="${folder}" prefix="${release}" includes="bin/mpreg,bin/mpreg-local" filemode="755"/>
                 </zip>
                 <checksum file="${folder}.zip" algorithm="SHA-256" fileext=".sha256" pattern="{0}  {1}" forceoverwrite="true"/>
               </target>

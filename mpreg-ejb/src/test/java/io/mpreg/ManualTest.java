@@ -8,32 +8,15 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** The manual refers only to pages, sections and classes that exist. */
+/** The manual refers only to classes that exist. */
 class ManualTest {
 
     private static final Path ROOT = Path.of("..").toAbsolutePath().normalize();
-
-    @Test
-    void everyLinkHasItsTarget() throws IOException {
-        List<String> broken = new ArrayList<>();
-        for (Path page : files(".md")) {
-            for (String link : find("]\\((?!https?:)([^)]+)\\)", page)) {
-                String[] parts = link.split("#");
-                Path target = parts[0].isEmpty() ? page : page.resolveSibling(parts[0]);
-                if (!Files.exists(target)
-                        || (parts.length > 1 && !anchors(target).contains(parts[1]))) {
-                    broken.add(ROOT.relativize(page) + ": " + link);
-                }
-            }
-        }
-        assertThat(broken).isEmpty();
-    }
 
     @Test
     void everyClassInTheInternalsExists() throws IOException {
@@ -52,13 +35,6 @@ class ManualTest {
             }
         }
         assertThat(unknown).isEmpty();
-    }
-
-    private static List<String> anchors(Path page) throws IOException {
-        return find("(?m)^#+ (.*)$", page).stream()
-                .map(title -> title.toLowerCase(Locale.ROOT).replaceAll("[^\\w -]", ""))
-                .map(title -> title.replace(' ', '-'))
-                .toList();
     }
 
     private static List<String> find(String regex, Path file) throws IOException {
