@@ -17,6 +17,7 @@
     <module>sample</module>
     <module>orders</module>
     <module>billing</module>
+    <module>tutorial</module>
     <module>bench</module>
     <module>contract</module>
     <module>liberty</module>
