@@ -158,7 +158,8 @@ public enum ErrorCode {
      * A value does not fit the type that the receiver asks for, such as {@code 1.5} for an {@code
      * int}.
      *
-     * <p>Remedy: The message names the type, {@code details.field} the part of the value.
+     * <p>Remedy: The message names the type, {@code details.field} the part of the value. See
+     * {@code docs/how-to/payloads.md}.
      */
     CONVERSION("MPREG-2002"),
 

@@ -9,7 +9,9 @@ import com.sun.source.tree.MethodTree;
 import com.sun.source.tree.Tree;
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.topic.ControlTopics;
+import io.mpreg.engine.alert.AlertType;
 import io.mpreg.engine.gate.Action;
+import io.mpreg.engine.metric.Metric;
 import io.mpreg.engine.session.OperationTable;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -17,6 +19,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -47,6 +50,25 @@ class ReferenceTest {
         rows.sort(Comparator.comparing(row -> row.get(0)));
         ReferencePage.of("messages.md")
                 .check(Map.of("errors", table(rows.stream(), "code", "usual cause", "remedy")));
+    }
+
+    @Test
+    void theMetricsAreAsDeclared() throws IOException {
+        List<List<String>> rows = new ArrayList<>();
+        for (Javadoc doc : Javadoc.constants(Metric.class)) {
+            Metric metric = Metric.valueOf(doc.name());
+            rows.add(
+                    List.of(
+                            code(metric.prometheusName()),
+                            metric.type().name().toLowerCase(Locale.ROOT),
+                            codes(metric.labels().stream()),
+                            (metric.help() + ". " + String.join(" ", doc.blocks())).strip()));
+        }
+        ReferencePage.of("metrics.md")
+                .check(
+                        Map.of(
+                                "metrics",
+                                table(rows.stream(), "metric", "type", "labels", "description")));
     }
 
     @Test
@@ -92,6 +114,11 @@ class ReferenceTest {
         rows.forEach(
                 (subject, topics) ->
                         regions.put(subject, table(topics.stream(), "topic", "event")));
+        regions.put(
+                "alerts",
+                "The types are "
+                        + codes(Stream.of(AlertType.values()).map(AlertType::label))
+                        + ".");
         ReferencePage.of("events.md").check(regions);
     }
 

@@ -11,7 +11,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
@@ -21,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The shipped rules, the dashboard and the manual use the real names of metrics and labels. */
+/** The shipped rules and the dashboard use the real names of metrics and labels. */
 class MonitoringFilesTest {
     private static final Path FOLDER = Path.of("../liberty-config/src/main/monitoring");
 
@@ -70,27 +69,6 @@ class MonitoringFilesTest {
         } finally {
             promtool.destroy();
         }
-    }
-
-    @Test
-    void theManualListsEachMetricWithItsTypeAndLabels() throws IOException {
-        assertThat(
-                        matches(
-                                "(?m)^\\| (mpreg_\\w+ \\| \\w+ \\| [^|]*) \\|",
-                                Files.readString(Path.of("../docs/reference/metrics.md"))
-                                        .replace("`", "")))
-                .containsExactlyElementsOf(
-                        Stream.of(Metric.values())
-                                .map(
-                                        metric ->
-                                                String.join(
-                                                        " | ",
-                                                        metric.prometheusName(),
-                                                        metric.type()
-                                                                .name()
-                                                                .toLowerCase(Locale.ROOT),
-                                                        String.join(", ", metric.labels())))
-                                .toList());
     }
 
     private static void check(String query) {

@@ -70,6 +70,7 @@ class EveryFieldIsReadTest {
                     Map.entry("command", "'one'"),
                     Map.entry("reason", "'none'"),
                     Map.entry("durable", "'none'"),
+                    Map.entry("mark", "1"),
                     Map.entry("ms", "1"),
                     Map.entry("n", "1"));
 
