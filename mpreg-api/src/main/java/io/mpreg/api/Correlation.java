@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p><b>Threads.</b> Each thread has its own id.
  *
- * @since 0.1
+ * @since 0.2
  */
 public final class Correlation {
 
@@ -79,7 +79,7 @@ public final class Correlation {
     /**
      * Returns the thread's correlation id and trace context, for {@link #enter} on another thread.
      *
-     * @since 0.1
+     * @since 0.2
      */
     public static @Nullable Object capture() {
         return ThreadScope.current();

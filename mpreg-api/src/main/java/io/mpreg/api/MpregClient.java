@@ -133,7 +133,7 @@ public interface MpregClient {
     /**
      * Returns the client that prepares transactions, and lists and decides undecided ones.
      *
-     * @since 0.1
+     * @since 0.2
      */
     default TransactionClient transactions() {
         throw MpregException.of(
@@ -143,7 +143,7 @@ public interface MpregClient {
     /**
      * Returns the client for schedules, which send one message in the cluster at each due time.
      *
-     * @since 0.1
+     * @since 0.3
      */
     default ScheduleClient schedules() {
         throw MpregException.of(

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * <p><b>Transactions.</b> This is a runtime exception, so it rolls back. An EJB container also logs
  * it and discards the bean, unless a subclass has {@code @ApplicationException(rollback = true)}.
  *
- * @since 0.1
+ * @since 0.3
  */
 public non-sealed class MpregRefusalException extends MpregRpcException {
 

@@ -12,6 +12,6 @@ import java.time.Duration;
  * @param threads the server's threads, in the application's context. They end with the application,
  *     so an adapter does not close them
  * @param maxRunTime the value of {@code mpreg.client.max-run-time}
- * @since 0.1
+ * @since 0.3
  */
 public record ApplicationRuntime(ClientThreads threads, Duration maxRunTime) {}

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p><b>Threads.</b> Thread-safe.
  *
- * @since 0.1
+ * @since 0.3
  */
 public final class DeliveryLeases {
     private static final System.Logger LOG = System.getLogger(DeliveryLeases.class.getName());

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p><b>Threads.</b> Confined to the thread that begins it.
  *
- * @since 0.1
+ * @since 0.3
  */
 public final class ErrorWatch implements AutoCloseable {
     private static final ThreadLocal<ErrorWatch> CURRENT = new ThreadLocal<>();

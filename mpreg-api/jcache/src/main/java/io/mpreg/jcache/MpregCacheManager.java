@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p><b>Failure.</b> Only {@link #destroyCache} needs a node.
  *
- * @since 0.1
+ * @since 0.3
  */
 public final class MpregCacheManager implements CacheManager {
     private final MpregCachingProvider provider;

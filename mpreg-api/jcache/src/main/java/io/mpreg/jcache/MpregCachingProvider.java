@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p><b>Failure.</b> A {@link CacheException} with {@code MPREG-2001} names a wrong setting.
  *
- * @since 0.1
+ * @since 0.3
  */
 public final class MpregCachingProvider implements CachingProvider {
     private final Map<Scope, MpregCacheManager> managers = new ConcurrentHashMap<>();

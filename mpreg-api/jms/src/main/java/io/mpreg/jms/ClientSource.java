@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p><b>Threads.</b> Called by each thread that creates a connection.
  *
- * @since 0.1
+ * @since 0.3
  */
 @FunctionalInterface
 public interface ClientSource {

@@ -51,7 +51,7 @@ import org.jspecify.annotations.Nullable;
  * <p><b>Failure.</b> A connection is created only when its node has accepted it. The error code of
  * each exception is one of MPREG's.
  *
- * @since 0.1
+ * @since 0.3
  */
 public final class MpregConnectionFactory
         implements QueueConnectionFactory,

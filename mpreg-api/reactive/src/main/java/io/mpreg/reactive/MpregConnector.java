@@ -32,7 +32,7 @@ import org.eclipse.microprofile.reactive.streams.operators.SubscriberBuilder;
  * <p><b>Failure.</b> Wrong attributes fail the deployment with {@link
  * io.mpreg.api.ErrorCode#BAD_CONFIGURATION}.
  *
- * @since 0.1
+ * @since 0.3
  */
 @ApplicationScoped
 @Connector("mpreg")

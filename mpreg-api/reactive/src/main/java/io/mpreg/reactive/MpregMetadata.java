@@ -20,7 +20,7 @@ import java.util.Optional;
  * @param timestamp the time at which the node accepted it
  * @param attempt the number of this attempt, starting at 1
  * @param redelivered whether a consumer may have had it before
- * @since 0.1
+ * @since 0.3
  */
 public record MpregMetadata(
         Ulid id,

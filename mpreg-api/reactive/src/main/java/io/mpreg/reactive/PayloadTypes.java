@@ -30,7 +30,7 @@ import org.reactivestreams.Publisher;
  *
  * <p><b>Threads.</b> Thread-safe.
  *
- * @since 0.1
+ * @since 0.3
  */
 public class PayloadTypes implements Extension {
 

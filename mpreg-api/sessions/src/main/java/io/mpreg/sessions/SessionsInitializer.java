@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Adds the {@link SessionFilter} to a web module, ahead of the module's own filters.
  *
- * @since 0.1
+ * @since 0.3
  */
 public final class SessionsInitializer implements ServletContainerInitializer {
 

@@ -10,7 +10,7 @@ import java.util.Optional;
  * @param value the value; empty on a miss
  * @param reservation present if the caller should compute a value: on a miss, or if the value is
  *     older than {@link RegionSpec#refreshAfter()} and no other caller is refreshing it
- * @since 0.1
+ * @since 0.2
  */
 public record CacheLookup(Optional<Value> value, Optional<CacheReservation> reservation) {
 

@@ -10,7 +10,7 @@ import java.util.Optional;
  * @param applied whether the condition held
  * @param found the value before the change, also if it was not applied; empty if the key had no
  *     entry
- * @since 0.1
+ * @since 0.3
  */
 public record ChangeResult(boolean applied, Optional<Value> found) {
     public ChangeResult {

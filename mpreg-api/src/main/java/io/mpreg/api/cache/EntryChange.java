@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param updatedLifetime the new lifetime of an entry that exists; empty to keep its own
  * @param renews whether an entry that exists gets the lifetime of a created one instead, as with a
  *     plain put
- * @since 0.1
+ * @since 0.3
  */
 public record EntryChange(
         Action action,

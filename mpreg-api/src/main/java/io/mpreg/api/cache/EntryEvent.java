@@ -27,7 +27,7 @@ import java.util.Optional;
  *
  * @param oldValue the value before the change; empty for {@link Kind#CREATED}
  * @param value the value after the change; empty unless it is created or updated
- * @since 0.1
+ * @since 0.3
  */
 public record EntryEvent(
         Kind kind, String region, String key, Optional<Payload> oldValue, Optional<Payload> value) {

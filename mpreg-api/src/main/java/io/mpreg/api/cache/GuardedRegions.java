@@ -19,7 +19,7 @@ import io.mpreg.wire.name.SegmentEscape;
  *
  * <p><b>Threads.</b> Stateless.
  *
- * @since 0.1
+ * @since 0.3
  */
 public final class GuardedRegions {
 

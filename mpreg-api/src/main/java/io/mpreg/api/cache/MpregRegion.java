@@ -23,7 +23,7 @@ import java.lang.annotation.Target;
  * <p><b>Failure.</b> An invalid value, or two annotations of an application that give one setting
  * of a region different values, keep the application from starting.
  *
- * @since 0.1
+ * @since 0.3
  */
 @Documented
 @Retention(RetentionPolicy.RUNTIME)

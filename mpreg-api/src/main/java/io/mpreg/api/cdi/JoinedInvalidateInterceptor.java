@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p><b>Threads.</b> Thread-safe.
  *
- * @since 0.1
+ * @since 0.2
  */
 public class JoinedInvalidateInterceptor {
 

@@ -10,7 +10,7 @@ import java.lang.annotation.Target;
  * The binding of {@link ObservedConsumerInterceptor}. {@link MpregExtension} adds it; applications
  * do not use it.
  *
- * @since 0.1
+ * @since 0.3
  */
 @Retention(RetentionPolicy.RUNTIME)
 @Target({ElementType.METHOD, ElementType.TYPE})

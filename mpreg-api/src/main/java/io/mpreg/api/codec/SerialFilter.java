@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p><b>Threads.</b> For one stream, on one thread.
  *
- * @since 0.1
+ * @since 0.3
  */
 public final class SerialFilter implements ObjectInputFilter {
     /** The patterns of the JDK's value types and collections. */

@@ -19,7 +19,7 @@ import java.util.concurrent.CompletionStage;
  * {@code mpreg.queue.owner-wait} and then fails with {@link ErrorCode#UNAVAILABLE}. An addition
  * that has failed with the detail {@code uncertain}, or has timed out, may have counted.
  *
- * @since 0.1
+ * @since 0.3
  */
 public interface CounterClient {
 

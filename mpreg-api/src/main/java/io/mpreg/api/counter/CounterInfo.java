@@ -3,6 +3,6 @@ package io.mpreg.api.counter;
 /**
  * A counter with its present value.
  *
- * @since 0.1
+ * @since 0.3
  */
 public record CounterInfo(String counter, long value) {}

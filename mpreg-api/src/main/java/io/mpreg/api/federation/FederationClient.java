@@ -16,7 +16,7 @@ import java.util.List;
  * the operator role, and with {@link io.mpreg.api.ErrorCode#CONFLICT} if federation is not
  * configured.
  *
- * @since 0.1
+ * @since 0.2
  */
 public interface FederationClient {
 

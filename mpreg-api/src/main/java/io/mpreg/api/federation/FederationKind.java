@@ -3,7 +3,7 @@ package io.mpreg.api.federation;
 /**
  * The kinds of traffic between clusters. Each has its own names, which patterns match.
  *
- * @since 0.1
+ * @since 0.2
  */
 public enum FederationKind {
     /** Publications, by topic. */

@@ -3,7 +3,7 @@ package io.mpreg.api.federation;
 /**
  * The clusters from which a cluster accepts links.
  *
- * @since 0.1
+ * @since 0.2
  */
 public enum FederationMode {
     /** None. */

@@ -12,7 +12,7 @@ import java.util.List;
  * @param warnings rules that form a circle or name an unreachable cluster, one sentence each
  * @param text the graph, routes and rules for a terminal
  * @param dot the graph and rules in the language of Graphviz
- * @since 0.1
+ * @since 0.2
  */
 public record FederationPlan(
         String cluster,

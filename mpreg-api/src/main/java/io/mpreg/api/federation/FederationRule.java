@@ -23,7 +23,7 @@ import java.util.function.Consumer;
  * @param strategy the choice among several paths
  * @param stripPrefix the leading segments that a name loses as it leaves; empty for none
  * @param addPrefix the leading segments that it gets instead; empty for none
- * @since 0.1
+ * @since 0.2
  */
 public record FederationRule(
         String id,

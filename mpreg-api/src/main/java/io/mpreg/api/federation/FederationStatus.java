@@ -14,7 +14,7 @@ import java.util.Optional;
  * @param links the configured and the accepted links, sorted by cluster
  * @param reachable the other clusters to which a path exists, sorted
  * @param queued the messages in the asked node's link queues, by target cluster
- * @since 0.1
+ * @since 0.2
  */
 public record FederationStatus(
         String cluster,

@@ -3,7 +3,7 @@ package io.mpreg.api.federation;
 /**
  * The choice among several paths to a cluster.
  *
- * @since 0.1
+ * @since 0.2
  */
 public enum HopStrategy {
     /** The path with the fewest links. */

@@ -22,7 +22,7 @@ import java.util.Map;
  * @param p99Ms their 99th percentile
  * @param held the messages that have come in on the link and wait for a full or ownerless queue of
  *     this cluster, by queue
- * @since 0.1
+ * @since 0.2
  */
 public record LinkStatus(
         String cluster,

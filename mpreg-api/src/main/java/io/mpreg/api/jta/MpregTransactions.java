@@ -16,7 +16,7 @@ import java.lang.annotation.Target;
  *
  * <p>On a consumer method it decides whether MPREG begins a transaction around the method.
  *
- * @since 0.1
+ * @since 0.2
  */
 @Documented
 @Retention(RetentionPolicy.RUNTIME)

@@ -7,7 +7,7 @@ package io.mpreg.api.jta;
  *
  * <p>Only an injected client sees JTA transactions. Any other client acts at once.
  *
- * @since 0.1
+ * @since 0.2
  */
 public enum TransactionMode {
     /**

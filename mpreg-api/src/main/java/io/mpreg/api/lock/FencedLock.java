@@ -9,7 +9,7 @@ package io.mpreg.api.lock;
  *
  * <p><b>Threads.</b> Thread-safe; closing twice is harmless.
  *
- * @since 0.1
+ * @since 0.3
  */
 public interface FencedLock extends AutoCloseable {
 

@@ -6,7 +6,7 @@ package io.mpreg.api.lock;
  * <p><b>Threads.</b> The calls alternate, on the client's threads for callbacks. An end does not
  * wait until {@link #elected} has returned, so that method may do the leader's work.
  *
- * @since 0.1
+ * @since 0.3
  */
 public interface LeadershipListener {
 

@@ -27,7 +27,7 @@ import java.util.concurrent.CompletionStage;
  * <p><b>Failure.</b> Locks need a majority of the cluster. Without one, a request waits for {@code
  * mpreg.queue.owner-wait} and then fails with {@link ErrorCode#UNAVAILABLE}.
  *
- * @since 0.1
+ * @since 0.3
  */
 public interface LockClient {
 

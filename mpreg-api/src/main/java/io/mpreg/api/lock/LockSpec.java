@@ -12,7 +12,7 @@ import java.util.Objects;
  * @param ttl the time for which the lock outlasts its last renewal: 100 ms to 24 hours. A longer
  *     one survives longer pauses and elections, and blocks others for longer after a crash
  * @param waitFor the time to wait while another holds the lock
- * @since 0.1
+ * @since 0.3
  */
 public record LockSpec(String name, Duration ttl, Duration waitFor) {
 

@@ -17,7 +17,7 @@ import java.lang.annotation.Target;
  *
  * <p><b>Failure.</b> An exception is logged; the leadership ends regardless.
  *
- * @since 0.1
+ * @since 0.3
  */
 @Documented
 @Retention(RetentionPolicy.RUNTIME)

@@ -32,7 +32,7 @@ import java.lang.annotation.Target;
  * <p><b>Failure.</b> An exception is logged, and gives the leadership up. An invalid annotation
  * keeps the application from starting.
  *
- * @since 0.1
+ * @since 0.3
  */
 @Documented
 @Retention(RetentionPolicy.RUNTIME)

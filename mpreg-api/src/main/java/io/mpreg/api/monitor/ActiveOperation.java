@@ -13,7 +13,7 @@ import java.time.Instant;
  * @param name its function, queue, region or destination
  * @param startedAt its start
  * @param node the node that runs it
- * @since 0.1
+ * @since 0.2
  */
 public record ActiveOperation(
         String trackingId,

@@ -17,7 +17,7 @@ import java.util.Locale;
  * @param threshold the threshold of the severity, in the same unit
  * @param since the alert's start
  * @param node the reporting node
- * @since 0.1
+ * @since 0.2
  */
 public record Alert(
         String id,

@@ -25,7 +25,7 @@ package io.mpreg.api.monitor;
  * <p><b>Failure.</b> A monitor that throws, or takes more than ten seconds, is reported as {@link
  * HealthStatus#DEGRADED}.
  *
- * @since 0.1
+ * @since 0.3
  */
 @FunctionalInterface
 public interface ApplicationMonitor {

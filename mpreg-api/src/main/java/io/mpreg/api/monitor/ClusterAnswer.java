@@ -9,7 +9,7 @@ import java.util.List;
  * @param items the items of the members that answered
  * @param unanswered the ids of the members that are silent or missing. A timeline also names other
  *     clusters as {@code cluster/*}, and their members as {@code cluster/node}
- * @since 0.1
+ * @since 0.2
  */
 public record ClusterAnswer<T>(List<T> items, List<String> unanswered) {
 

@@ -9,7 +9,7 @@ import java.util.Optional;
  * @param events the events, newest first
  * @param cursor the start of the next page; empty on the last one
  * @param unanswered the ids of the members that are silent or missing
- * @since 0.1
+ * @since 0.2
  */
 public record EventPage(
         List<MonitorEvent> events, Optional<String> cursor, List<String> unanswered) {

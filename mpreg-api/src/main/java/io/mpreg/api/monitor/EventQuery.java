@@ -21,7 +21,7 @@ import java.util.function.Consumer;
  * @param until the latest timestamp, inclusive
  * @param limit the size of a page, at least 1; a node returns at most {@value #MAX_LIMIT} events
  * @param cursor the cursor of the previous page
- * @since 0.1
+ * @since 0.2
  */
 public record EventQuery(
         Optional<MpregSystem> system,

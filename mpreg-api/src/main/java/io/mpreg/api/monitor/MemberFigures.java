@@ -8,7 +8,7 @@ import java.util.Map;
  * @param node the member's id
  * @param health its health
  * @param metrics its metrics by name
- * @since 0.1
+ * @since 0.2
  */
 public record MemberFigures(String node, HealthReport health, Map<String, Object> metrics) {
 

@@ -45,7 +45,7 @@ public interface MonitorClient {
     /**
      * Returns a timeline in causal order, and names the members whose events it lacks.
      *
-     * @since 0.1
+     * @since 0.2
      */
     default ClusterAnswer<MonitorEvent> timeline(TimelineKey key, String id) {
         throw unsupported("timeline");
@@ -54,7 +54,7 @@ public interface MonitorClient {
     /**
      * Returns the newest events that match a query and that the caller may see.
      *
-     * @since 0.1
+     * @since 0.2
      */
     default EventPage search(EventQuery query) {
         throw unsupported("search");
@@ -63,7 +63,7 @@ public interface MonitorClient {
     /**
      * Returns the figures of each pair of systems that have worked together.
      *
-     * @since 0.1
+     * @since 0.2
      */
     default ClusterAnswer<SystemPair> pairs() {
         throw unsupported("pairs");
@@ -72,7 +72,7 @@ public interface MonitorClient {
     /**
      * Returns the oldest operations under way, of one system or of all.
      *
-     * @since 0.1
+     * @since 0.2
      */
     default ClusterAnswer<ActiveOperation> active(Optional<MpregSystem> system, int limit) {
         throw unsupported("active");
@@ -81,7 +81,7 @@ public interface MonitorClient {
     /**
      * Returns the active alerts: critical ones first, then the oldest.
      *
-     * @since 0.1
+     * @since 0.2
      */
     default ClusterAnswer<Alert> alerts() {
         throw unsupported("alerts");
@@ -90,7 +90,7 @@ public interface MonitorClient {
     /**
      * Returns the health and the metrics of each member.
      *
-     * @since 0.1
+     * @since 0.2
      */
     default ClusterAnswer<MemberFigures> members() {
         throw unsupported("members");
@@ -100,7 +100,7 @@ public interface MonitorClient {
      * Returns the last requests of a connection to any member, newest first. Without a session id
      * it is this client's connection, if it has one.
      *
-     * @since 0.1
+     * @since 0.2
      */
     default List<RecentRequest> requests(Optional<String> session, int limit) {
         throw unsupported("requests");

@@ -18,7 +18,7 @@ import java.util.regex.Pattern;
  * @param message the cause, for operators; it is cut after 500 characters
  * @param values at most 50 finite numbers, whose names have 1 to 100 of the characters {@code A-Z
  *     a-z 0-9 _ . -}
- * @since 0.1
+ * @since 0.3
  */
 public record MonitorReading(HealthStatus status, String message, Map<String, Double> values) {
 

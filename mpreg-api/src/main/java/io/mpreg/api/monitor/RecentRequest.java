@@ -9,7 +9,7 @@ import java.time.Instant;
  * @param startedAt its arrival
  * @param durationMs the time until its reply
  * @param outcome {@value #OK}, or the code of its error
- * @since 0.1
+ * @since 0.2
  */
 public record RecentRequest(String op, Instant startedAt, double durationMs, String outcome) {
 

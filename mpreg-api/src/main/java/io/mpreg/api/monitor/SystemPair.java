@@ -14,7 +14,7 @@ import io.mpreg.api.MpregSystem;
  * @param p50Ms the median latency
  * @param p95Ms the 95th percentile
  * @param p99Ms the 99th percentile
- * @since 0.1
+ * @since 0.2
  */
 public record SystemPair(
         MpregSystem from,

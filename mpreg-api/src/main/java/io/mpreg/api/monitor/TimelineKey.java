@@ -3,7 +3,7 @@ package io.mpreg.api.monitor;
 /**
  * The kind of id that selects a timeline.
  *
- * @since 0.1
+ * @since 0.2
  */
 public enum TimelineKey {
     /** The id of a message, request, cache entry or connection. */

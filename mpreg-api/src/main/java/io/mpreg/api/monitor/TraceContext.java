@@ -27,7 +27,7 @@ import java.util.stream.Stream;
  * @param tracestate the value of the header {@code tracestate}; empty if there is none. One of more
  *     than 512 characters loses its entries of more than 128 characters, and then its last ones,
  *     until it fits
- * @since 0.1
+ * @since 0.2
  */
 public record TraceContext(String traceparent, String tracestate) implements Trace {
 

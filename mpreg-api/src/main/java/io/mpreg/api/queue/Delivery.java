@@ -52,7 +52,7 @@ public interface Delivery<T> {
      * move of its queue. If this is false, none has had it, or it was {@linkplain Refusal#release
      * released}.
      *
-     * @since 0.1
+     * @since 0.3
      */
     default boolean redelivered() {
         return attempt() > 1;
@@ -65,7 +65,7 @@ public interface Delivery<T> {
      * Returns the number of the message in its stream. Empty if the queue is no stream, for a
      * redriven dead letter, and for a message that waited before the queue became a stream.
      *
-     * @since 0.1
+     * @since 0.3
      */
     default OptionalLong offset() {
         return OptionalLong.empty();
@@ -78,7 +78,7 @@ public interface Delivery<T> {
      * one that comes in another was asked for again. A redriven dead letter has the epoch in which
      * it died in the header {@link Headers#EPOCH}.
      *
-     * @since 0.1
+     * @since 0.3
      */
     default long epoch() {
         return 0;
@@ -89,7 +89,7 @@ public interface Delivery<T> {
      * the stream's retention removed them first or their file was damaged; usually 0. {@link
      * io.mpreg.api.stream.StreamInfo.Group#missed} has the total.
      *
-     * @since 0.1
+     * @since 0.3
      */
     default long missed() {
         return 0;
@@ -128,7 +128,7 @@ public interface Delivery<T> {
      * Keeps this delivery from timing out for the given time, counted from now. Unlike {@link
      * #extend}, it never shortens the time that is left.
      *
-     * @since 0.1
+     * @since 0.2
      */
     default CompletionStage<Boolean> keepAlive(Duration time) {
         return extend(time);

@@ -51,42 +51,42 @@ public @interface MpregConsumer {
     /**
      * The number of redeliveries before a message becomes a dead letter; -1 to leave it as it is.
      *
-     * @since 0.1
+     * @since 0.2
      */
     int maxRetries() default -1;
 
     /**
      * The queue's acknowledgement timeout, such as {@code 2m}; empty to leave it as it is.
      *
-     * @since 0.1
+     * @since 0.2
      */
     String ackTimeout() default "";
 
     /**
      * The pause before the first redelivery, such as {@code 5s}; empty to leave it as it is.
      *
-     * @since 0.1
+     * @since 0.2
      */
     String backoff() default "";
 
     /**
      * The queue's deduplication mode, as in {@code dedupe = Dedupe.ID}; none to leave it as it is.
      *
-     * @since 0.1
+     * @since 0.2
      */
     Dedupe[] dedupe() default {};
 
     /**
      * The time for which deduplication keys are remembered; empty to leave it as it is.
      *
-     * @since 0.1
+     * @since 0.2
      */
     String dedupeWindow() default "";
 
     /**
      * The queue's capacity in messages; -1 to leave it as it is.
      *
-     * @since 0.1
+     * @since 0.2
      */
     int maxDepth() default -1;
 
@@ -96,7 +96,7 @@ public @interface MpregConsumer {
      * queue's timeout applies. The call is not interrupted. It is also the timeout of the
      * transaction that MPREG begins for the call.
      *
-     * @since 0.1
+     * @since 0.2
      */
     String maxRunTime() default "";
 }

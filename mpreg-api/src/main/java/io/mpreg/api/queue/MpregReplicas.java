@@ -10,7 +10,7 @@ import java.lang.annotation.Target;
  * The number of nodes that store the queue of an {@link MpregConsumer} method, if the method
  * creates it. An existing queue keeps its number, with a warning if it differs.
  *
- * @since 0.1
+ * @since 0.2
  */
 @Documented
 @Retention(RetentionPolicy.RUNTIME)

@@ -18,7 +18,7 @@ import java.lang.annotation.Target;
  *
  * <p>The queue keeps a limit when the annotation goes; zero removes it.
  *
- * @since 0.1
+ * @since 0.3
  */
 @Documented
 @Retention(RetentionPolicy.RUNTIME)

@@ -81,7 +81,7 @@ public record QueueBinding(
     /**
      * Returns a copy with a guarantee.
      *
-     * @since 0.1
+     * @since 0.2
      */
     public QueueBinding guarantee(Guarantee value) {
         return new QueueBinding(
@@ -91,7 +91,7 @@ public record QueueBinding(
     /**
      * Returns a copy that takes every publication, or only those with a guarantee.
      *
-     * @since 0.1
+     * @since 0.3
      */
     public QueueBinding all(boolean value) {
         return new QueueBinding(
@@ -102,7 +102,7 @@ public record QueueBinding(
      * Returns a copy that takes only the messages that match a selector, such as {@code region =
      * 'eu' AND amount > 100}. The node checks it when it makes the binding.
      *
-     * @since 0.1
+     * @since 0.3
      */
     public QueueBinding selector(String text) {
         return new QueueBinding(

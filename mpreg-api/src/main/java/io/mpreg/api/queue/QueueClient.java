@@ -64,7 +64,7 @@ public interface QueueClient {
      * node's defaults, until {@link #configure} changes them.
      *
      * @throws io.mpreg.api.MpregLimitException if the client or the node has too many queues
-     * @since 0.1
+     * @since 0.3
      */
     default TemporaryQueue createTemporary(QueueType type) {
         throw MpregException.of(
@@ -85,7 +85,7 @@ public interface QueueClient {
      * @return the new settings
      * @throws io.mpreg.api.MpregRequestException {@link ErrorCode#CONFLICT} for another {@code
      *     type}, {@code durability} or {@code singleActive}, which cannot change
-     * @since 0.1
+     * @since 0.2
      */
     default QueueSettings configure(QueueSpec spec) {
         throw MpregException.of(
@@ -116,7 +116,7 @@ public interface QueueClient {
      * @param messageIds at most 1000
      * @return the ids of the messages that were waiting, for at least one group
      * @throws io.mpreg.api.MpregRequestException {@link ErrorCode#BAD_REQUEST} for a stream
-     * @since 0.1
+     * @since 0.3
      */
     default List<Ulid> remove(String queue, List<Ulid> messageIds) {
         throw MpregException.of(
@@ -197,7 +197,7 @@ public interface QueueClient {
      *
      * @param spec the options, without a prefetch
      * @param type the type that payloads are converted to, in the consumer's class loader
-     * @since 0.1
+     * @since 0.3
      */
     default <T> PullConsumer<T> openPull(ConsumerSpec spec, Type type) {
         throw MpregException.of(
@@ -212,7 +212,7 @@ public interface QueueClient {
      * The caller settles the delivery. For more messages, keep a consumer from {@link #openPull}.
      *
      * @param wait the time to wait for a message; zero to take only one that waits already
-     * @since 0.1
+     * @since 0.3
      */
     default <T> Optional<Delivery<T>> take(String queue, Class<T> type, Duration wait) {
         try (PullConsumer<T> consumer = openPull(ConsumerSpec.of(queue), type)) {
@@ -271,7 +271,7 @@ public interface QueueClient {
     /**
      * Returns a page of waiting messages without consuming them.
      *
-     * @since 0.1
+     * @since 0.3
      */
     default BrowsePage browse(BrowseSpec spec) {
         throw MpregException.of(
@@ -327,7 +327,7 @@ public interface QueueClient {
      * @return the place at which the group goes on, once that is on stable storage
      * @throws io.mpreg.api.MpregRequestException {@link ErrorCode#BAD_REQUEST} if the queue is no
      *     stream
-     * @since 0.1
+     * @since 0.3
      */
     default StreamStart seek(String queue, String group, StreamPosition from) {
         throw withoutStreams(queue);
@@ -339,7 +339,7 @@ public interface QueueClient {
      * @param limit the most messages, at least 1; a page may have fewer although more follow
      * @throws io.mpreg.api.MpregRequestException {@link ErrorCode#BAD_REQUEST} if the queue is no
      *     stream
-     * @since 0.1
+     * @since 0.3
      */
     default StreamPage read(String queue, StreamPosition from, int limit) {
         throw withoutStreams(queue);
@@ -353,7 +353,7 @@ public interface QueueClient {
      *     follow
      * @throws io.mpreg.api.MpregRequestException {@link ErrorCode#BAD_REQUEST} if the queue is no
      *     stream
-     * @since 0.1
+     * @since 0.3
      */
     default StreamPage read(String queue, StreamPosition from, int limit, String pattern) {
         throw withoutStreams(queue);
@@ -367,7 +367,7 @@ public interface QueueClient {
      * @return false if the stream has no such group
      * @throws io.mpreg.api.MpregRequestException {@link ErrorCode#CONFLICT} while the group has a
      *     consumer; {@link ErrorCode#BAD_REQUEST} if the queue is no stream
-     * @since 0.1
+     * @since 0.3
      */
     default boolean deleteGroup(String queue, String group) {
         throw withoutStreams(queue);

@@ -246,7 +246,7 @@ public record QueueMessage(
     /**
      * Returns a copy that is parked, or refused, while its queue has no owner.
      *
-     * @since 0.1
+     * @since 0.2
      */
     public QueueMessage park(boolean value) {
         return withDelivery(guarantee, requiredAcks, transactions, guaranteeSet, value);

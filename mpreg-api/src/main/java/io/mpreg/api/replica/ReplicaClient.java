@@ -12,7 +12,7 @@ import java.util.Optional;
  * <p><b>Failure.</b> {@link io.mpreg.api.ErrorCode#FORBIDDEN} for a command without the operator
  * role, {@link io.mpreg.api.ErrorCode#UNAVAILABLE} while a group has no leader.
  *
- * @since 0.1
+ * @since 0.2
  */
 public interface ReplicaClient {
     /** Returns all groups, sorted by id. */

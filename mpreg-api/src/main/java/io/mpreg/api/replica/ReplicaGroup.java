@@ -15,7 +15,7 @@ import java.util.Optional;
  * @param behind the nodes whose replicas are silent or catching up
  * @param movingTo the nodes after the move that is under way; otherwise empty
  * @param queues the queues that the caller may see
- * @since 0.1
+ * @since 0.2
  */
 public record ReplicaGroup(
         String id,

@@ -24,7 +24,7 @@ import java.lang.annotation.Target;
  *
  * <p><b>Failure.</b> An invalid annotation keeps the application from starting.
  *
- * @since 0.1
+ * @since 0.3
  */
 @Documented
 @Retention(RetentionPolicy.RUNTIME)
@@ -56,7 +56,7 @@ public @interface MpregBinding {
     /**
      * Several bindings on one class or method.
      *
-     * @since 0.1
+     * @since 0.3
      */
     @Documented
     @Retention(RetentionPolicy.RUNTIME)

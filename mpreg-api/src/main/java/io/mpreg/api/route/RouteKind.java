@@ -3,7 +3,7 @@ package io.mpreg.api.route;
 /**
  * The kind of a message that is routed. It decides which receivers the message can reach.
  *
- * @since 0.1
+ * @since 0.2
  */
 public enum RouteKind {
     /** Calls of functions, by the function's name as a topic. */

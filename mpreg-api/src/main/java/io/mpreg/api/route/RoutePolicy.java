@@ -28,7 +28,7 @@ import java.util.function.Consumer;
  * @param maxCost the maximum cost of a route, without unit
  * @param minReliability the share of messages that must arrive, 0 to 1
  * @param order the policy's rank, lowest first; 0 unless set
- * @since 0.1
+ * @since 0.2
  */
 public record RoutePolicy(
         String name,

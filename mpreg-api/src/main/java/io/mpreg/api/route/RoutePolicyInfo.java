@@ -8,7 +8,7 @@ import java.util.Objects;
  * @param policy the policy
  * @param source the policy's origin
  * @param applied the number of routes it has decided since the node started
- * @since 0.1
+ * @since 0.2
  */
 public record RoutePolicyInfo(RoutePolicy policy, Source source, long applied) {
 

@@ -14,7 +14,7 @@ import java.util.Map;
  * changes policies over a connection to a secured node, {@link io.mpreg.api.ErrorCode#BAD_REQUEST}
  * for an invalid policy.
  *
- * @since 0.1
+ * @since 0.2
  */
 public interface RoutingClient {
 

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param every the interval at which a silent command's progress is repeated, at least 10 ms; empty
  *     for the node's default
  * @param metadata the field {@code metadata} of every event, at most 16 KiB as JSON
- * @since 0.1
+ * @since 0.2
  */
 public record ProgressOptions(
         Optional<String> topic, Optional<Duration> every, Map<String, @Nullable Object> metadata) {

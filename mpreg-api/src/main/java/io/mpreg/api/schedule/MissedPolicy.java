@@ -5,7 +5,7 @@ package io.mpreg.api.schedule;
  * not be sent within {@code mpreg.schedule.missed-after}, a minute by default. Until then it is
  * only late, and is sent under every policy.
  *
- * @since 0.1
+ * @since 0.3
  */
 public enum MissedPolicy {
     /** No missed time is sent. */

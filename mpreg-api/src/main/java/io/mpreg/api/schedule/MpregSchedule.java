@@ -30,7 +30,7 @@ import java.lang.annotation.Target;
  * and becomes a dead letter after its last retry. An invalid annotation keeps the application from
  * starting.
  *
- * @since 0.1
+ * @since 0.3
  */
 @Documented
 @Retention(RetentionPolicy.RUNTIME)

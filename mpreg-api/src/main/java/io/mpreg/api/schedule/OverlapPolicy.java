@@ -3,7 +3,7 @@ package io.mpreg.api.schedule;
 /**
  * The treatment of a due time while the schedule's previous message is unfinished.
  *
- * @since 0.1
+ * @since 0.3
  */
 public enum OverlapPolicy {
     /**

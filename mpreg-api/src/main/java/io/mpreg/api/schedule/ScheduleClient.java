@@ -24,7 +24,7 @@ import java.util.Optional;
  * queue or to publish on its topic, and {@code administer} for the schedule of another user;
  * otherwise a change fails with {@link io.mpreg.api.ErrorCode#FORBIDDEN}.
  *
- * @since 0.1
+ * @since 0.3
  */
 public interface ScheduleClient {
 

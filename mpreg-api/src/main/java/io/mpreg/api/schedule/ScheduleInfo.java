@@ -14,7 +14,7 @@ import java.util.Optional;
  * @param undeclared whether that application has since started without declaring it; the schedule
  *     goes on until somebody removes it
  * @param failure the reason why the schedule cannot send at present
- * @since 0.1
+ * @since 0.3
  */
 public record ScheduleInfo(
         ScheduleSpec spec,

@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
  * @param missed the treatment of missed times; {@link MissedPolicy#ONCE} by default
  * @param overlap the treatment of a due time while the previous message is unfinished; {@link
  *     OverlapPolicy#ALLOW} by default
- * @since 0.1
+ * @since 0.3
  */
 public record ScheduleSpec(
         String name,

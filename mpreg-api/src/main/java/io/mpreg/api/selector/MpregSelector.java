@@ -20,7 +20,7 @@ import java.lang.annotation.Target;
  * server's node runs already and shares its API classes with the application. Otherwise the
  * application logs an error with {@code MPREG-1422}, and the method gets no messages.
  *
- * @since 0.1
+ * @since 0.3
  */
 @Documented
 @Retention(RetentionPolicy.RUNTIME)

@@ -7,7 +7,7 @@ import java.util.List;
  * A client of schedules that also tells its node what else an application declares, so that no
  * import of definitions prunes that. Applications do not use it.
  *
- * @since 0.1
+ * @since 0.3
  */
 public interface ApplicationDeclarer {
 

@@ -7,7 +7,7 @@ import java.util.Set;
  *
  * @param user the user's name; empty for nobody
  * @param roles the user's roles
- * @since 0.1
+ * @since 0.2
  */
 public record Identity(String user, Set<String> roles) {
     /** No user. */

@@ -18,7 +18,7 @@ import java.util.Optional;
  *
  * <p><b>Failure.</b> A check fails with {@link io.mpreg.api.ErrorCode#BAD_REQUEST}.
  *
- * @since 0.1
+ * @since 0.3
  */
 public final class NodeConventions {
 

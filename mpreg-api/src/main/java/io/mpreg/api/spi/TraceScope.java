@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p><b>Threads.</b> Immutable.
  *
- * @since 0.1
+ * @since 0.2
  */
 public final class TraceScope extends ThreadScope.Traced {
 

@@ -25,7 +25,7 @@ import java.lang.annotation.Target;
  * give one stream different retentions or one group different beginnings, and a {@code maxDepth}
  * for the same queue.
  *
- * @since 0.1
+ * @since 0.3
  */
 @Documented
 @Retention(RetentionPolicy.RUNTIME)

@@ -13,7 +13,7 @@ import java.util.List;
  * @param groups the consumer groups, whether or not they have consumers now
  * @param damagedFiles the files in which messages were found unreadable. Readers skip those
  *     messages, and groups count them as missed
- * @since 0.1
+ * @since 0.3
  */
 public record StreamInfo(
         long firstOffset,

@@ -15,7 +15,7 @@ import java.util.Optional;
  * @param topic the topic that it was sent with or routed by
  * @param priority the priority that its sender gave it, which a stream does not order by
  * @param timestamp the time at which the stream accepted it
- * @since 0.1
+ * @since 0.3
  */
 public record StreamMessage(
         long offset,

@@ -26,7 +26,7 @@ import java.util.List;
  * @param next the offset at which the following page begins
  * @param adjusted whether the requested {@link StreamPosition} lay outside the retained messages,
  *     so that the nearest one was taken
- * @since 0.1
+ * @since 0.3
  */
 public record StreamPage(List<StreamMessage> messages, long next, boolean adjusted) {
 

@@ -23,7 +23,7 @@ import java.util.Objects;
  *
  * @param kind the way in which the place is named
  * @param value the offset, or the time in milliseconds since 1970; 0 for the two ends
- * @since 0.1
+ * @since 0.3
  */
 public record StreamPosition(Kind kind, long value) {
 

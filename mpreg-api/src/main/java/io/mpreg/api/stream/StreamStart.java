@@ -9,6 +9,6 @@ package io.mpreg.api.stream;
  *     has none
  * @param adjusted whether the requested {@link StreamPosition} lay outside the retained messages,
  *     so that the nearest one was taken
- * @since 0.1
+ * @since 0.3
  */
 public record StreamStart(long offset, boolean adjusted) {}

@@ -13,7 +13,7 @@ import java.util.Optional;
  * <p><b>Failure.</b> {@link io.mpreg.api.ErrorCode#BAD_REQUEST} names a parameter whose value
  * cannot stand in the topic.
  *
- * @since 0.1
+ * @since 0.2
  */
 public abstract sealed class ControlTopic {
 

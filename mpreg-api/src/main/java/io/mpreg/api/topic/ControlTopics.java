@@ -11,7 +11,7 @@ import io.mpreg.api.topic.ControlTopic.Two;
  * mpreg.topics().subscribe(ControlTopics.QUEUE_DLQ.pattern(), Map.class, this::alarm);
  * }</pre>
  *
- * @since 0.1
+ * @since 0.2
  */
 public final class ControlTopics {
 

@@ -27,7 +27,7 @@ import java.util.regex.Pattern;
  *     publication's priority
  * @param deliverAt the earliest time of delivery. The time to live includes the wait
  * @param orderingKey a key of 1 to 1,000 characters, whose messages each queue delivers in order
- * @since 0.1
+ * @since 0.3
  */
 public record CopyOptions(
         OptionalInt priority, Optional<Instant> deliverAt, Optional<String> orderingKey) {

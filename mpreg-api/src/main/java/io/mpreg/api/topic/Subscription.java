@@ -18,7 +18,7 @@ public interface Subscription extends Registration {
      * messages: the nodes no longer keep all of them, or one has not answered. It also becomes true
      * if that happens to the replay after a reconnection. Use a stream to keep the past.
      *
-     * @since 0.1
+     * @since 0.3
      */
     default boolean truncated() {
         return false;

@@ -9,7 +9,7 @@ import java.lang.annotation.Target;
 /**
  * Further options of a method with {@link MpregSubscribe}; {@link SubscriptionSpec} describes them.
  *
- * @since 0.1
+ * @since 0.2
  */
 @Documented
 @Retention(RetentionPolicy.RUNTIME)

@@ -11,7 +11,7 @@ import java.util.Objects;
  * <p><b>Threads.</b> Immutable.
  *
  * @param delivery the {@linkplain Delivery#id id of the delivery}
- * @since 0.1
+ * @since 0.3
  */
 public record Acknowledgement(String queue, String delivery, Ulid messageId) {
     public Acknowledgement {

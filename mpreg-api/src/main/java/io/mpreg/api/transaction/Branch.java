@@ -16,7 +16,7 @@ import java.util.List;
  * @param operations the number of its operations
  * @param acknowledgements the number of its acknowledgements
  * @param targets the first ten queues, topics, regions and request ids that they address
- * @since 0.1
+ * @since 0.3
  */
 public record Branch(
         BranchId xid,

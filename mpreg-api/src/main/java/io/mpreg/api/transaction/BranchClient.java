@@ -23,7 +23,7 @@ import javax.transaction.xa.Xid;
  * branch does not answer. {@link io.mpreg.api.ErrorCode#FORBIDDEN} for the branch of another user
  * or application, unless the caller is an operator.
  *
- * @since 0.1
+ * @since 0.3
  */
 public interface BranchClient {
     /**

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p><b>Threads.</b> Immutable.
  *
- * @since 0.1
+ * @since 0.3
  */
 public final class BranchId implements Xid {
     private static final int NULL_FORMAT = -1;

@@ -3,7 +3,7 @@ package io.mpreg.api.transaction;
 /**
  * The state of a branch of a distributed transaction.
  *
- * @since 0.1
+ * @since 0.3
  */
 public enum BranchState {
     /** It waits for the decision of its transaction manager. */

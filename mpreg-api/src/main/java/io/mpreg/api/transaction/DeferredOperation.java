@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p><b>Threads.</b> Immutable.
  *
- * @since 0.1
+ * @since 0.2
  */
 public sealed interface DeferredOperation {
     /** The kinds of operations. */

@@ -24,7 +24,7 @@ import java.util.concurrent.atomic.AtomicLong;
  *
  * <p><b>Threads.</b> Thread-safe.
  *
- * @since 0.1
+ * @since 0.2
  */
 public final class DeferredOperations {
     private final ValueCodec codec;

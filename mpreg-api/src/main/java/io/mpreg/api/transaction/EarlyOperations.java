@@ -25,7 +25,7 @@ import java.util.function.UnaryOperator;
  * also if the queue has replicas. Once it has joined, it chooses the queues and delivers such
  * transactions in order, even to a full queue.
  *
- * @since 0.1
+ * @since 0.3
  */
 public final class EarlyOperations {
 

@@ -34,7 +34,7 @@ import java.util.Objects;
  * unless the caller is an operator; {@link io.mpreg.api.ErrorCode#CONFLICT} for a transaction that
  * was decided otherwise.
  *
- * @since 0.1
+ * @since 0.2
  */
 public interface TransactionClient {
     /** The detail of a failure that {@link #isRolledBack} reads. */
@@ -109,7 +109,7 @@ public interface TransactionClient {
      * @param transaction an id from {@link DeferredOperations#nextId}
      * @throws MpregException as the first refused operation would fail outside a transaction;
      *     {@link io.mpreg.api.ErrorCode#CONFLICT} if a delivery is no longer in flight
-     * @since 0.1
+     * @since 0.3
      */
     default void execute(Ulid transaction, TransactionWork work) {
         throw MpregRequestException.field(
@@ -122,7 +122,7 @@ public interface TransactionClient {
      * Once it has joined, the call first waits for the delivery of those. It is false for a client
      * with a connection, which can turn to another node.
      *
-     * @since 0.1
+     * @since 0.3
      */
     default boolean isJoining() {
         return false;
@@ -131,7 +131,7 @@ public interface TransactionClient {
     /**
      * Returns the client for branches of distributed transactions.
      *
-     * @since 0.1
+     * @since 0.3
      */
     default BranchClient branches() {
         throw MpregRequestException.field("op", "this client has no branches; upgrade the node");
@@ -141,7 +141,7 @@ public interface TransactionClient {
      * Returns whether a failure of {@link #execute} or {@link BranchClient#prepare} means that the
      * work has not taken effect, and never will.
      *
-     * @since 0.1
+     * @since 0.3
      */
     static boolean isRolledBack(MpregException failure) {
         return Objects.equals(failure.details().get(ROLLED_BACK), true);

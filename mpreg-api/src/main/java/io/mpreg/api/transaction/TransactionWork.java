@@ -7,7 +7,7 @@ import java.util.List;
  *
  * <p><b>Threads.</b> Immutable.
  *
- * @since 0.1
+ * @since 0.3
  */
 public record TransactionWork(
         List<DeferredOperation> operations, List<Acknowledgement> acknowledgements) {

@@ -16,7 +16,7 @@ import java.util.List;
  * @param operations the number of its operations, which {@link TransactionClient#operations}
  *     returns
  * @param targets the first ten queues, topics, regions and request ids that they address
- * @since 0.1
+ * @since 0.2
  */
 public record UndecidedTransaction(
         Ulid id,

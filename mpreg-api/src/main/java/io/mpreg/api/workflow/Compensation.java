@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param args the positional arguments. They may refer to the value of the command, and to all
  *     values that the command has waited for, directly or not
  * @param kwargs the named arguments; likewise
- * @since 0.1
+ * @since 0.3
  */
 public record Compensation(
         String function, List<@Nullable Object> args, Map<String, @Nullable Object> kwargs) {

@@ -11,7 +11,7 @@ import java.util.Optional;
  *
  * @param queue the queue; empty for a topic
  * @param topic the topic; empty for a queue
- * @since 0.1
+ * @since 0.3
  */
 public record EndTarget(Optional<String> queue, Optional<String> topic) {
 

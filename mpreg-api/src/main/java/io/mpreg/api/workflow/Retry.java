@@ -20,7 +20,7 @@ import java.util.Objects;
  * @param on the failures that are tried again: types, with or without their package, or error codes
  *     such as {@code MPREG-1004}. A type includes its subtypes. If empty, all but refusals for
  *     business reasons, denied calls and values that cannot be sent
- * @since 0.1
+ * @since 0.3
  */
 public record Retry(int attempts, Duration backoff, List<String> on) {
 

@@ -19,7 +19,7 @@ import java.util.Optional;
  * @param node the node that runs it or keeps its result
  * @param submittedAt the time of its submission
  * @param endedAt the time of its end
- * @since 0.1
+ * @since 0.3
  */
 public record WorkflowInfo(
         String requestId,

@@ -17,7 +17,7 @@ import java.util.TreeMap;
  * @param stuck the number of those that need an operator
  * @param missing the nodes and replicated queues that have not answered, so that their requests are
  *     left out
- * @since 0.1
+ * @since 0.3
  */
 public record WorkflowPage(
         List<WorkflowInfo> workflows,

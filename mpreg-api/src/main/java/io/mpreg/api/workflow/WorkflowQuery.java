@@ -12,7 +12,7 @@ import java.util.Optional;
  * @param stuck whether only those are listed that need an operator
  * @param limit the size of the page, 1 to 1,000
  * @param after the cursor of the previous page; empty for the first
- * @since 0.1
+ * @since 0.3
  */
 public record WorkflowQuery(
         Optional<WorkflowState> state, boolean stuck, int limit, Optional<String> after) {

@@ -3,7 +3,7 @@ package io.mpreg.api.workflow;
 /**
  * The state of a request. The last four are final.
  *
- * @since 0.1
+ * @since 0.3
  */
 public enum WorkflowState {
     /** No function runs. The request waits for an event, a time, a provider or its turn. */

@@ -15,7 +15,7 @@ import java.util.Optional;
  * @param reason the cause of its failure, or the reason why its result is not announced yet; empty
  *     if there is none
  * @param steps its commands, in the order of the request
- * @since 0.1
+ * @since 0.3
  */
 public record WorkflowStatus(
         WorkflowInfo info, String correlationId, String reason, List<Step> steps) {

@@ -54,7 +54,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param <K> the keys
  * @param <V> the values
- * @since 0.1
+ * @since 0.3
  */
 public final class MpregJCache<K, V> implements Cache<K, V> {
     private final CacheOwner owner;

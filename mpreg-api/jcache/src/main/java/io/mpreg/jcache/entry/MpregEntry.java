@@ -8,7 +8,7 @@ import javax.cache.Cache;
  *
  * @param <K> the keys
  * @param <V> the values
- * @since 0.1
+ * @since 0.3
  */
 public final class MpregEntry<K, V> implements Cache.Entry<K, V> {
     private final K key;

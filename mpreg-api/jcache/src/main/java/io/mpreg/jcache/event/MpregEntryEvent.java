@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param <K> the keys
  * @param <V> the values
- * @since 0.1
+ * @since 0.3
  */
 @SuppressWarnings("serial") // its source cannot be serialized either
 public final class MpregEntryEvent<K, V> extends CacheEntryEvent<K, V> {

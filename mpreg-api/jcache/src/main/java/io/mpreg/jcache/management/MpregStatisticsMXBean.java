@@ -5,7 +5,7 @@ import javax.cache.management.CacheStatisticsMXBean;
 /**
  * The standard's statistics of a cache, and those of this provider.
  *
- * @since 0.1
+ * @since 0.3
  */
 public interface MpregStatisticsMXBean extends CacheStatisticsMXBean {
 

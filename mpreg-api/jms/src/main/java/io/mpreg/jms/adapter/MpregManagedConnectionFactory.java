@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p><b>Threads.</b> Thread-safe.
  *
- * @since 0.1
+ * @since 0.3
  */
 public class MpregManagedConnectionFactory extends AdapterProperties
         implements ManagedConnectionFactory, ResourceAdapterAssociation {

@@ -6,7 +6,7 @@ package io.mpreg.jms.adapter;
  *
  * <p><b>Threads.</b> Thread-safe.
  *
- * @since 0.1
+ * @since 0.3
  */
 public final class MpregManagedTopicConnectionFactory extends MpregManagedConnectionFactory {
 

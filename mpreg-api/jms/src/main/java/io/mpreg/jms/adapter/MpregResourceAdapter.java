@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * <p><b>Threads.</b> Thread-safe. Beans run on threads of its own: a server's work manager has too
  * few for calls that wait for a commit.
  *
- * @since 0.1
+ * @since 0.3
  */
 public final class MpregResourceAdapter extends AdapterProperties implements ResourceAdapter {
 

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A destination that a server can configure as a JavaBean and store in JNDI.
  *
- * @since 0.1
+ * @since 0.3
  */
 public abstract sealed class AdministeredDestination extends MpregDestination
         implements Referenceable permits MpregQueue, MpregTopic {

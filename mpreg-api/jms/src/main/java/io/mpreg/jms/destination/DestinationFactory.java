@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The factory by which JNDI makes a queue or topic from its reference.
  *
- * @since 0.1
+ * @since 0.3
  */
 public final class DestinationFactory implements ObjectFactory {
 

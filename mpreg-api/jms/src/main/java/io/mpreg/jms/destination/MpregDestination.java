@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p><b>Threads.</b> Thread-safe. Set the properties of a bean before its first use.
  *
- * @since 0.1
+ * @since 0.3
  */
 public abstract sealed class MpregDestination implements Destination, Serializable
         permits AdministeredDestination, TemporaryDestination {

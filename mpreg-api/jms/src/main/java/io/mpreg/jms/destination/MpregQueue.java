@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * Queue orders = new MpregQueue("orders");
  * }</pre>
  *
- * @since 0.1
+ * @since 0.3
  */
 public final class MpregQueue extends AdministeredDestination implements Queue {
 

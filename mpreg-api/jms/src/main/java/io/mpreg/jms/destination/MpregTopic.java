@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * Topic placed = new MpregTopic("orders.eu.placed");
  * }</pre>
  *
- * @since 0.1
+ * @since 0.3
  */
 public final class MpregTopic extends AdministeredDestination implements Topic {
 

@@ -22,7 +22,7 @@ import java.util.Objects;
  *
  * <p><b>Threads.</b> Immutable.
  *
- * @since 0.1
+ * @since 0.3
  */
 public final class ObjectFilter implements Serializable {
 

@@ -14,7 +14,7 @@ import java.util.Optional;
  * @param messages the messages, in the order of their delivery
  * @param next the cursor for {@link BrowseSpec#after}; empty after the last page. It stays valid
  *     while messages come and go, but not when the queue changes or restarts its node
- * @since 0.1
+ * @since 0.3
  */
 public record BrowsePage(List<WaitingMessage> messages, Optional<String> next) {
 

@@ -22,7 +22,7 @@ import java.util.Optional;
  * @param after the {@link BrowsePage#next} of the previous page; empty for the first page
  * @param delayed whether to list the messages that wait for their delay or a pause before their
  *     redelivery. They follow the others
- * @since 0.1
+ * @since 0.3
  */
 public record BrowseSpec(
         String queue,

@@ -38,7 +38,7 @@ import java.util.concurrent.CompletionStage;
  * releases the deliveries that arrive for it.
  *
  * @param <T> the type of the bodies
- * @since 0.1
+ * @since 0.3
  */
 public interface PullConsumer<T> extends Registration {
 

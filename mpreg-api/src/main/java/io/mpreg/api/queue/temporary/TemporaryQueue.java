@@ -34,7 +34,7 @@ import java.util.concurrent.CompletionStage;
  * <p><b>Failure.</b> A send to a queue that has ended fails with {@link
  * io.mpreg.api.ErrorCode#NOT_FOUND}, and creates none.
  *
- * @since 0.1
+ * @since 0.3
  */
 public interface TemporaryQueue extends Registration {
 
