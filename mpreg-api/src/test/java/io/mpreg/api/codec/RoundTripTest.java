@@ -570,6 +570,69 @@ class RoundTripTest {
                 .contains("false");
     }
 
+    public static class Member {
+        public String name;
+        private boolean admin;
+
+        public boolean isAdmin() {
+            return admin;
+        }
+    }
+
+    @Test
+    void aReadOnlyPropertyOfABeanStaysReadOnlyWithAWarning() {
+        for (ValueCodec codec : CODECS) {
+            try (LogLines log = new LogLines("io.mpreg.api.codec")) {
+                Member member = codec.decode(json("{'name':'a','admin':true}"), Member.class);
+                assertThat(member.name).isEqualTo("a");
+                assertThat(member.isAdmin()).isFalse();
+                codec.encode(member);
+                assertThat(log.with("Member.admin"))
+                        .singleElement()
+                        .asString()
+                        .contains("add a public setter");
+            }
+        }
+    }
+
+    public static class Vehicle {
+        public int wheels;
+    }
+
+    public static class Truck extends Vehicle {
+        public int load;
+    }
+
+    public record Fleet(List<Vehicle> vehicles) {}
+
+    @Test
+    void aSubclassThatWouldBeReadAsItsSuperclassIsSentWithAWarning() {
+        for (ValueCodec codec : CODECS) {
+            try (LogLines log = new LogLines("io.mpreg.api.codec")) {
+                codec.encode(new Fleet(List.of(new Vehicle())));
+                assertThat(log.with("")).isEmpty();
+                codec.encode(new Fleet(List.of(new Truck(), new Truck())));
+                assertThat(log.with("Truck"))
+                        .singleElement()
+                        .asString()
+                        .contains("Vehicle", "sealed");
+            }
+        }
+    }
+
+    public record Incident(Exception cause) {}
+
+    @Test
+    void anExceptionIsSentWithAWarning() {
+        try (LogLines log = new LogLines("io.mpreg.api.codec")) {
+            JSONB.encode(new Incident(new Exception("lost")));
+            assertThat(log.with("Incident.cause"))
+                    .singleElement()
+                    .asString()
+                    .contains("send its data");
+        }
+    }
+
     @Test
     void anAddressMustBeNumeric() {
         assertThat(JSONB.<InetAddress>decode(json("'::1'"), InetAddress.class).isLoopbackAddress())

@@ -173,6 +173,7 @@ final class ProviderLimits {
                     || value instanceof JsonValue
                     || GenericTypes.raw(declared) == model.type();
         }
+        rules.sentAs(model, declared);
         return switch (model.kind()) {
             case OPTIONAL -> writes(TreeWriter.content(value), GenericTypes.item(declared), depth);
             case ARRAY ->

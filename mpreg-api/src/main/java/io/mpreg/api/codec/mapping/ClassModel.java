@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Properties follow the rules of JSON-B, with additions where those rules lose data: a class
  * without getters may have accessors like a record's, a constructor is matched by the names of its
- * parameters, and a field that has a getter but no setter is set directly.
+ * parameters, and the fields of a class without setters are set directly.
  *
  * <p><b>Threads.</b> Immutable.
  */
@@ -57,6 +57,7 @@ public final class ClassModel {
     private final List<Property> written = new ArrayList<>();
     private final List<Property> parameters = new ArrayList<>();
     private final List<Property> setters = new ArrayList<>();
+    private final List<Property> readOnly = new ArrayList<>();
     private final @Nullable Executable creator;
     private final boolean stateful;
     private final Subtypes subtypes;
@@ -96,6 +97,12 @@ public final class ClassModel {
         }
         if (!type.isRecord()) {
             members.values().forEach(member -> addSetter(member, rules));
+        }
+        // Among settable properties, a missing setter may be what keeps a sender from setting a
+        // field.
+        if (!setters.stream().allMatch(Property::inferred)) {
+            setters.stream().filter(Property::inferred).forEach(readOnly::add);
+            setters.removeAll(readOnly);
         }
         rules.arrange(type, written);
     }
@@ -298,6 +305,11 @@ public final class ClassModel {
 
     List<Property> setters() {
         return setters;
+    }
+
+    /** Returns the fields that are written but not read, for lack of a setter. */
+    List<Property> readOnly() {
+        return readOnly;
     }
 
     /** Returns the properties that are read. */

@@ -8,6 +8,7 @@ import java.lang.reflect.Member;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.Type;
+import java.lang.reflect.TypeVariable;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -22,6 +23,7 @@ import org.jspecify.annotations.Nullable;
 public abstract class MappingRules {
 
     private static final System.Logger LOG = System.getLogger(MappingRules.class.getName());
+    private static final String SENT = "a value is sent that cannot be read back";
 
     /** Texts, so that no class is retained. The application's classes bound their number. */
     private final Set<String> reported = ConcurrentHashMap.newKeySet();
@@ -96,12 +98,29 @@ public abstract class MappingRules {
         Class<?> type = model.type();
         if ((model.kind() == TypeKind.OBJECT || model.kind() == TypeKind.FOREIGN)
                 && isNew(type.getName())) {
-            PayloadProblem.of(type, this)
-                    .forEach(
-                            problem ->
-                                    warn(
-                                            "a value is sent that cannot be read back",
-                                            problem.text()));
+            PayloadProblem.of(type, this).forEach(problem -> warn(SENT, problem.text()));
+        }
+    }
+
+    /** Warns once if a member holds a subclass with properties that its declared class drops. */
+    public void sentAs(ClassModel model, Type declared) {
+        if (model.kind() != TypeKind.OBJECT
+                || !model.subtypes().tags().isEmpty()
+                || declared instanceof TypeVariable) {
+            return;
+        }
+        Class<?> above = GenericTypes.raw(declared);
+        if (above != model.type()
+                && above != Object.class
+                && !Modifier.isAbstract(above.getModifiers())
+                && model(above).written().size() < model.written().size()
+                && converter(above, false) == null) {
+            warn(
+                    SENT,
+                    model.type().getName()
+                            + " is read as the declared "
+                            + above.getName()
+                            + ", without its own properties; make that class sealed, or add @JsonbTypeInfo");
         }
     }
 

@@ -77,6 +77,10 @@ public record PayloadProblem(String text, boolean unreadable, boolean unwritable
                 if (!model.subtypes().cases().isEmpty()) {
                     yield null;
                 }
+                if (model.kind() == TypeKind.FOREIGN
+                        && Throwable.class.isAssignableFrom(model.type())) {
+                    yield unsupported(model);
+                }
                 if (model.isOpaque() && model.read().isEmpty() && !model.isAbstract()) {
                     yield opaque(model);
                 }
@@ -92,6 +96,13 @@ public record PayloadProblem(String text, boolean unreadable, boolean unwritable
             losses.add(
                     model.type().getName()
                             + " has no member that can be set; add setters, or make it a record");
+        }
+        for (Property property : model.readOnly()) {
+            losses.add(
+                    model.type().getName()
+                            + "."
+                            + property.javaName()
+                            + " is read-only, so a receiver drops its value; add a public setter, or a private one with @JsonbTransient if that is intended");
         }
         for (Class<?> one : model.subtypes().cases().values()) {
             Converter converter = rules.converter(one, true);

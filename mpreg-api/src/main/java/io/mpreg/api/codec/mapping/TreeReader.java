@@ -277,24 +277,9 @@ public final class TreeReader {
             model.setters().stream()
                     .filter(setter -> object.containsKey(setter.name()))
                     .sorted(Comparator.comparingInt(setter -> order.indexOf(setter.name())))
-                    .forEachOrdered(setter -> set(made, object, setter, type));
+                    .forEachOrdered(setter -> setter.set(made, property(object, setter, type)));
         }
         return made;
-    }
-
-    private void set(Object owner, Map<?, ?> object, Property setter, Type type) {
-        try {
-            setter.set(owner, property(object, setter, type));
-        } catch (JsonException e) {
-            // JSON-B skips a property without a setter, so programs may rely on reading the rest.
-            if (!setter.inferred()) {
-                throw e;
-            }
-            String member = owner.getClass().getName() + "." + setter.javaName();
-            rules.warn(
-                    "a value is skipped",
-                    member + " has no setter and cannot be read; add a setter to see the error");
-        }
     }
 
     private @Nullable Object property(Map<?, ?> object, Property property, Type owner) {

@@ -64,6 +64,7 @@ public final class TreeWriter {
                         : converted(value, converter);
         if (!exact && converter == null) {
             rules.sent(model);
+            rules.sentAs(model, declared);
         }
         return tagged && model.subtypes().needsTags(value) ? tagged(tree, model) : tree;
     }
