@@ -101,7 +101,7 @@ final class Sections {
                 add(items, "Software", header.text("server"));
                 add(
                         items,
-                        "Commit `" + header.text("commit") + "` on " + header.text("date"),
+                        "Measured on " + header.text("date"),
                         "`" + command(run) + "` (" + figure.own(run).text("rounds") + " rounds)");
             }
         }
