@@ -48,6 +48,25 @@ class ConsumerOfADeletedQueueTest {
     }
 
     @Test
+    void noRefusalOfATakeOvertakesTheNotice() {
+        try (SessionNode node = new SessionNode()) {
+            WireClient peer = node.connect();
+            peer.ok("queue.create", "queue", "q");
+            peer.ok("queue.pull", "queue", "q", "consumer", "k");
+            peer.reads = false;
+            peer.ok("ping");
+            node.connect().ok("queue.delete", "queue", "q");
+            peer.ask("queue.take", "consumer", "k");
+            node.settle();
+            peer.reads = true;
+            peer.read();
+            assertThat(peer.rest())
+                    .extracting(frame -> frame.get("op"))
+                    .containsExactly("ok", "consumer.ended", "take.ended");
+        }
+    }
+
+    @Test
     void aRemoteConsumerEnds(@TempDir Path data) throws Exception {
         try (BridgedNode node = new BridgedNode(data)) {
             node.bridged.queues().create(QueueSpec.named("q"));

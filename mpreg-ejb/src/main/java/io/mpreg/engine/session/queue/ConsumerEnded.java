@@ -30,6 +30,7 @@ record ConsumerEnded(ConsumerFeed feed, MpregException why) implements Outgoing 
 
     @Override
     public void write(JsonWriter out) {
+        feed.endWritten();
         out.begin()
                 .field("op", "consumer.ended")
                 .field("consumer", feed.id())

@@ -144,10 +144,16 @@ final class ConsumerFeed implements DeliverySink<NodeDelivery> {
         notifyEnded(why);
     }
 
-    /* The notice comes first, so that it precedes the refusal of any request for this consumer. */
     private void notifyEnded(MpregException why) {
         forget();
         session.send(new ConsumerEnded(this, why), false);
+    }
+
+    /**
+     * Makes the consumer unknown once its end is written. An earlier refusal of a request would
+     * overtake that notice, because replies go before pushes.
+     */
+    void endWritten() {
         consumers.remove(id, this);
     }
 
