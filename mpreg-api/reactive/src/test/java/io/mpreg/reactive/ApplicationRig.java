@@ -45,6 +45,8 @@ final class ApplicationRig implements AutoCloseable {
 
     /** Starts the application, and no node yet. */
     ApplicationRig(Class<?>... beans) {
+        // Closing a subscription waits this long for a method that hangs.
+        keys.put("mpreg.pubsub.quiet-time", "1s");
         container =
                 SeContainerInitializer.newInstance()
                         .disableDiscovery()

@@ -36,6 +36,7 @@ class TopicSimulationTest {
     void everyMessageArrivesOnceAndInOrderWhileNoNodeFails() {
         SeedRun.all(
                 "topics without failures",
+                150,
                 (seed, report) -> {
                     try (Run run = new Run(seed, report)) {
                         run.churn();
@@ -47,6 +48,7 @@ class TopicSimulationTest {
     void faultsNeverDoubleOrReorderAndHealedNodesLoseNothing() {
         SeedRun.all(
                 "topics under faults",
+                150,
                 (seed, report) -> {
                     try (Run run = new Run(seed, report)) {
                         run.faults();

@@ -34,6 +34,7 @@ class CallSimulationTest {
         Map<String, Long> totals =
                 SeedRun.all(
                         "calls",
+                        150,
                         (seed, report) -> {
                             try (SimulatedNodes nodes =
                                     new SimulatedNodes(seed, Path.of("unused")).inMemory()) {
