@@ -15,6 +15,7 @@ import io.mpreg.client.connection.Deregistration;
 import io.mpreg.client.connection.Restorable;
 import io.mpreg.client.request.ClientFailures;
 import io.mpreg.client.request.Request;
+import io.mpreg.concurrent.RateLimit;
 import io.mpreg.concurrent.SerialExecutor;
 import io.mpreg.wire.Fields;
 import io.mpreg.wire.bin.QueueCodec;
@@ -38,7 +39,7 @@ final class RemoteConsumer<T> implements Consumer, Restorable {
 
     private static final System.Logger LOG = System.getLogger(RemoteConsumer.class.getName());
     private static final int CAPACITY = 65_536;
-    private static final long WARNING_PAUSE_MS = 60_000;
+    private static final Duration WARNING_PAUSE = Duration.ofMinutes(1);
 
     /**
      * Retries for a consumer id that is still in use. Together they outlast the node's timeout for
@@ -53,15 +54,13 @@ final class RemoteConsumer<T> implements Consumer, Restorable {
     private final ConsumerSpec spec;
     private final QueueListener<T> listener;
     private final Connection connection;
+    private final RateLimit warnings;
     private final BiConsumer<String, RemoteConsumer<?>> ended;
     private final AckBatcher acks;
     private final SerialExecutor<Callback> callbacks;
     private final AtomicBoolean open = new AtomicBoolean(true);
     private final CompletableFuture<Void> finished = new CompletableFuture<>();
     private volatile Optional<StreamStart> start = Optional.empty();
-
-    /** Used only by the callbacks. */
-    private long nextWarning = Long.MIN_VALUE;
 
     RemoteConsumer(
             String id,
@@ -75,6 +74,7 @@ final class RemoteConsumer<T> implements Consumer, Restorable {
         this.spec = spec;
         this.listener = listener;
         this.connection = connection;
+        this.warnings = new RateLimit(WARNING_PAUSE, connection.threads()::nanos);
         this.ended = ended;
         this.acks = new AckBatcher(connection);
         this.callbacks =
@@ -214,9 +214,7 @@ final class RemoteConsumer<T> implements Consumer, Restorable {
     }
 
     private void logUnreadable(RuntimeException e) {
-        long now = connection.threads().millis();
-        if (now >= nextWarning) {
-            nextWarning = now + WARNING_PAUSE_MS;
+        if (warnings.allows()) {
             LOG.log(
                     System.Logger.Level.WARNING,
                     "{0} cannot decode a message, and leaves it to a version that can: {1}",

@@ -16,6 +16,7 @@ import io.mpreg.client.connection.Deregistration;
 import io.mpreg.client.connection.InlineEligibility;
 import io.mpreg.client.connection.Restorable;
 import io.mpreg.client.request.Request;
+import io.mpreg.concurrent.RateLimit;
 import io.mpreg.concurrent.SerialExecutor;
 import io.mpreg.wire.Fields;
 import io.mpreg.wire.queue.UnreadablePayload;
@@ -48,7 +49,7 @@ final class RemoteSubscription<T> implements Subscription, Restorable {
     private static final System.Logger LOG = System.getLogger(RemoteSubscription.class.getName());
 
     private static final int CAPACITY = 65_536;
-    private static final long WARNING_PAUSE_MS = 60_000;
+    private static final Duration WARNING_PAUSE = Duration.ofMinutes(1);
 
     /** Number of messages counted in one step. */
     private static final int TOGETHER = 16;
@@ -57,6 +58,7 @@ final class RemoteSubscription<T> implements Subscription, Restorable {
     private final SubscriptionSpec spec;
     private final TopicListener<T> listener;
     private final Connection connection;
+    private final RateLimit warnings;
     private final RemoteTopics topics;
     private final int window;
 
@@ -87,7 +89,6 @@ final class RemoteSubscription<T> implements Subscription, Restorable {
     // Used only by the callbacks.
     private @Nullable String decodingError;
     private long undecoded;
-    private long nextWarning = Long.MIN_VALUE;
 
     private volatile int replayed;
     private volatile boolean truncated;
@@ -113,6 +114,7 @@ final class RemoteSubscription<T> implements Subscription, Restorable {
         this.spec = spec;
         this.listener = listener;
         this.connection = connection;
+        this.warnings = new RateLimit(WARNING_PAUSE, connection.threads()::nanos);
         this.window = window;
         this.resumes = spec.since().isPresent() || !spec.backlog().isZero();
         this.topics = topics;
@@ -322,9 +324,7 @@ final class RemoteSubscription<T> implements Subscription, Restorable {
         } catch (RuntimeException e) {
             decodingError = UnreadablePayload.error(e);
             undecoded++;
-            long now = connection.threads().millis();
-            if (now >= nextWarning) {
-                nextWarning = now + WARNING_PAUSE_MS;
+            if (warnings.allows()) {
                 LOG.log(
                         System.Logger.Level.WARNING,
                         "{0} cannot decode a message on {1}, and has skipped {2} such messages so far: {3}",

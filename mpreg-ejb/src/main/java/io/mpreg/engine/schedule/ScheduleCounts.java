@@ -1,10 +1,10 @@
 package io.mpreg.engine.schedule;
 
+import io.mpreg.concurrent.RateLimit;
 import io.mpreg.engine.metric.Metric;
 import io.mpreg.engine.metric.MetricSink;
 import io.mpreg.engine.time.Clock;
 import io.mpreg.engine.time.DurationHistogram;
-import io.mpreg.engine.time.RateLimit;
 import io.mpreg.wire.text.LogText;
 import java.lang.System.Logger;
 import java.time.Duration;
@@ -32,7 +32,7 @@ final class ScheduleCounts {
     private final RateLimit warnings;
 
     ScheduleCounts(Clock clock) {
-        warnings = new RateLimit(Duration.ofMillis(100), clock);
+        warnings = new RateLimit(Duration.ofMillis(100), clock::nanos);
     }
 
     /** Logs a warning, unless there were many just before: one fault may hit all schedules. */

@@ -1,9 +1,9 @@
 package io.mpreg.engine.pubsub.event;
 
+import io.mpreg.concurrent.RateLimit;
 import io.mpreg.engine.pubsub.spi.Drop;
 import io.mpreg.engine.pubsub.spi.DropReason;
 import io.mpreg.engine.time.Clock;
-import io.mpreg.engine.time.RateLimit;
 import io.mpreg.wire.text.LogText;
 import java.lang.System.Logger;
 import java.time.Duration;
@@ -37,7 +37,7 @@ public final class DropLedger {
     /** Creates a ledger that remembers the last {@code capacity} drops. */
     DropLedger(int capacity, Clock clock) {
         this.capacity = capacity;
-        this.warnings = new RateLimit(Duration.ofSeconds(10), clock);
+        this.warnings = new RateLimit(Duration.ofSeconds(10), clock::nanos);
         for (DropReason reason : DropReason.values()) {
             counts.put(reason, 0L);
         }

@@ -2,6 +2,7 @@ package io.mpreg.engine.pubsub.event;
 
 import io.mpreg.api.Headers;
 import io.mpreg.api.MpregSystem;
+import io.mpreg.concurrent.RateLimit;
 import io.mpreg.engine.metric.MetricSink;
 import io.mpreg.engine.monitor.Event;
 import io.mpreg.engine.monitor.EventChunk;
@@ -12,7 +13,6 @@ import io.mpreg.engine.pubsub.spi.PubSubSettings;
 import io.mpreg.engine.route.UnifiedMessage;
 import io.mpreg.engine.time.Clock;
 import io.mpreg.engine.time.Platform;
-import io.mpreg.engine.time.RateLimit;
 import io.mpreg.engine.topic.TopicName;
 import io.mpreg.engine.topic.TopicPattern;
 import java.time.Duration;
@@ -62,8 +62,8 @@ public final class ExchangeEvents {
         this.controlEvents = controlEvents;
         this.drops = new DropLedger(settings.dropLedger(), clock);
         this.sweep = new DropSweep(platform);
-        this.alerts = new RateLimit(Duration.ofSeconds(1), clock);
-        this.warnings = new RateLimit(Duration.ofSeconds(10), clock);
+        this.alerts = new RateLimit(Duration.ofSeconds(1), clock::nanos);
+        this.warnings = new RateLimit(Duration.ofSeconds(10), clock::nanos);
         monitor.counts(MpregSystem.PUBSUB, published::get);
     }
 

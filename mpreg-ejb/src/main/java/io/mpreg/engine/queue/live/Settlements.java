@@ -4,6 +4,7 @@ import io.mpreg.api.MpregException;
 import io.mpreg.api.MpregRequestException;
 import io.mpreg.api.queue.Durability;
 import io.mpreg.api.queue.Refusal;
+import io.mpreg.concurrent.RateLimit;
 import io.mpreg.engine.queue.spi.DeadLetterCause;
 import io.mpreg.engine.queue.spi.MessageContent;
 import io.mpreg.engine.queue.spi.QueueStore;
@@ -13,7 +14,6 @@ import io.mpreg.engine.queue.state.DeliveryState;
 import io.mpreg.engine.queue.state.HeldCopies.Settlement;
 import io.mpreg.engine.queue.state.QueueEffects;
 import io.mpreg.engine.time.Deadlines;
-import io.mpreg.engine.time.RateLimit;
 import io.mpreg.wire.queue.UnreadablePayload;
 import io.mpreg.wire.rpc.CallDenial;
 import io.mpreg.wire.text.LogText;
@@ -41,7 +41,7 @@ public final class Settlements {
     Settlements(LiveQueue queue) {
         this.queue = queue;
         this.shared = queue.shared();
-        this.warnings = new RateLimit(Duration.ofMinutes(1), shared.platform.clock());
+        this.warnings = new RateLimit(Duration.ofMinutes(1), shared.platform.clock()::nanos);
     }
 
     CompletableFuture<Boolean> acknowledge(LocalDelivery delivery) {

@@ -4,12 +4,12 @@ import io.mpreg.api.ErrorCode;
 import io.mpreg.api.Headers;
 import io.mpreg.api.MpregLimitException;
 import io.mpreg.api.MpregSystem;
+import io.mpreg.concurrent.RateLimit;
 import io.mpreg.engine.monitor.Event;
 import io.mpreg.engine.route.ControlView;
 import io.mpreg.engine.route.UnifiedMessage;
 import io.mpreg.engine.rpc.provider.FunctionFailureLog;
 import io.mpreg.engine.rpc.spi.RpcHost;
-import io.mpreg.engine.time.RateLimit;
 import io.mpreg.engine.topic.Taxonomy;
 import io.mpreg.engine.topic.TopicName;
 import io.mpreg.wire.rpc.CallScope;
@@ -44,7 +44,7 @@ final class CircleGuard {
         this.maxHops = maxHops;
         this.stopped = stopped;
         this.log = new FunctionFailureLog(function, host.platform().clock());
-        this.alerts = new RateLimit(ALERT_PAUSE, host.platform().clock());
+        this.alerts = new RateLimit(ALERT_PAUSE, host.platform().clock()::nanos);
     }
 
     /** Returns the headers of the call that a message causes. */

@@ -1,10 +1,10 @@
 package io.mpreg.engine.rpc.workflow;
 
 import io.mpreg.api.workflow.WorkflowState;
+import io.mpreg.concurrent.RateLimit;
 import io.mpreg.engine.metric.Metric;
 import io.mpreg.engine.metric.MetricSink;
 import io.mpreg.engine.time.Clock;
-import io.mpreg.engine.time.RateLimit;
 import io.mpreg.wire.text.LogText;
 import java.lang.System.Logger;
 import java.time.Duration;
@@ -38,7 +38,7 @@ public final class WorkflowCounts {
     private final RateLimit warnings;
 
     public WorkflowCounts(Clock clock) {
-        warnings = new RateLimit(Duration.ofMillis(100), clock);
+        warnings = new RateLimit(Duration.ofMillis(100), clock::nanos);
     }
 
     @SuppressWarnings("EnumOrdinal") // an index that is not stored

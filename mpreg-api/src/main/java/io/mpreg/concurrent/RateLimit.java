@@ -1,7 +1,8 @@
-package io.mpreg.engine.time;
+package io.mpreg.concurrent;
 
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongSupplier;
 
 /**
  * Allows an action at most once per interval.
@@ -11,17 +12,18 @@ import java.util.concurrent.atomic.AtomicLong;
 public final class RateLimit {
 
     private final long nanos;
-    private final Clock clock;
+    private final LongSupplier clock;
     private final AtomicLong due;
 
-    public RateLimit(Duration every, Clock clock) {
+    /** Creates a limit on a monotonic clock in nanoseconds. The first action is allowed. */
+    public RateLimit(Duration every, LongSupplier clock) {
         this.nanos = every.toNanos();
         this.clock = clock;
-        this.due = new AtomicLong(clock.nanos());
+        this.due = new AtomicLong(clock.getAsLong());
     }
 
     public boolean allows() {
-        long now = clock.nanos();
+        long now = clock.getAsLong();
         long then = due.get();
         return now - then >= 0 && due.compareAndSet(then, now + nanos);
     }
