@@ -35,6 +35,11 @@ public final class MemoryAccount {
         return name;
     }
 
+    /** Returns the usage of all accounts up to which this one may reserve. */
+    public long ceiling() {
+        return ceiling;
+    }
+
     /** Returns the booked bytes. */
     public long used() {
         return used.sum();

@@ -333,7 +333,9 @@ class QueueEngineTest {
         send("q", "text");
         world.client.<Integer>consume(ConsumerSpec.of("q"), Integer.class, Delivery::ack);
         world.settle();
-        world.pass(Duration.ofDays(1));
+        world.pass(Duration.ofHours(23));
+        assertThat(world.client.deadLetters("q", 1)).isEmpty();
+        world.pass(Duration.ofHours(1));
         DeadLetter dead = world.client.deadLetters("q", 1).get(0);
         assertThat(dead.reason()).startsWith("not readable: MPREG-2002");
         assertThat(world.stats("q").deadLettered()).isEqualTo(1);

@@ -45,6 +45,7 @@ final class QueueFixture {
     final UlidSource ulids;
     final NodeMonitor monitor;
     final QueueEngineSettings settings;
+    MemoryBudget budget = MemoryBudget.unlimited();
     QueueEngine engine;
     QueueClient client;
     private QueueStore store;
@@ -78,7 +79,7 @@ final class QueueFixture {
                         router,
                         monitor,
                         store,
-                        MemoryBudget.unlimited(),
+                        budget,
                         Optional.empty());
         client = client(tasks::add);
     }

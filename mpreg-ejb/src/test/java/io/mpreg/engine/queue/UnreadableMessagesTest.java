@@ -12,7 +12,9 @@ import io.mpreg.api.queue.DeadLetter;
 import io.mpreg.api.queue.Delivery;
 import io.mpreg.api.queue.QueueMessage;
 import io.mpreg.api.queue.QueueSpec;
+import io.mpreg.api.queue.Refusal;
 import io.mpreg.engine.journal.SimJournal;
+import io.mpreg.engine.memory.MemoryBudget;
 import io.mpreg.engine.queue.QueueFixture.Inbox;
 import io.mpreg.engine.queue.spi.message.Standstill;
 import java.time.Duration;
@@ -111,6 +113,50 @@ class UnreadableMessagesTest {
         assertThat(fresh.all).allMatch(delivery -> delivery.attempt() == 1);
     }
 
+    /** Fills a queue with 2 000 texts and a number, on a node whose consumers may skip 512. */
+    private void backlogBeyondTheBound() {
+        world.engine.close();
+        world.budget = new MemoryBudget(4 << 20, Runnable::run);
+        world.start(new MemoryStore());
+        create(false);
+        for (int i = 0; i < 2000; i++) {
+            send("m" + i);
+        }
+        send(7);
+        work();
+    }
+
+    @Test
+    void aConsumerPausesBeforeTheWaitingMessagesFillTheHeap() {
+        backlogBeyondTheBound();
+        long before = world.budget.used();
+        startOld();
+        assertThat(rejections()).isBetween(512L, 1000L);
+        assertThat(world.budget.used() - before).isGreaterThan(512 * 320);
+        assertThat(world.messages().why("q").reason()).isEqualTo(Standstill.Reason.UNREADABLE);
+
+        Inbox fresh = Inbox.acking();
+        Consumer replacement = fresh.on(world.client, SPEC);
+        work();
+        assertThat(fresh.bodies().size() + old.size()).isEqualTo(2001);
+        replacement.close();
+        send(8);
+        work();
+        assertThat(old).endsWith(8);
+    }
+
+    @Test
+    void aPausedConsumerResumesWhenTheWaitsEnd() {
+        backlogBeyondTheBound();
+        startOld();
+        assertThat(old).isEmpty();
+        for (int day = 0; day < 5; day++) {
+            pass(Duration.ofDays(1));
+        }
+        assertThat(old).containsExactly(7);
+        assertThat(world.stats("q").deadLettered()).isEqualTo(2000);
+    }
+
     @Test
     void laterMessagesOfItsKeyWaitBehindIt() {
         create(false);
@@ -180,6 +226,17 @@ class UnreadableMessagesTest {
         send(2);
         work();
         assertThat(standby.bodies()).containsExactly("new", "2");
+    }
+
+    @Test
+    void aListenerThatDecodesByItselfLetsAMessageWait() {
+        create(false);
+        world.client.consume(
+                "q", Payload.class, one -> one.nack(Refusal.unreadable("schema 3 is unknown")));
+        send("new");
+        work();
+        assertThat(rejections()).isEqualTo(1);
+        assertThat(startNew().bodies()).containsExactly("new");
     }
 
     @Test

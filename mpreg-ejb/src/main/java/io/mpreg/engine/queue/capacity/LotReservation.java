@@ -36,6 +36,11 @@ final class LotReservation {
         }
     }
 
+    /** Releases all lots. */
+    void close() {
+        shrink(0);
+    }
+
     private synchronized boolean grow(long count, boolean forced) {
         long more = (count + lot - 1) / lot - lots;
         if (more <= 0) {

@@ -4,8 +4,8 @@ package io.mpreg.engine.queue.capacity;
  * The capacity that one queue uses: messages, bytes and cached content. A message counts from the
  * start of its send until none of its copies waits or is in flight.
  *
- * <p><b>Threads.</b> Senders take capacity without a lock. The queue's lock guards the cache
- * methods and {@link #close}.
+ * <p><b>Threads.</b> Senders take capacity without a lock. The queue's lock guards the cache, the
+ * notes and {@link #close}.
  */
 public final class QueueCapacity {
 
@@ -17,10 +17,13 @@ public final class QueueCapacity {
 
     private static final int LOT = 256;
 
+    private static final int NOTE_LOT_BYTES = 16 << 10;
+
     private final QueueMemory memory;
     private final BoundedCounter messages;
     private final BoundedCounter bytes;
     private final LotReservation heap;
+    private final LotReservation notes;
     private long cached;
 
     /** True once the queue is deleted. A closed consumer may still settle deliveries after that. */
@@ -31,6 +34,7 @@ public final class QueueCapacity {
         this.messages = new BoundedCounter(maxDepth);
         this.bytes = new BoundedCounter(maxBytes);
         this.heap = new LotReservation(memory.account(), LOT, (long) LOT * MESSAGE_BYTES);
+        this.notes = new LotReservation(memory.account(), NOTE_LOT_BYTES, NOTE_LOT_BYTES);
     }
 
     public QueueMemory memory() {
@@ -80,6 +84,18 @@ public final class QueueCapacity {
         }
     }
 
+    /** Returns whether the budget covers this total of notes on failed copies, and books it. */
+    public boolean tryBookNotes(long total) {
+        return !closed && notes.tryCover(total);
+    }
+
+    /** Books this total of notes on failed copies, even beyond the budget. */
+    public void bookNotes(long total) {
+        if (!closed) {
+            notes.adjustTo(total);
+        }
+    }
+
     /** Reserves cache space for the content of a copy; returns false if there is none. */
     public boolean tryCache(int size) {
         if (cached + size > memory.cacheLimit() / CACHE_PART || !memory.tryCache(size)) {
@@ -100,7 +116,8 @@ public final class QueueCapacity {
     /** Releases the memory of a deleted queue. */
     public void close() {
         closed = true;
-        heap.adjustTo(0);
+        heap.close();
+        notes.close();
         memory.uncache(cached);
         cached = 0;
     }

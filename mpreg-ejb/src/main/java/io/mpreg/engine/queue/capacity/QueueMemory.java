@@ -11,6 +11,12 @@ public final class QueueMemory {
 
     private static final long LOT_BYTES = 256 << 10;
 
+    /** The approximate heap size of a copy that waits for a consumer that can decode it. */
+    private static final int UNREADABLE_BYTES = 1 << 10;
+
+    /** The copies that one consumer cannot decode may use an eighth of the budget. */
+    private static final int UNREADABLE_PART = 8;
+
     private final MemoryAccount account;
     private final BoundedCounter cache;
     private final LotReservation cacheReservation;
@@ -29,6 +35,11 @@ public final class QueueMemory {
 
     MemoryAccount account() {
         return account;
+    }
+
+    /** Returns the number of copies that one consumer may leave undecoded before it pauses. */
+    public long maxUnreadable() {
+        return Math.max(1, account.ceiling() / UNREADABLE_PART / UNREADABLE_BYTES);
     }
 
     long cacheLimit() {

@@ -76,6 +76,47 @@ public final class ConsumerGroup {
         return !idle.isEmpty() || skipping > 0;
     }
 
+    /**
+     * Chooses a standby that has yet to try one of these messages, if the single active consumer
+     * can decode none of them. Returns whether it has chosen one.
+     */
+    boolean chooseSuccessor(Set<Long> unreadable) {
+        if (successor != null
+                || consumers.size() < 2
+                || !consumers.get(0).unreadable.containsAll(unreadable)) {
+            return false;
+        }
+        ConsumerState active = consumers.get(0);
+        String selector = active.options.selector().text();
+        for (ConsumerState other : consumers) {
+            if (!other.unreadable.containsAll(unreadable)
+                    && other.options.selector().text().equals(selector)) {
+                successor = other;
+                idle.remove(active);
+                if (active.keys != null) {
+                    ready.disown(active.keys);
+                }
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Ranks the successor first and returns it, once the active consumer has no delivery. */
+    @Nullable ConsumerState promoteSuccessor() {
+        ConsumerState next = successor;
+        if (next == null || consumers.get(0).unsettled > 0) {
+            return null;
+        }
+        successor = null;
+        while (consumers.get(0) != next) {
+            ConsumerState passed = consumers.remove(0);
+            passed.rank = consumers.get(consumers.size() - 1).rank;
+            consumers.add(passed);
+        }
+        return next;
+    }
+
     /** Marks the next idle consumer as busy and returns it. */
     @Nullable ConsumerState nextIdle() {
         ConsumerState consumer = idle.pollFirst();

@@ -33,6 +33,7 @@ public final class ConsumerGroups {
     final ConsumerRanks ranks;
     private final boolean singleActive;
     private final boolean ordersByKey;
+    private final long maxUnreadable;
     private final @Nullable ConsumerGroup[] byBit = new @Nullable ConsumerGroup[MAX_GROUPS];
     private final List<ConsumerGroup> all = new ArrayList<>(1);
     private volatile long mask;
@@ -41,8 +42,9 @@ public final class ConsumerGroups {
     private boolean paused;
     private boolean stream;
 
-    ConsumerGroups(StoredQueue queue, QueueStep step, long now) {
+    ConsumerGroups(StoredQueue queue, QueueStep step, long maxUnreadable, long now) {
         this.queue = queue.name();
+        this.maxUnreadable = maxUnreadable;
         this.step = step;
         this.ranks = new ConsumerRanks(queue.name());
         this.byPriority = queue.settings().type() == QueueType.PRIORITY;
@@ -397,27 +399,7 @@ public final class ConsumerGroups {
      * consumer cannot decode.
      */
     void findSuccessor(ConsumerGroup group, Set<Long> unreadable) {
-        if (!singleActive || group.successor != null || group.consumers.size() < 2) {
-            return;
-        }
-        ConsumerState active = group.consumers.get(0);
-        if (!active.unreadable.containsAll(unreadable)) {
-            return;
-        }
-        String selector = active.options.selector().text();
-        group.successor =
-                group.consumers.stream()
-                        .filter(
-                                other ->
-                                        !other.unreadable.containsAll(unreadable)
-                                                && other.options.selector().text().equals(selector))
-                        .findFirst()
-                        .orElse(null);
-        if (group.successor != null) {
-            group.idle.remove(active);
-            if (active.keys != null) {
-                group.ready.disown(active.keys);
-            }
+        if (singleActive && group.chooseSuccessor(unreadable)) {
             handOverIfSettled(group);
         }
     }
@@ -435,19 +417,11 @@ public final class ConsumerGroups {
 
     /** Makes a group's successor its active consumer, if the present one has no delivery. */
     void handOverIfSettled(ConsumerGroup group) {
-        ConsumerState successor = group.successor;
-        List<ConsumerState> there = group.consumers;
-        if (successor == null || there.get(0).unsettled > 0) {
-            return;
+        ConsumerState successor = group.promoteSuccessor();
+        if (successor != null) {
+            successor.markAvailable(step.now());
+            wake(successor);
         }
-        group.successor = null;
-        while (there.get(0) != successor) {
-            ConsumerState passed = there.remove(0);
-            passed.rank = there.get(there.size() - 1).rank;
-            there.add(passed);
-        }
-        successor.markAvailable(step.now());
-        wake(successor);
     }
 
     private void count(ConsumerState consumer, int change) {
@@ -543,16 +517,25 @@ public final class ConsumerGroups {
         return new CopyPosition(byPriority ? copy.terms.priority() : 0, copy.order);
     }
 
+    /** Returns whether a consumer pauses, because it has left too many copies undecoded. */
+    boolean hasTooManyUnreadable(ConsumerState consumer) {
+        return consumer.unreadable.size() >= maxUnreadable;
+    }
+
     /** Lets the consumers that could not decode a copy take it again. */
     void offerAgain(Copy copy) {
         for (ConsumerState consumer :
                 copy instanceof Copy.Directed directed
                         ? List.of(directed.target)
                         : at(copy.group).consumers) {
-            if (consumer.unreadable.remove(copy.ref)
-                    && consumer.choice != null
-                    && copy.state == Copy.State.READY) {
+            boolean pausing = hasTooManyUnreadable(consumer);
+            if (!consumer.unreadable.remove(copy.ref)) {
+                continue;
+            }
+            if (consumer.choice != null && copy.state == Copy.State.READY) {
                 consumer.choice.reconsider(linePosition(copy));
+                wake(consumer);
+            } else if (pausing) {
                 wake(consumer);
             }
         }

@@ -209,7 +209,7 @@ final class CopyLifecycle {
     }
 
     final CopySchedule<Copy> schedule = new CopySchedule<>(Copy::mayExpire);
-    final FailureNotes<Copy> notes = new FailureNotes<>();
+    final FailureNotes<Copy> notes;
     final UnreadableWaits<Copy> unreadable = new UnreadableWaits<>();
     final Set<Copy> unclaimed = new LinkedHashSet<>(0);
     final AwayCopies away = new AwayCopies();
@@ -251,6 +251,7 @@ final class CopyLifecycle {
         this.groups = groups;
         this.counters = counters;
         this.capacity = capacity;
+        this.notes = new FailureNotes<>(capacity);
     }
 
     void configure(QueueSettings settings) {

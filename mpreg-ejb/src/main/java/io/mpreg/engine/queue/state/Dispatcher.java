@@ -167,7 +167,7 @@ public final class Dispatcher {
             into[count++] = urgent;
         }
         ConsumerGroup group = consumer.group;
-        if (!groups.isPaused() && !consumer.gone) {
+        if (!groups.isPaused() && !consumer.gone && !groups.hasTooManyUnreadable(consumer)) {
             boolean active = groups.isActive(consumer);
             int members = group.consumers.size();
             int fair = members == 1 ? limit : count + group.ready.deliverable() / (2 * members) + 1;

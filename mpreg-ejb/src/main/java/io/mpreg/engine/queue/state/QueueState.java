@@ -83,7 +83,7 @@ public final class QueueState {
         this.groupTimeout = Deadlines.millis(groupTime);
         this.capacity = capacity;
         this.counters = new QueueCounters(now);
-        this.groups = new ConsumerGroups(queue, step, now);
+        this.groups = new ConsumerGroups(queue, step, capacity.memory().maxUnreadable(), now);
         this.copies =
                 new CopyLifecycle(
                         queue.number(),

@@ -108,7 +108,7 @@ public final class QueueValidator {
                     assertThat(consumer.hasOwnWork() && consumer.unreadable.isEmpty())
                             .as("own copies of an idle consumer")
                             .isFalse();
-                    if (consumer.skips) {
+                    if (consumer.skips && !state.groups.hasTooManyUnreadable(consumer)) {
                         assertThat(consumer.next(state.groups.isActive(consumer)))
                                 .as("the next copy of an idle consumer with a selector")
                                 .isNull();
