@@ -88,13 +88,15 @@ class IncomingTest extends ChannelCase {
     }
 
     @Test
-    void aTypeThatCannotBeLoadedDoesNotStallTheChannel() {
+    void aTypeThatCannotBeLoadedDoesNotStallTheChannel() throws Exception {
         send(List.of(Payload.json("{\"id\":1}"), Payload.json("{\"id\":2}"), Payload.NULL));
 
         consume(Unloadable.class, 1);
 
         assertThat(deadLetters(1))
                 .allMatch(dead -> dead.lastError().contains("null cannot become"));
+        assertThat(warnings).singleElement().asString().contains("Unloadable");
+        assertThat(consume(Order.class, 2).acknowledge(2)).hasSize(2);
     }
 
     @Test

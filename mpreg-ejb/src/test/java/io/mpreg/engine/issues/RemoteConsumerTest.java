@@ -1,6 +1,7 @@
 package io.mpreg.engine.issues;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.mpreg.api.Correlation;
 import io.mpreg.api.MpregClient;
@@ -68,7 +69,10 @@ class RemoteConsumerTest {
                 .send("retries", new Payload("application/octet-stream", new byte[] {1}));
         node.direct.queues().send("retries", 7);
         assertThat(next(readable)).isEqualTo(7);
-        List<DeadLetter> dead = node.direct.queues().deadLetters("retries", 9);
+        List<DeadLetter> dead =
+                await().until(
+                                () -> node.direct.queues().deadLetters("retries", 9),
+                                all -> !all.isEmpty());
         assertThat(dead).hasSize(1);
         assertThat(dead.get(0).attempts()).isEqualTo(1);
         assertThat(dead.get(0).reason()).startsWith("not readable: MPREG-");
