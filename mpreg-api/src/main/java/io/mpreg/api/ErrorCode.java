@@ -156,7 +156,7 @@ public enum ErrorCode {
 
     /**
      * A value does not fit the type that the receiver asks for, such as {@code 1.5} for an {@code
-     * int}.
+     * int}. Or a value or a declared type has no JSON form, so that the send or deployment fails.
      *
      * <p>Remedy: The message names the type, {@code details.field} the part of the value. See
      * {@code docs/how-to/payloads.md}.

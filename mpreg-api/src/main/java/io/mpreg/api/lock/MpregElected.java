@@ -44,7 +44,8 @@ public @interface MpregElected {
 
     /**
      * The {@linkplain LockSpec#ttl() time to live} of the lock, such as {@code 30s}; empty for 10
-     * s. The method with {@link MpregDeposed} has a tenth of it after a loss.
+     * s. After the lock is lost, the method with {@link MpregDeposed} has a tenth of this time
+     * before another node can lead.
      */
     String ttl() default "";
 }

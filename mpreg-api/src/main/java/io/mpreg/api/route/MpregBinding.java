@@ -32,7 +32,7 @@ import java.lang.annotation.Target;
 @Repeatable(MpregBinding.List.class)
 public @interface MpregBinding {
 
-    /** The queue; empty on a consumer method. */
+    /** The queue. It is required on a class, and empty on a consumer method. */
     String queue() default "";
 
     /** At least one topic pattern. */

@@ -24,6 +24,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import javax.tools.JavaCompiler;
@@ -171,11 +172,28 @@ record Javadoc(String owner, String name, Tree declaration, List<String> blocks)
         if (!text.startsWith("docs/")) {
             return ReferencePage.code(text);
         }
-        String title = text.replaceAll(".*[/#]|\\.md$", "").replace('-', ' ');
         return "["
-                + title
+                + heading(text)
                 + "]("
                 + text.replace("docs/reference/", "").replace("docs/", "../")
                 + ")";
+    }
+
+    /** Returns the heading that a link leads to, which is the page's title without an anchor. */
+    private static String heading(String link) {
+        String[] parts = link.split("#", 2);
+        try (Stream<String> lines = Files.lines(ReferencePage.ROOT.resolve(parts[0]))) {
+            return lines.filter(line -> line.matches("#+ .*"))
+                    .map(line -> line.replaceFirst("#+ ", ""))
+                    .filter(title -> parts.length == 1 || anchor(title).equals(parts[1]))
+                    .findFirst()
+                    .orElseThrow(() -> new AssertionError(link + " leads to no heading"));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private static String anchor(String heading) {
+        return heading.toLowerCase(Locale.ROOT).replaceAll("[^\\w -]", "").replace(' ', '-');
     }
 }

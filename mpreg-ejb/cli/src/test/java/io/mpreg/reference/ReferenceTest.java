@@ -18,9 +18,11 @@ import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -126,15 +128,21 @@ class ReferenceTest {
     void theAnnotationsAreAsDeclared() throws Exception {
         ReferencePage page = ReferencePage.of("annotations.md");
         Map<String, List<List<String>>> rows = new HashMap<>();
+        Set<String> names = new HashSet<>();
         for (Javadoc doc : Javadoc.inFilesWith("\npublic @interface")) {
             Class<?> type = Class.forName(doc.owner());
+            if (!type.isMemberClass()) {
+                names.add("@" + type.getSimpleName());
+            }
             if (!type.isMemberClass() && doc.declaration() instanceof MethodTree) {
                 Object fallback = type.getMethod(doc.name()).getDefaultValue();
                 rows.computeIfAbsent("@" + type.getSimpleName(), key -> new ArrayList<>())
                         .add(List.of(code(doc.name()), memberDefault(fallback), doc.text()));
             }
         }
-        assertThat(Files.readString(page.file())).contains(rows.keySet());
+        // Applications do not write these two.
+        names.removeAll(Set.of("@ObservedConsumer", "@CheckReturnValue"));
+        assertThat(Files.readString(page.file())).contains(names);
         // A sentence describes an annotation with one member better than a table.
         rows.values().removeIf(members -> members.size() == 1);
         Map<String, String> regions = new HashMap<>();

@@ -28,13 +28,13 @@ public enum Action {
     CACHE_WRITE,
     /** Acquiring a lock. */
     LOCK,
-    /** Raising a counter. */
+    /** Reading a counter and adding to it. */
     COUNT,
     /** Creating, changing or running a schedule. */
     SCHEDULE,
     /** Inspecting the node, by operation name. */
     MONITOR,
-    /** Changing connections and routes, by operation name. */
+    /** Operating connections, routes, replicas, federation, recovery and backups, by name. */
     TRANSPORT;
 
     /** Returns the spelling in rules, errors and metrics. */

@@ -7,8 +7,8 @@ import java.util.List;
  * The profile {@code public-page}: its members subscribe to and call the listed names, and nothing
  * else.
  *
- * @param members {@code mpreg.security.public-page.members}: the subjects with this profile,
- *     besides the role {@code mpreg-public-page}
+ * @param members {@code mpreg.security.public-page.members}: the subjects that count as public
+ *     pages, besides the role {@code mpreg-public-page}
  * @param subscribe {@code mpreg.security.public-page.subscribe}: the topic patterns that public
  *     pages may subscribe to
  * @param call {@code mpreg.security.public-page.call}: the function patterns that public pages may

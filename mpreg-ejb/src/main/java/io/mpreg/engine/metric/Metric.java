@@ -31,7 +31,7 @@ public enum Metric {
     QUEUE_REDELIVERED(Type.COUNTER, "Deliveries returned for redelivery", "queue"),
     QUEUE_DEAD(Type.COUNTER, "Messages that became dead letters", "queue"),
     QUEUE_EXPIRED(Type.COUNTER, "Messages that expired", "queue"),
-    /** Absent while this counter, rescans and forgotten keys are all 0. */
+    /** This and the next two counters are absent while all three are 0. */
     QUEUE_EXAMINED(
             Type.COUNTER, "Waiting messages examined by the selectors of consumers", "queue"),
     /** A selector remembers 1024 matches or returned messages. */
@@ -40,6 +40,7 @@ public enum Metric {
             Type.COUNTER,
             "Idle ordering keys that lost their consumer at the group's limit of keys",
             "queue"),
+    /** Absent while 0. */
     QUEUE_UNREADABLE(Type.COUNTER, "Deliveries that their consumers could not decode", "queue"),
     /**
      * Counted at the publisher's node. Temporary queues are summed as {@code mpreg.temporary.*}.

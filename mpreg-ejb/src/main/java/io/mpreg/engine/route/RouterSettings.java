@@ -16,9 +16,10 @@ import java.util.List;
  * @param cacheTtl {@code mpreg.router.cache-ttl}: the maximum age of a cached route. A change that
  *     affects a route evicts it at once.
  * @param cacheRoutes {@code mpreg.router.cache-routes}: the capacity of the route cache
- * @param policies {@code mpreg.router.policy.<name>}: {@code <topic pattern> [kinds=A+B]
- *     [priorities=A+B] [max-latency=50ms] [order=n] [prefer-local] [max-hops=n] [max-cost=n]
- *     [min-reliability=0.9]}. See {@code docs/how-to/topics.md#routing-policies}.
+ * @param policies {@code mpreg.router.policy.<name>}: a routing policy, written as {@code <topic
+ *     pattern> [kinds=A+B] [priorities=A+B] [max-latency=50ms] [order=n] [prefer-local]
+ *     [max-hops=n] [max-cost=n] [min-reliability=0.9]}. See {@code
+ *     docs/how-to/topics.md#routing-policies}.
  */
 public record RouterSettings(
         boolean topicRpc,

@@ -27,8 +27,8 @@ import java.util.TreeMap;
  *     load of the same key
  * @param events {@code mpreg.cache.events}: the events published on {@code mpreg.cache.events}.
  *     {@code HIT} and {@code MISS} can be added, and {@code none} turns all off.
- * @param rules {@code mpreg.cache.event-rules}: other events for particular regions. See {@code
- *     docs/reference/configuration.md#cache-rules}.
+ * @param rules {@code mpreg.cache.event-rules}: rules that choose the published events for each
+ *     region. See {@code docs/reference/configuration.md#cache-rules}.
  * @param triggers {@code mpreg.cache.invalidate-on}: the invalidations that messages trigger. See
  *     {@code docs/reference/configuration.md#cache-rules}.
  * @param coordination the settings for peers and periodic work

@@ -8,9 +8,10 @@ import java.time.Duration;
 /**
  * The sizes and limits of a journal.
  *
- * @param segmentBytes {@code mpreg.journal.segment-size}: the size of a new journal file
- * @param maxBytes {@code mpreg.journal.max-bytes}: the size limit of all journal files, or 0 for
- *     none
+ * @param segmentBytes {@code mpreg.journal.segment-size}: the size of a new journal file, a
+ *     multiple of 4KiB
+ * @param maxBytes {@code mpreg.journal.max-bytes}: the size limit of all journal files, which is at
+ *     least four segments, or 0 for none
  * @param spareSegments the maximum number of prepared segments, at least 3; two are a reserve for
  *     releases and moves on a full disk
  * @param bufferBytes the size of a write buffer
