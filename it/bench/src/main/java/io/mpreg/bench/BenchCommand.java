@@ -16,8 +16,8 @@ public final class BenchCommand {
     private static final String USAGE =
             """
             usage: it/bench/bench <workload> [--peers all|none|name,...] [--quick] [--set key=value ...]
-                   it/bench/bench all [--quick] [--only name,...] [--peers ...] [--set on=liberty|wildfly]
-                       [--out FILE | --compare FILE] [--baseline FILE] [--store] [--tolerance FACTOR]
+                   it/bench/bench all [--quick] [--only name,...] [--set ...] [--peers ...] [--out FILE]
+                   it/bench/bench all [--quick] [--only name,...] [--set ...] --against CLONE [--tolerance FACTOR]
                    it/bench/bench report [FILE ...]
             workloads:\s""";
 
@@ -51,9 +51,7 @@ public final class BenchCommand {
             }
             ChildProcesses.endWithThisJvm();
             if (words.get(0).equalsIgnoreCase("all")) {
-                return new SuiteCommand(root, SuiteCommand.stateFolder(), System.out, args).run()
-                        ? 0
-                        : 1;
+                return new SuiteCommand(root, System.out, args).run() ? 0 : 1;
             }
             measure(
                     root,

@@ -16,7 +16,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The {@code RUN} line, which records the options, machine and versions of a run. */
@@ -36,11 +35,6 @@ final class RunHeader {
         fields.put("quick", options.quick());
         fields.put("on", on);
         fields.put("settings", settings);
-        fields.put(
-                "without",
-                spec.peers().stream()
-                        .filter(peer -> !options.measures(peer))
-                        .collect(Collectors.joining(",")));
         fields.put(
                 "processor",
                 processor() + ", " + Runtime.getRuntime().availableProcessors() + " cores");

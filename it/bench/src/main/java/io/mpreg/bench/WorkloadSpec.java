@@ -52,11 +52,16 @@ public record WorkloadSpec(
                 Stream.concat(keys.stream(), Stream.of(more.split(" "))).toList());
     }
 
+    /** Returns whether {@code --set} may name a key. */
+    public boolean hasSetting(String key) {
+        return keys.contains(key.startsWith("mpreg.") ? "mpreg.*" : key);
+    }
+
     /** Refuses the peers and settings that the workload would ignore. */
     void check(Options options) {
         options.checkPeers(name, peers);
         for (String key : options.settings().keySet()) {
-            if (!keys.contains(key.startsWith("mpreg.") ? "mpreg.*" : key)) {
+            if (!hasSetting(key)) {
                 throw new UsageException(
                         name + " has no setting '" + key + "'; it has " + String.join(", ", keys));
             }

@@ -5,7 +5,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 
 /** The output of one run of one workload, from its {@code RUN} line to its {@code END} line. */
 public final class Run {
@@ -82,16 +81,6 @@ public final class Run {
     /** Returns the reasons for the peers that could not take part. */
     public Map<String, String> skipped() {
         return new LinkedHashMap<>(skipped);
-    }
-
-    /**
-     * Returns whether a peer was skipped or not chosen. A variant such as {@code nats-forced} is
-     * absent with its peer.
-     */
-    public boolean lacks(String peer) {
-        return Stream.concat(
-                        skipped.keySet().stream(), Stream.of(header.text("without").split(",")))
-                .anyMatch(name -> (peer + "-").startsWith(name + "-"));
     }
 
     /** Returns whether another run has the same workload, length, server and settings. */

@@ -1,184 +1,125 @@
 package io.mpreg.bench.suite;
 
-import io.mpreg.bench.WorkloadSpec;
 import io.mpreg.bench.report.Line;
 import io.mpreg.bench.report.Run;
-import io.mpreg.bench.server.StartMode;
+import io.mpreg.bench.report.Series;
 import java.io.PrintStream;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
-import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 
-/** The table that compares the ratios of runs with those of a baseline. */
+/** The results of one workload in two builds that run by turns. */
 final class Comparison {
 
-    private static final double FULL_TOLERANCE = 1.3;
-    private static final double QUICK_TOLERANCE = 1.6;
+    private static final String ROW = "  %-56s %10s %10s %22s  %s%n";
 
-    /**
-     * The further factor for servers without warm-up, and for another processor or peer version.
-     */
-    private static final double WIDER = 1.5;
+    /** Rates, times and sizes. Other results, such as the faults of a check, are not compared. */
+    private static final String MEASURED = ".*_(s|ms|us|ns|bytes|mib)";
 
-    private static final String ROW = "%-62s %9s %9s %9s  %s%n";
+    private final double tolerance;
+    private final Map<Key, Metric> metrics = new LinkedHashMap<>();
+    private int pairs;
 
-    private final List<Run> baseline;
-    private final Optional<Double> tolerance;
-    private final PrintStream out;
-    private final Map<Verdict, Integer> counts = new TreeMap<>();
-    private final Set<String> failed = new LinkedHashSet<>();
+    /** The identity of a result within its run. */
+    private record Key(String metric, Map<String, String> settings) {
 
-    /** The identity of a ratio within its run. */
-    private record Key(String metric, String peer, Map<String, String> settings) {
-
-        static Key of(Line ratio) {
-            Map<String, String> settings = ratio.settings();
-            settings.remove("guarantee");
-            return new Key(ratio.metric(), ratio.peer(), settings);
-        }
-
-        /** Returns a name with only the settings that tell this ratio from others. */
+        /** Returns a name with only the settings that tell it from others of its metric. */
         String label(Set<Key> all) {
             Map<String, String> own = new TreeMap<>(settings);
             own.entrySet()
                     .removeIf(
                             setting ->
                                     all.stream()
+                                            .filter(other -> other.metric.equals(metric))
                                             .allMatch(
                                                     other ->
                                                             other.settings
                                                                     .entrySet()
                                                                     .contains(setting)));
-            return "  "
-                    + metric
-                    + " / "
-                    + peer
-                    + (own.isEmpty() ? "" : " " + own.getOrDefault("way", own.toString()));
+            return metric + (own.isEmpty() ? "" : " " + own);
         }
     }
 
-    Comparison(List<Run> baseline, Optional<Double> tolerance, PrintStream out) {
-        this.baseline = baseline;
+    private record Metric(Series other, Series own, Series gains) {}
+
+    Comparison(double tolerance) {
         this.tolerance = tolerance;
-        this.out = out;
     }
 
-    /** Prints the table, and returns whether all workloads ran and held their ratios. */
-    boolean print(List<WorkloadSpec> workloads, List<Run> runs) {
-        out.printf(ROW, "workload, MPREG / peer", "baseline", "now", "limit", "verdict");
-        for (WorkloadSpec spec : workloads) {
-            List<Run> own =
-                    runs.stream().filter(run -> run.workload().equals(spec.name())).toList();
-            if (own.isEmpty()) {
-                failed.add(spec.name());
-                out.printf(ROW, spec.name(), "", "", "", "FAILED: not in the file");
-            }
-            own.forEach(run -> workload(spec, run));
-        }
-        long seconds = runs.stream().mapToLong(Run::seconds).sum();
-        out.printf(
-                "%n%s of %s workloads ran in %s min %s s; ratios: %s%n",
-                runs.stream().map(Run::workload).distinct().count(),
-                workloads.size(),
-                seconds / 60,
-                seconds % 60,
-                counts.isEmpty()
-                        ? "none"
-                        : counts.entrySet().stream()
-                                .map(count -> count.getValue() + " " + count.getKey())
-                                .collect(Collectors.joining(", ")));
-        out.println(
-                failed.isEmpty()
-                        ? "PASSED"
-                        : "FAILED; repeat with --only " + String.join(",", failed));
-        return failed.isEmpty();
+    /** Adds a pair of runs. A result that one of them lacks is not compared. */
+    void add(Run other, Run own) {
+        pairs++;
+        Map<Key, Line> before = results(other);
+        results(own)
+                .forEach(
+                        (key, now) -> {
+                            Line old = before.get(key);
+                            if (old != null) {
+                                Metric metric =
+                                        metrics.computeIfAbsent(
+                                                key,
+                                                first ->
+                                                        new Metric(
+                                                                new Series(),
+                                                                new Series(),
+                                                                new Series()));
+                                metric.other.add(old.median());
+                                metric.own.add(now.median());
+                                metric.gains.add(
+                                        now.isRate()
+                                                ? now.median() / old.median()
+                                                : old.median() / now.median());
+                            }
+                        });
     }
 
-    private void workload(WorkloadSpec spec, Run run) {
-        String title =
-                spec.name()
-                        + (run.on().isEmpty() ? "" : " on " + run.on())
-                        + ", "
-                        + run.seconds()
-                        + " s";
-        out.printf(ROW, title, "", "", "", run.succeeded() ? "ran" : "FAILED: " + run.outcome());
-        if (!run.succeeded()) {
-            failed.add(spec.name());
-            return;
-        }
-        run.skipped().forEach((peer, reason) -> out.println("  without " + peer + ": " + reason));
-        Run earlier =
-                baseline.stream()
-                        .filter(one -> one.repeats(run) && one.succeeded())
-                        .reduce((first, second) -> second)
-                        .orElse(new Run(run.header()));
-        Map<Key, Line> before = ratios(earlier);
-        Map<Key, Line> now = ratios(run);
-        Set<Key> keys = new LinkedHashSet<>(before.keySet());
-        keys.addAll(now.keySet());
-        for (Key key : keys) {
-            Line old = before.get(key);
-            Line fresh = now.get(key);
-            String limit = "";
-            Verdict verdict;
-            if (fresh == null) {
-                verdict = run.lacks(key.peer()) ? Verdict.NO_PEER : Verdict.VANISHED;
-            } else if (old == null) {
-                verdict = Verdict.NO_BASELINE;
-            } else {
-                double factor = tolerance.orElse(tolerance(spec, earlier, run, key.peer()));
-                verdict = Verdict.of(old, fresh, factor);
-                limit =
-                        old.isRate()
-                                ? "> " + text(old.median() / factor)
-                                : "< " + text(old.median() * factor);
-            }
-            out.printf(
-                    ROW,
-                    key.label(keys),
-                    old == null ? "" : text(old.median()),
-                    fresh == null ? "" : text(fresh.median()),
-                    limit,
-                    verdict);
-            counts.merge(verdict, 1, Integer::sum);
-            if (verdict.fails()) {
-                failed.add(spec.name());
+    private static Map<Key, Line> results(Run run) {
+        Map<Key, Line> results = new LinkedHashMap<>();
+        for (Line line : run.lines(Line.Kind.RESULT)) {
+            if (line.peer().isEmpty() && line.metric().matches(MEASURED) && line.median() > 0) {
+                results.put(new Key(line.metric(), line.settings()), line);
             }
         }
+        return results;
     }
 
-    private static double tolerance(WorkloadSpec spec, Run earlier, Run run, String peer) {
-        double factor = run.isQuick() ? QUICK_TOLERANCE : FULL_TOLERANCE;
-        if (run.isQuick() && spec.quickStart() == StartMode.BRIEF) {
-            factor *= WIDER;
-        }
-        boolean alike =
-                run.header().text("processor").equals(earlier.header().text("processor"))
-                        && version(run, peer).equals(version(earlier, peer));
-        return alike ? factor : factor * WIDER;
+    int pairs() {
+        return pairs;
     }
 
-    private static String version(Run run, String peer) {
-        return run.lines(Line.Kind.RESULT).stream()
-                .filter(line -> line.peer().equals(peer))
-                .map(line -> line.settings().getOrDefault("version", ""))
-                .findFirst()
-                .orElse("");
+    boolean isEmpty() {
+        return metrics.isEmpty();
     }
 
-    private static Map<Key, Line> ratios(Run run) {
-        Map<Key, Line> ratios = new LinkedHashMap<>();
-        run.lines(Line.Kind.RATIO).forEach(ratio -> ratios.put(Key.of(ratio), ratio));
-        return ratios;
+    /** Returns whether a metric has been worse in every pair. */
+    boolean isWorse() {
+        return metrics.values().stream().anyMatch(metric -> verdict(metric) == Verdict.WORSE);
     }
 
-    private static String text(double ratio) {
-        return String.format(Locale.ROOT, "%.2f", ratio);
+    private Verdict verdict(Metric metric) {
+        return metric.gains.rounds() < pairs ? Verdict.OK : Verdict.of(metric.gains, tolerance);
+    }
+
+    void print(PrintStream out) {
+        out.printf(ROW, pairs + " pairs of runs", "other", "this", "gain", "verdict");
+        metrics.forEach(
+                (key, metric) ->
+                        out.printf(
+                                ROW,
+                                key.label(metrics.keySet()),
+                                text(metric.other.median()),
+                                text(metric.own.median()),
+                                "%s (%s to %s)"
+                                        .formatted(
+                                                text(metric.gains.median()),
+                                                text(metric.gains.min()),
+                                                text(metric.gains.max())),
+                                verdict(metric)));
+    }
+
+    private static String text(double value) {
+        return String.format(Locale.ROOT, value < 100 ? "%.2f" : "%.0f", value);
     }
 }

@@ -4,11 +4,11 @@ import io.mpreg.bench.Options;
 import io.mpreg.bench.UsageException;
 import io.mpreg.bench.WorkloadSpec;
 import io.mpreg.bench.Workloads;
-import io.mpreg.bench.report.Line;
 import io.mpreg.bench.report.Run;
 import io.mpreg.bench.report.RunFile;
 import java.io.IOException;
 import java.io.PrintStream;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -17,28 +17,31 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The command {@code it/bench/bench all}. It checks its options and files before the first workload
- * starts.
+ * The command {@code it/bench/bench all}. It runs each workload once, or by turns with another
+ * build. It checks its options before the first workload starts.
  */
 public final class SuiteCommand {
 
     public static final Set<String> VALUED =
-            Set.of("--peers", "--only", "--out", "--compare", "--baseline", "--tolerance");
-    public static final Set<String> FLAGS = Set.of("--quick", "--store");
+            Set.of("--peers", "--only", "--out", "--against", "--tolerance");
+    public static final Set<String> FLAGS = Set.of("--quick");
 
     private static final Duration QUICK_LIMIT = Duration.ofMinutes(4);
     private static final Duration FULL_LIMIT = Duration.ofHours(3);
+    private static final double TOLERANCE = 1.1;
+    private static final int MIN_PAIRS = 3;
+
+    /** The pairs that a build must lose in a row to be worse. */
+    private static final int MAX_PAIRS = 10;
 
     private final Path root;
-    private final Path state;
     private final PrintStream out;
     private final Options options;
     private final List<WorkloadSpec> workloads;
+    private final List<String> failed = new ArrayList<>();
 
-    /** Prepares a command that keeps the files of full runs in the folder {@code state}. */
-    public SuiteCommand(Path root, Path state, PrintStream out, List<String> args) {
+    public SuiteCommand(Path root, PrintStream out, List<String> args) {
         this.root = root;
-        this.state = state;
         this.out = out;
         options = Options.parse(args, VALUED, FLAGS);
         workloads =
@@ -52,83 +55,33 @@ public final class SuiteCommand {
                         .orElse(Workloads.ALL);
     }
 
-    /** Returns the user's folder for full runs, which survives a clean build and a new checkout. */
-    public static Path stateFolder() {
-        String home = System.getenv().getOrDefault("XDG_STATE_HOME", "");
-        return (home.isBlank()
-                        ? Path.of(System.getProperty("user.home"), ".local/state")
-                        : Path.of(home))
-                .resolve("mpreg-bench");
-    }
-
     /** Runs the command, and returns whether it found no failure. */
     public boolean run() throws IOException, InterruptedException {
         checkOptions();
-        Optional<Double> tolerance = options.value("--tolerance").map(SuiteCommand::factor);
-        Optional<Path> compared = file("--compare");
-        List<Run> given = compared.isPresent() ? RunFile.read(compared.get()) : List.of();
-        boolean quick = options.quick() || given.stream().anyMatch(Run::isQuick);
-        compared.ifPresent(file -> checkLength(file, given, quick));
-
-        boolean store = options.flags().contains("--store");
-        boolean chosen = file("--baseline").isPresent();
-        Path baselineFile =
-                file("--baseline")
-                        .orElse(
-                                quick
-                                        ? root.resolve("it/bench/results/quick-baseline.txt")
-                                        : state.resolve("baseline.txt"));
-        List<Run> baseline =
-                chosen && !store ? RunFile.read(baselineFile) : RunFile.readIfPresent(baselineFile);
-        checkLength(baselineFile, baseline, quick);
-
-        List<Run> runs = compared.isPresent() ? selected(given) : measure(baselineFile);
-        out.println("\nbaseline: " + baselineFile + (baseline.isEmpty() ? " has no runs yet" : ""));
-        baseline.stream().map(SuiteCommand::origin).distinct().forEach(out::println);
-        out.println();
-        boolean passed = new Comparison(baseline, tolerance, out).print(workloads, runs);
-
-        // The first full run of a workload becomes its baseline, so slow drift adds up until it is
-        // seen.
-        boolean nightly = !quick && !chosen && compared.isEmpty();
-        List<Run> kept =
-                runs.stream()
-                        .filter(Run::succeeded)
-                        .filter(
-                                run ->
-                                        store
-                                                || (nightly
-                                                        && baseline.stream()
-                                                                .noneMatch(run::repeats)))
-                        .toList();
-        if (!kept.isEmpty()) {
-            RunFile.write(baselineFile, RunFile.merge(baseline, kept));
-            out.println("stored " + kept.size() + " run(s) in " + baselineFile);
+        Optional<Path> other = options.value("--against").map(SuiteCommand::builtClone);
+        if (other.isPresent()) {
+            compare(
+                    other.get(),
+                    options.value("--tolerance").map(SuiteCommand::factor).orElse(TOLERANCE));
+        } else {
+            measure();
         }
-        return passed;
+        out.println(
+                failed.isEmpty()
+                        ? "PASSED"
+                        : "FAILED; repeat with --only " + String.join(",", failed));
+        return failed.isEmpty();
     }
 
-    private List<Run> selected(List<Run> given) {
-        List<String> names = workloads.stream().map(WorkloadSpec::name).toList();
-        return RunFile.merge(List.of(), given).stream()
-                .filter(run -> names.contains(run.workload()))
-                .toList();
-    }
-
-    private List<Run> measure(Path baselineFile) throws IOException, InterruptedException {
+    private void measure() throws IOException, InterruptedException {
         Path file =
-                file("--out")
+                options.value("--out")
+                        .map(Path::of)
                         .orElse(
-                                options.quick()
-                                        ? root.resolve("it/bench/target/quick.txt")
-                                        : state.resolve("latest.txt"));
-        if (file.toAbsolutePath().normalize().equals(baselineFile.toAbsolutePath().normalize())) {
-            throw new UsageException(
-                    file + " is both the baseline and the output; choose another --out");
-        }
+                                root.resolve("it/bench/target")
+                                        .resolve(options.quick() ? "quick.txt" : "full.txt"));
         List<Run> existing =
                 options.value("--only").isPresent() ? RunFile.readIfPresent(file) : List.of();
-        checkLength(file, existing, options.quick());
         try {
             RunFile.write(file, existing);
         } catch (IOException e) {
@@ -136,58 +89,98 @@ public final class SuiteCommand {
         }
         List<Run> runs = new ArrayList<>();
         for (WorkloadSpec spec : workloads) {
-            System.err.println(
-                    "== "
-                            + spec.name()
-                            + " ("
-                            + (runs.size() + 1)
-                            + " of "
-                            + workloads.size()
-                            + ")");
-            Run run =
-                    new WorkloadProcess(root, spec, options)
-                            .run(options.quick() ? QUICK_LIMIT : FULL_LIMIT);
+            Run run = run(root, spec, spec.peers().stream().filter(options::measures).toList());
             out.print(run);
             runs.add(run);
             RunFile.write(file, RunFile.merge(existing, runs));
         }
         out.println("\nlines: " + file);
-        return runs;
+        for (Run run : runs) {
+            out.printf(
+                    "%-24s %5d s  %s%n",
+                    run.workload(),
+                    run.seconds(),
+                    run.succeeded() ? "ran" : "FAILED: " + run.outcome());
+            if (!run.succeeded()) {
+                failed.add(run.workload());
+            }
+        }
+    }
+
+    private void compare(Path other, double tolerance) throws IOException, InterruptedException {
+        for (WorkloadSpec spec : workloads) {
+            out.println(spec.name());
+            if (!holds(spec, other, new Comparison(tolerance))) {
+                failed.add(spec.name());
+            }
+        }
+    }
+
+    /** Runs pairs for as long as a metric looks worse. The builds go first in turn. */
+    private boolean holds(WorkloadSpec spec, Path other, Comparison comparison)
+            throws IOException, InterruptedException {
+        do {
+            boolean otherFirst = comparison.pairs() % 2 == 0;
+            Run first = run(otherFirst ? other : root, spec, List.of());
+            Run second = run(otherFirst ? root : other, spec, List.of());
+            Run old = otherFirst ? first : second;
+            Run own = otherFirst ? second : first;
+            if (!own.succeeded() || !old.succeeded()) {
+                out.println(
+                        own.succeeded()
+                                ? "  not compared: the other build ended with " + old.outcome()
+                                : "  FAILED: " + own.outcome());
+                return own.succeeded();
+            }
+            comparison.add(old, own);
+            if (comparison.isEmpty()) {
+                out.println("  ran; it has no figure to compare");
+                return true;
+            }
+        } while (comparison.pairs() < (comparison.isWorse() ? MAX_PAIRS : MIN_PAIRS));
+        comparison.print(out);
+        return !comparison.isWorse();
+    }
+
+    private Run run(Path clone, WorkloadSpec spec, List<String> peers)
+            throws IOException, InterruptedException {
+        System.err.printf(
+                "== %s (%d of %d) in %s%n",
+                spec.name(), workloads.indexOf(spec) + 1, workloads.size(), clone);
+        return new WorkloadProcess(clone, spec, options, peers)
+                .run(options.quick() ? QUICK_LIMIT : FULL_LIMIT);
     }
 
     private void checkOptions() {
-        if (file("--compare").isPresent()
-                && (file("--out").isPresent()
-                        || options.value("--peers").isPresent()
-                        || !options.settings().isEmpty())) {
-            throw new UsageException(
-                    "--compare runs nothing, so it takes no --out, --peers or --set");
+        boolean compares = options.value("--against").isPresent();
+        for (String option : compares ? List.of("--out", "--peers") : List.of("--tolerance")) {
+            if (options.value(option).isPresent()) {
+                throw new UsageException(
+                        option
+                                + " has no effect "
+                                + (compares ? "with" : "without")
+                                + " --against");
+            }
         }
         String command = options.value("--only").orElse("all");
         options.checkPeers(
                 command,
                 workloads.stream().flatMap(spec -> spec.peers().stream()).distinct().toList());
         for (String key : options.settings().keySet()) {
-            if (!key.equals("on")) {
-                throw new UsageException(
-                        "all takes only --set on; give '" + key + "' to a single workload");
-            }
-            options.choice("on", "liberty", "wildfly");
-            if (workloads.stream().noneMatch(WorkloadSpec::choosesServer)) {
-                throw new UsageException(
-                        command + " has no choice of servers, so it takes no --set on");
+            if (workloads.stream().noneMatch(spec -> spec.hasSetting(key))) {
+                throw new UsageException(command + " has no setting '" + key + "'");
             }
         }
+        options.choice("on", "liberty", "wildfly");
     }
 
-    private static void checkLength(Path file, List<Run> runs, boolean quick) {
-        if (runs.stream().anyMatch(run -> run.isQuick() != quick)) {
+    private static Path builtClone(String folder) {
+        Path clone = Path.of(folder).toAbsolutePath();
+        if (!Files.exists(clone.resolve("it/bench/target/built"))) {
             throw new UsageException(
-                    file
-                            + " has "
-                            + (quick ? "full" : "quick")
-                            + " runs; quick runs are compared only with quick ones");
+                    clone + " is not a built clone of MPREG; run it/bench/build there first");
         }
+        return clone;
     }
 
     private static double factor(String text) {
@@ -196,19 +189,5 @@ public final class SuiteCommand {
                     "--tolerance takes a factor from 1, such as 1.5, not '" + text + "'");
         }
         return Double.parseDouble(text);
-    }
-
-    private static String origin(Run run) {
-        Line header = run.header();
-        return "  commit "
-                + header.text("commit")
-                + ", "
-                + header.text("date")
-                + ", "
-                + header.text("processor");
-    }
-
-    private Optional<Path> file(String option) {
-        return options.value(option).map(Path::of);
     }
 }

@@ -1,18 +1,16 @@
 package io.mpreg.bench.suite;
 
-import io.mpreg.bench.report.Line;
+import io.mpreg.bench.report.Series;
 
-/** The judgement of one ratio. */
+/**
+ * The judgement of one metric, from the gains of this build over another in pairs of runs. If the
+ * builds are equally fast, each pair is a toss of a coin, so they lose ten in a row once in 1024.
+ */
 enum Verdict {
     OK("ok"),
     BETTER("better"),
-    /** The median is beyond the tolerance, but the best round reaches the baseline. */
-    NOISY("noisy"),
-    NO_BASELINE("no baseline"),
-    NO_PEER("peer missing"),
-    WORSE("WORSE"),
-    /** The baseline has a ratio that the run lacks without a reason. */
-    VANISHED("VANISHED");
+    /** Worse in every pair so far, and by more than the tolerance. */
+    WORSE("WORSE");
 
     private final String label;
 
@@ -20,20 +18,12 @@ enum Verdict {
         this.label = label;
     }
 
-    /** Judges a ratio against its baseline; the tolerance is a factor. */
-    static Verdict of(Line before, Line now, double tolerance) {
-        double gain =
-                now.isRate() ? now.median() / before.median() : before.median() / now.median();
-        if (gain >= 1 / tolerance) {
-            return gain > tolerance ? BETTER : OK;
+    /** Judges gains, which are above 1 where this build is better; the tolerance is a factor. */
+    static Verdict of(Series gains, double tolerance) {
+        if (gains.max() < 1 && gains.median() < 1 / tolerance) {
+            return WORSE;
         }
-        boolean reached =
-                now.isRate() ? now.max() >= before.median() : now.min() <= before.median();
-        return reached ? NOISY : WORSE;
-    }
-
-    boolean fails() {
-        return this == WORSE || this == VANISHED;
+        return gains.min() > 1 && gains.median() > tolerance ? BETTER : OK;
     }
 
     @Override

@@ -22,8 +22,10 @@ final class WorkloadProcess {
     private final Path root;
     private final WorkloadSpec spec;
     private final Options options;
+    private final List<String> peers;
 
-    WorkloadProcess(Path root, WorkloadSpec spec, Options options) {
+    WorkloadProcess(Path root, WorkloadSpec spec, Options options, List<String> peers) {
+        this.peers = peers;
         this.root = root;
         this.spec = spec;
         this.options = options;
@@ -77,7 +79,6 @@ final class WorkloadProcess {
     }
 
     private List<String> command() {
-        List<String> peers = spec.peers().stream().filter(options::measures).toList();
         List<String> command =
                 new ArrayList<>(List.of(root.resolve("it/bench/bench").toString(), spec.name()));
         command.addAll(List.of("--peers", peers.isEmpty() ? "none" : String.join(",", peers)));
@@ -87,6 +88,13 @@ final class WorkloadProcess {
         if (spec.choosesServer()) {
             command.addAll(List.of("--set", "on=" + on()));
         }
+        options.settings()
+                .forEach(
+                        (key, value) -> {
+                            if (!key.equals("on") && spec.hasSetting(key)) {
+                                command.addAll(List.of("--set", key + "=" + value));
+                            }
+                        });
         return command;
     }
 }

@@ -1,6 +1,6 @@
 /**
- * The command {@code it/bench/bench all}, which runs every workload and compares the ratios with a
- * baseline. Release checks and nightly jobs use it. Start with {@code SuiteCommand}.
+ * The command {@code it/bench/bench all}, which runs every workload, alone or by turns with another
+ * build. Release checks use it. Start with {@code SuiteCommand}.
  */
 @NullMarked
 package io.mpreg.bench.suite;

@@ -24,172 +24,153 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The suite, with a script in place of the workloads. */
 class SuiteCommandTest {
 
     private static final String QUICK = "'quick':true,'on':'liberty'";
     private static final String RATE = "calls_per_s";
-    private static final String LATENCY = "latency_p50_us";
 
     @TempDir Path root;
-    @TempDir Path state;
+    @TempDir Path other;
     private final ByteArrayOutputStream out = new ByteArrayOutputStream();
 
+    /* Each run takes the first of its workload's files, and the last one stays. */
     @BeforeEach
     void install() throws IOException {
-        script("echo \"$@\" >>calls; cat $1 2>/dev/null");
+        for (Path clone : List.of(root, other)) {
+            script(
+                    clone,
+                    """
+                    echo "$PWD $@" >>'%s/calls'
+                    set -- $1.*; cat $1 2>/dev/null || exit 1; [ $# = 1 ] || rm $1"""
+                            .formatted(root));
+        }
+        Files.createFile(
+                Files.createDirectories(other.resolve("it/bench/target")).resolve("built"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "calls_per_s, 950, ok, 3",
+        "calls_per_s, 800, WORSE, 10",
+        "calls_per_s, 1200, better, 3",
+        "latency_p50_us, 800, better, 3",
+        "latency_p50_us, 1200, WORSE, 10"
+    })
+    void ratesMustNotFallAndLatenciesMustNotRise(
+            String metric, double now, String verdict, int pairs) throws Exception {
+        results(other, metric, 1000);
+        results(root, metric, now);
+        assertThat(all("--only rpc --against " + other))
+                .contains(
+                        ")  " + verdict,
+                        pairs + " pairs",
+                        verdict.equals("WORSE") ? "--only rpc" : "PASSED");
     }
 
     @Test
-    void ratesMustNotFallAndLatenciesMustNotRise() throws Exception {
-        assertThat(compare(rpc(RATE, 2000), rpc(RATE, 1500))).contains("1 ok", "PASSED");
-        assertThat(compare(rpc(RATE, 2000), rpc(RATE, 1000))).contains("1 WORSE", "--only rpc");
-        assertThat(compare(rpc(LATENCY, 2000), rpc(LATENCY, 1000))).contains("1 better", "PASSED");
-        assertThat(compare(rpc(LATENCY, 1000), rpc(LATENCY, 2000))).contains("1 WORSE");
+    void oneGoodPairClearsASuspicion() throws Exception {
+        results(other, RATE, 1000);
+        results(root, RATE, 500, 600, 500, 700, 1010, 500);
+        assertThat(all("--only rpc --against " + other)).contains("5 pairs", "PASSED");
     }
 
     @Test
-    void noiseAndAnotherProcessorAreTolerated() throws Exception {
-        assertThat(compare(rpc(RATE, 2000), rpc(RATE, 900, 1000, 2100)))
-                .contains("1 noisy", "PASSED");
-        assertThat(
-                        compare(
-                                rpc(RATE, 2000),
-                                Outputs.run(
-                                        "rpc",
-                                        QUICK + ",'processor':'other'",
-                                        besideNats(RATE, 1000))))
-                .contains("1 ok");
-        assertThat(all("--only rpc --compare @now --baseline @before --tolerance 1.1"))
-                .contains("1 WORSE");
+    void theBuildsGoFirstInTurnAndTheToleranceCanBeRaised() throws Exception {
+        results(other, RATE, 1000);
+        results(root, RATE, 800);
+        assertThat(all("--only rpc --tolerance 1.5 --against " + other)).contains("PASSED");
+        assertThat(Files.readAllLines(root.resolve("calls")))
+                .extracting(call -> Path.of(call.split(" ")[0]))
+                .containsExactly(other, root, root, other, other, root);
     }
 
     @Test
-    void onlyAMissingPeerExcusesAMissingRatio() throws Exception {
-        String before = rpc(RATE, 2000);
-        assertThat(
-                        compare(
-                                before,
-                                Outputs.run(
-                                        "rpc",
-                                        QUICK,
-                                        lines -> lines.skipped("nats", "not installed"))))
-                .contains("nats: not installed", "1 peer missing", "PASSED");
-        assertThat(compare(before, Outputs.run("rpc", QUICK + ",'without':'nats'", lines -> {})))
-                .contains("PASSED");
-        assertThat(compare(before, rpc(LATENCY, 1))).contains("1 VANISHED", "FAILED");
-    }
-
-    @Test
-    void onlyLikeRunsAreCompared() throws Exception {
-        assertThat(compare(rpc(RATE, 2000), rpc(RATE, 1).replace("liberty", "wildfly")))
-                .contains("1 no baseline");
-        assertThatThrownBy(() -> compare(rpc(RATE, 1), full(1)))
-                .hasMessageContaining("only with quick ones");
-    }
-
-    @Test
-    void anIncompleteFileFails() throws Exception {
-        String whole = rpc(RATE, 1);
-        assertThat(compare(whole, whole.replaceAll("END.*", "")))
-                .contains("FAILED: did not finish");
-        assertThat(all("--compare @before")).contains("FAILED: not in the file");
-        assertThatThrownBy(() -> compare(whole, whole.substring(0, whole.length() - 5)))
-                .hasMessageContaining("now, line 6: damaged");
+    void onlyAFailureOfThisBuildFailsAComparison() throws Exception {
+        results(root, RATE, 1);
+        assertThat(all("--only rpc --against " + other)).contains("not compared", "PASSED");
+        assertThat(all("--only cache --against " + other)).contains("FAILED: exit code 1");
     }
 
     @Test
     void aFailureDoesNotStopTheRestAndCanBeRedone() throws Exception {
-        Files.writeString(root.resolve("rpc"), rpc(RATE, 1));
-        Path baseline = root.resolve("it/bench/results/quick-baseline.txt");
-        assertThat(all("--quick --store --out @lines")).contains("FAILED: exit code 1");
+        results(root, RATE, 1);
+        assertThat(all("--quick --out @lines")).contains("FAILED: exit code 1");
         assertThat(Files.readAllLines(root.resolve("calls"))).hasSameSizeAs(Workloads.ALL);
-        assertThat(RunFile.read(baseline)).extracting(Run::workload).containsExactly("rpc");
 
-        Files.writeString(root.resolve("kill"), Outputs.run("kill", QUICK, lines -> {}));
-        assertThat(all("--quick --store --out @lines --only Kill")).contains("PASSED");
+        // Saved as PowerShell on Windows would save it.
+        Files.writeString(
+                root.resolve("lines"),
+                "\uFEFF" + Files.readString(root.resolve("lines")).replace("\n", "\r\n"),
+                StandardCharsets.UTF_16LE);
+        Files.writeString(root.resolve("kill.0"), Outputs.run("kill", QUICK, lines -> {}));
+        assertThat(all("--quick --out @lines --only Kill")).contains("PASSED");
         assertThat(RunFile.read(root.resolve("lines")))
                 .hasSameSizeAs(Workloads.ALL)
                 .filteredOn(Run::succeeded)
                 .hasSize(2);
-        assertThat(RunFile.read(baseline)).extracting(Run::workload).containsExactly("rpc", "kill");
     }
 
     @Test
-    void theNightlyFormComparesWithItsFirstRunOutsideTheRepository() throws Exception {
-        for (double rate : List.of(1000.0, 850.0, 700.0)) {
-            Files.writeString(root.resolve("rpc"), full(rate));
-            assertThat(all("--only rpc")).contains(rate > 800 ? "PASSED" : "1 WORSE");
-        }
-        assertThat(state.resolve("latest.txt")).exists();
-        assertThat(root.resolve("it/bench/results")).doesNotExist();
+    void damagedOutputFails() throws Exception {
+        String whole = Outputs.run("rpc", QUICK, besideNats(RATE, 1));
+        Files.writeString(root.resolve("rpc.0"), whole.substring(0, whole.length() - 5));
+        assertThat(all("--only rpc")).contains("FAILED", "line 6: damaged");
     }
 
     @Test
     void optionsReachTheWorkloadsThatTakeThemOrAreRefused() throws Exception {
         Map.of(
-                        "--peers nat",
-                        "no peer 'nat'",
-                        "--set rounds=1",
-                        "'rounds'",
-                        "--set on=tomcat",
-                        "'tomcat'",
-                        "--only rcp",
-                        "'rcp'",
-                        "--only cache --set on=wildfly",
-                        "has no choice of servers",
-                        "--baseline @absent",
-                        "not a readable file",
-                        "--compare @x --peers none",
-                        "runs nothing")
+                        "--peers nat", "no peer 'nat'",
+                        "--set round=1", "'round'",
+                        "--set on=tomcat", "'tomcat'",
+                        "--only rcp", "'rcp'",
+                        "--only cache --set on=wildfly", "no setting 'on'",
+                        "--against @absent", "not a built clone",
+                        "--against @x --peers none", "--peers has no effect",
+                        "--tolerance 2", "--tolerance has no effect")
                 .forEach(
                         (args, message) ->
                                 assertThatThrownBy(() -> all(args))
                                         .isInstanceOf(UsageException.class)
                                         .hasMessageContaining(message));
-        all("--quick --only rpc,cache --peers NATS --set on=WildFly");
+        all("--quick --only rpc,cache --peers NATS --set on=WildFly --set keys=9");
         assertThat(Files.readAllLines(root.resolve("calls")))
                 .containsExactly(
-                        "rpc --peers nats --quick --set on=wildfly", "cache --peers none --quick");
+                        root + " rpc --peers nats --quick --set on=wildfly",
+                        root + " cache --peers none --quick --set keys=9");
     }
 
     @Test
     void aWorkloadIsStoppedAtItsLimit() throws Exception {
-        script("exec sleep 600");
+        script(root, "exec sleep 600");
         Run run =
                 new WorkloadProcess(
                                 root,
                                 Workloads.named("rpc"),
-                                Options.parse(List.of(), Set.of(), Set.of()))
+                                Options.parse(List.of(), Set.of(), Set.of()),
+                                List.of())
                         .run(Duration.ofMillis(50));
         assertThat(run.outcome()).startsWith("stopped at its limit");
         assertThat(ProcessHandle.current().children())
                 .noneMatch(child -> child.info().command().orElse("").endsWith("/sleep"));
     }
 
-    private void script(String body) throws IOException {
-        Path file = Files.createDirectories(root.resolve("it/bench")).resolve("bench");
-        Files.writeString(file, "#!/bin/sh\ncd '" + root + "'\n" + body + "\n");
+    private static void script(Path clone, String body) throws IOException {
+        Path file = Files.createDirectories(clone.resolve("it/bench")).resolve("bench");
+        Files.writeString(file, "#!/bin/sh\ncd '" + clone + "'\n" + body + "\n");
         assertThat(file.toFile().setExecutable(true)).isTrue();
     }
 
-    private static String rpc(String metric, double... rounds) {
-        return Outputs.run("rpc", QUICK, besideNats(metric, rounds));
-    }
-
-    private static String full(double rate) {
-        return Outputs.run("rpc", "'quick':false,'on':'liberty'", besideNats(RATE, rate));
-    }
-
-    /* The files are saved as an editor and PowerShell on Windows would save them. */
-    private String compare(String before, String now) throws Exception {
-        Files.writeString(root.resolve("before"), "\uFEFF" + before);
-        Files.writeString(
-                root.resolve("now"),
-                "\uFEFF" + now.replace("\n", "\r\n"),
-                StandardCharsets.UTF_16LE);
-        return all("--only rpc --compare @now --baseline @before");
+    private static void results(Path clone, String metric, double... runs) throws IOException {
+        for (int i = 0; i < runs.length; i++) {
+            Files.writeString(
+                    clone.resolve("rpc." + i),
+                    Outputs.run("rpc", QUICK, besideNats(metric, runs[i])));
+        }
     }
 
     private String all(String line) throws Exception {
@@ -197,11 +178,7 @@ class SuiteCommandTest {
         List<String> args =
                 Stream.of(line.split(" ")).map(arg -> arg.replace("@", root + "/")).toList();
         boolean passed =
-                new SuiteCommand(
-                                root,
-                                state,
-                                new PrintStream(out, true, StandardCharsets.UTF_8),
-                                args)
+                new SuiteCommand(root, new PrintStream(out, true, StandardCharsets.UTF_8), args)
                         .run();
         String text = out.toString(StandardCharsets.UTF_8);
         assertThat(passed).isEqualTo(text.contains("PASSED"));
