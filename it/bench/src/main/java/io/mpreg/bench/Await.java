@@ -3,6 +3,7 @@ package io.mpreg.bench;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
@@ -39,5 +40,12 @@ public final class Await {
             TimeUnit.MILLISECONDS.sleep(POLL_MS);
         }
         return true;
+    }
+
+    /** Waits until a {@link System#nanoTime}. */
+    public static void time(long due) {
+        for (long left = due - System.nanoTime(); left > 0; left = due - System.nanoTime()) {
+            LockSupport.parkNanos(left);
+        }
     }
 }

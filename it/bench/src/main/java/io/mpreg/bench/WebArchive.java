@@ -32,11 +32,12 @@ public final class WebArchive {
         return this;
     }
 
-    /** Adds all classes of a package of the benchmark, which has no subpackages. */
+    /** Adds all classes of a package of the benchmark, without its subpackages. */
     public WebArchive typesOf(Path root, String packageName) throws IOException {
         String folder = "classes/" + packageName.replace('.', '/');
         try (DirectoryStream<Path> types =
-                Files.newDirectoryStream(root.resolve("it/bench/target").resolve(folder))) {
+                Files.newDirectoryStream(
+                        root.resolve("it/bench/target").resolve(folder), "*.class")) {
             for (Path type : types) {
                 file(folder + "/" + type.getFileName(), type);
             }

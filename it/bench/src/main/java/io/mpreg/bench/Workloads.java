@@ -1,6 +1,7 @@
 package io.mpreg.bench;
 
 import io.mpreg.bench.backup.BackupWorkload;
+import io.mpreg.bench.beans.BeansWorkload;
 import io.mpreg.bench.cache.CacheWorkload;
 import io.mpreg.bench.cache.ClusterCacheWorkload;
 import io.mpreg.bench.cluster.ClusterWorkload;
@@ -25,6 +26,7 @@ import io.mpreg.bench.pubsub.SeamWorkload;
 import io.mpreg.bench.pubsub.SocketWorkload;
 import io.mpreg.bench.pubsub.local.InVmWorkload;
 import io.mpreg.bench.queue.DepthWorkload;
+import io.mpreg.bench.queue.DistanceWorkload;
 import io.mpreg.bench.queue.LatencyWorkload;
 import io.mpreg.bench.queue.OverloadWorkload;
 import io.mpreg.bench.queue.QueueWorkload;
@@ -59,6 +61,10 @@ public final class Workloads {
     /** The measurements and then the checks, in the order in which {@code all} runs them. */
     public static final List<WorkloadSpec> ALL =
             List.of(
+                    WorkloadSpec.of("beans", BeansWorkload::new)
+                            .on("liberty", StartMode.BRIEF)
+                            .beside("hazelcast infinispan broker")
+                            .takes("rounds seconds warm-up parts senders tail port mpreg.*"),
                     WorkloadSpec.of("pubsub", SocketWorkload::pubsub)
                             .on("liberty", StartMode.ARCHIVED)
                             .beside("nats jnats redis artemis rabbitmq")
@@ -81,6 +87,9 @@ public final class Workloads {
                             .on("liberty", StartMode.BRIEF)
                             .beside("nats rabbitmq")
                             .takes("rounds seconds warm-up ways bytes in-flight port"),
+                    WorkloadSpec.of("queue-distance", DistanceWorkload::new)
+                            .on("mixed", StartMode.BRIEF)
+                            .takes("rounds seconds warm-up ear port mpreg.*"),
                     WorkloadSpec.of("queue-latency", LatencyWorkload::new)
                             .beside("raw-force artemis")
                             .takes("rounds sends bytes"),

@@ -3,6 +3,7 @@ package io.mpreg.bench.jcache;
 import io.mpreg.bench.Options;
 import io.mpreg.bench.peer.PeerFacts;
 import io.mpreg.bench.peer.PeerLibrary;
+import io.mpreg.bench.peer.PeerNetwork;
 import io.mpreg.bench.report.Lines;
 import io.mpreg.bench.report.Series;
 import io.mpreg.bench.server.BuildTree;

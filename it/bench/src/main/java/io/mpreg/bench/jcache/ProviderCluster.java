@@ -1,6 +1,7 @@
 package io.mpreg.bench.jcache;
 
 import io.mpreg.bench.Options;
+import io.mpreg.bench.peer.PeerNetwork;
 import io.mpreg.bench.server.Application;
 import io.mpreg.bench.server.ClusterSpecs;
 import io.mpreg.bench.server.Diagnostics;

@@ -11,6 +11,7 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -32,6 +33,8 @@ public final class ProxyNetwork implements Closeable {
     private final ExecutorService threads = Executors.newCachedThreadPool();
     private final List<Proxy> proxies = new CopyOnWriteArrayList<>();
     private BiPredicate<String, String> cut = (from, to) -> false;
+
+    private volatile Optional<Duration> delay = Optional.empty();
 
     /** A task that ends when its sockets close. */
     private interface Work {
@@ -58,6 +61,11 @@ public final class ProxyNetwork implements Closeable {
     public synchronized void cut(BiPredicate<String, String> directions) {
         cut = directions;
         notifyAll();
+    }
+
+    /** Delays each direction. Connections from before the first call are never delayed. */
+    public void delay(Duration oneWay) {
+        delay = Optional.of(oneWay);
     }
 
     /** Ends all cuts. The bytes that were held back arrive now. */
@@ -208,12 +216,28 @@ public final class ProxyNetwork implements Closeable {
 
         private void copy(Socket from, Socket to, Work passage)
                 throws IOException, InterruptedException {
+            if (delay.isEmpty()) {
+                copy(from, to.getOutputStream(), passage);
+                return;
+            }
+            DelayLine line = new DelayLine(() -> delay.orElseThrow());
+            run(
+                    () -> {
+                        try (line) {
+                            copy(from, line, passage);
+                        }
+                    });
+            line.drain(to.getOutputStream());
+        }
+
+        private void copy(Socket from, OutputStream to, Work passage)
+                throws IOException, InterruptedException {
             byte[] buffer = new byte[64 << 10];
             try {
                 for (int read; (read = from.getInputStream().read(buffer)) >= 0; ) {
                     passage.run();
                     bytes.add(read);
-                    to.getOutputStream().write(buffer, 0, read);
+                    to.write(buffer, 0, read);
                 }
             } finally {
                 passage.run();

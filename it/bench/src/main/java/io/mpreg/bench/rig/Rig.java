@@ -17,6 +17,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -153,6 +154,11 @@ public final class Rig implements Closeable {
     /** Gives the later starts of a node more options. */
     public void addJvmOptions(RigNode node, List<String> options) {
         jvmOptions.computeIfAbsent(node, first -> new ArrayList<>()).addAll(options);
+    }
+
+    /** Delays the bytes between the nodes. The first call must precede their start. */
+    public void delay(Duration oneWay) {
+        network.delay(oneWay);
     }
 
     public RigPlan plan() {

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -30,6 +31,24 @@ class ProxyNetworkTest {
                 network.heal();
                 assertThat(b.getInputStream().read()).isOne();
                 assertThat(proxy.bytes()).isEqualTo(101);
+            }
+        }
+    }
+
+    @Test
+    @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    void delayedBytesArriveInOrderAndBeforeTheEnd() throws IOException {
+        try (ProxyNetwork network = new ProxyNetwork();
+                ServerSocket server = new ServerSocket(0, 1, LOOPBACK)) {
+            network.delay(Duration.ofMillis(20));
+            ProxyNetwork.Proxy proxy = network.link("a", "b", server.getLocalPort());
+            try (Socket a = new Socket(LOOPBACK, proxy.port());
+                    Socket b = server.accept()) {
+                for (int i = 1; i <= 3; i++) {
+                    a.getOutputStream().write(i);
+                }
+                a.shutdownOutput();
+                assertThat(b.getInputStream().readAllBytes()).containsExactly(1, 2, 3);
             }
         }
     }

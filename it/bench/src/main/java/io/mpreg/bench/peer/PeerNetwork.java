@@ -1,4 +1,4 @@
-package io.mpreg.bench.jcache;
+package io.mpreg.bench.peer;
 
 import io.mpreg.bench.server.NodeSpec;
 import io.mpreg.bench.server.Servers;
@@ -10,9 +10,9 @@ import java.util.stream.Collectors;
 
 /**
  * The loopback ports of Hazelcast and Infinispan in the servers of one cluster. System properties
- * pass them to the files in {@code it/bench/peers/jcache}.
+ * pass them to the files in {@code it/bench/peers/embedded}.
  */
-final class PeerNetwork {
+public final class PeerNetwork {
 
     private static final int HAZELCAST_OFFSET = 100;
     private static final int INFINISPAN_OFFSET = 200;
@@ -31,7 +31,7 @@ final class PeerNetwork {
     private final List<Integer> hazelcast;
     private final List<Integer> infinispan;
 
-    PeerNetwork(Path root, List<NodeSpec> nodes) throws IOException {
+    public PeerNetwork(Path root, List<NodeSpec> nodes) throws IOException {
         this.root = root;
         this.nodes = nodes;
         this.hazelcast = freePorts(nodes, HAZELCAST_OFFSET);
@@ -48,12 +48,12 @@ final class PeerNetwork {
         return ports;
     }
 
-    static Path configuration(Path root, String name) {
-        return root.resolve("it/bench/peers/jcache/" + name + ".xml").toAbsolutePath();
+    public static Path configuration(Path root, String name) {
+        return root.resolve("it/bench/peers/embedded/" + name + ".xml").toAbsolutePath();
     }
 
     /** Returns the options of a node's JVM. */
-    List<String> jvmOptions(NodeSpec node) {
+    public List<String> jvmOptions(NodeSpec node) {
         int index = nodes.indexOf(node);
         List<String> options = new ArrayList<>(ACCESS);
         // As its defaults, so that no instance of Hazelcast can start with multicast.

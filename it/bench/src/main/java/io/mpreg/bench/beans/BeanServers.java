@@ -1,0 +1,163 @@
+package io.mpreg.bench.beans;
+
+import io.mpreg.bench.Options;
+import io.mpreg.bench.WebArchive;
+import io.mpreg.bench.beans.app.Arrivals;
+import io.mpreg.bench.beans.app.Part;
+import io.mpreg.bench.peer.PeerLibrary;
+import io.mpreg.bench.peer.PeerNetwork;
+import io.mpreg.bench.queue.RawForce;
+import io.mpreg.bench.report.Latencies;
+import io.mpreg.bench.server.Application;
+import io.mpreg.bench.server.ClusterSpecs;
+import io.mpreg.bench.server.Diagnostics;
+import io.mpreg.bench.server.NodeProbe;
+import io.mpreg.bench.server.NodeSpec;
+import io.mpreg.bench.server.RunningNode;
+import io.mpreg.bench.server.ServerSetup;
+import io.mpreg.bench.server.Servers;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Two servers with the application, in which all subjects form their clusters. */
+final class BeanServers implements AutoCloseable {
+
+    private static final String PACKAGE = Part.class.getPackageName();
+    private static final int PORT = 9470;
+    private static final int BROKER_OFFSET = 400;
+
+    private final Path root;
+    private final Servers servers;
+    private final List<Subject> subjects;
+    private final List<NodeSpec> specs;
+    private final List<RunningNode> running = new ArrayList<>();
+
+    BeanServers(Path root, Options options, List<Subject> subjects) throws IOException {
+        this.root = root;
+        this.servers = new Servers(root);
+        this.subjects = subjects;
+        Map<String, String> keys = new HashMap<>(options.settings());
+        keys.keySet().removeIf(key -> !key.startsWith("mpreg."));
+        this.specs =
+                ClusterSpecs.of(
+                        servers,
+                        "beans",
+                        options.choice("on", "liberty", "wildfly"),
+                        2,
+                        options.number("port", PORT),
+                        keys,
+                        Set.of(Application.MPREG));
+    }
+
+    NodeSpec sender() {
+        return specs.get(0);
+    }
+
+    NodeSpec receiver() {
+        return specs.get(1);
+    }
+
+    void start() throws IOException, InterruptedException {
+        Path folder = servers.fresh("beans");
+        BrokerConfiguration broker =
+                new BrokerConfiguration(
+                        sender().product(),
+                        Servers.freePort(sender().port() + BROKER_OFFSET),
+                        RawForce.nanos(folder));
+        for (NodeSpec spec : specs) {
+            boolean receiver = spec.equals(receiver());
+            Path war = archive(receiver, broker).writeTo(folder.resolve("beans.war"));
+            servers.install(
+                    spec,
+                    new ServerSetup(Optional.empty(), List.of(war), ServerSetup.Profile.STANDARD));
+            if (subjects.contains(Subject.BROKER)) {
+                servers.configure(spec, broker.write(receiver, folder));
+            }
+        }
+        PeerNetwork peers = new PeerNetwork(root, specs);
+        List<String> common =
+                List.of(
+                        "-Xms512m",
+                        "-D" + Arrivals.FILE + "=" + folder.resolve("arrivals"),
+                        "-Dbench.broker.factory=" + broker.factory(),
+                        "-Dbench.infinispan.config="
+                                + PeerNetwork.configuration(root, "infinispan"));
+        running.addAll(
+                servers.run(
+                        specs,
+                        spec ->
+                                Stream.concat(common.stream(), peers.jvmOptions(spec).stream())
+                                        .toList()));
+        NodeProbe.awaitCluster(specs);
+    }
+
+    /**
+     * Packs the application. Both nodes get the same classes, and only one has the receivers on.
+     */
+    private WebArchive archive(boolean receiver, BrokerConfiguration broker)
+            throws IOException, InterruptedException {
+        WebArchive war = new WebArchive().typesOf(root, PACKAGE).type(Latencies.class.getName());
+        for (Subject subject : subjects) {
+            war.typesOf(root, PACKAGE + "." + subject.label());
+            if (subject.isLibrary()) {
+                // CDI would fail on the interceptors in Infinispan's provider of JCache.
+                war.libraries(
+                        new PeerLibrary(root, subject.label())
+                                .files().orElseThrow().stream()
+                                        .filter(
+                                                jar ->
+                                                        !jar.getFileName()
+                                                                .toString()
+                                                                .matches(
+                                                                        ".*(jcache|cdi|cache-api|jakarta).*"))
+                                        .toList());
+            }
+        }
+        if (receiver && subjects.contains(Subject.BROKER)) {
+            war.text("ejb-jar.xml", broker.descriptor(PACKAGE + ".broker.OrderListener"));
+        }
+        String structure = "jboss-deployment-structure.xml";
+        return war.file(
+                        structure,
+                        root.resolve("it/sample/src/main/webapp/WEB-INF").resolve(structure))
+                .text(
+                        "beans.xml",
+                        """
+                        <beans xmlns="https://jakarta.ee/xml/ns/jakartaee" version="4.0">%s</beans>
+                        """
+                                .formatted(
+                                        receiver
+                                                ? ""
+                                                : "<scan><exclude name=\""
+                                                        + PACKAGE
+                                                        + ".mpreg.Receivers\"/></scan>"));
+    }
+
+    /** Returns the processor time of both servers. */
+    long processorNanos() {
+        return running.stream()
+                .mapToLong(node -> new Diagnostics(node.pid()).processorNanos())
+                .sum();
+    }
+
+    /** Kills the servers, whose data is of no further use. */
+    @Override
+    public void close() throws IOException {
+        running.forEach(servers::kill);
+        try {
+            for (RunningNode node : running) {
+                servers.stop(node);
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new IOException("interrupted while the servers stop", e);
+        }
+    }
+}

@@ -1,0 +1,68 @@
+package io.mpreg.bench.beans;
+
+import io.mpreg.bench.beans.app.Part;
+import io.mpreg.bench.peer.PeerFacts;
+import io.mpreg.bench.peer.PeerLibrary;
+import io.mpreg.bench.server.BuildTree;
+import io.mpreg.bench.server.Product;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+
+/** A product that the application uses. */
+enum Subject {
+    MPREG("MpregTransport", Part.values()),
+    HAZELCAST("HazelcastTransport", Part.TOPIC, Part.CALL, Part.CACHED),
+    INFINISPAN("InfinispanTransport", Part.CALL, Part.CACHED),
+    /** The messaging engine of Open Liberty, or WildFly's Artemis. */
+    BROKER("BrokerTransport", Part.TOPIC, Part.QUEUE);
+
+    private final String transport;
+
+    @SuppressWarnings("ImmutableEnumChecker") // an unmodifiable list
+    private final List<Part> parts;
+
+    Subject(String transport, Part... parts) {
+        this.transport = transport;
+        this.parts = List.of(parts);
+    }
+
+    /** Returns its name, which is also that of its package in the application. */
+    String label() {
+        return name().toLowerCase(Locale.ROOT);
+    }
+
+    /** Returns the name of its transport, relative to the application's package. */
+    String transport() {
+        return label() + "." + transport;
+    }
+
+    boolean has(Part part) {
+        return parts.contains(part);
+    }
+
+    /** Returns whether its jars come from Maven. */
+    boolean isLibrary() {
+        return this == HAZELCAST || this == INFINISPAN;
+    }
+
+    /** Returns the ratio that the rate of MPREG shall reach beside this peer. */
+    double target(Part part) {
+        if (this == HAZELCAST && part != Part.CACHED) {
+            return 1.5;
+        }
+        return part == Part.QUEUE ? 3 : 1;
+    }
+
+    PeerFacts facts(Path root, Product server) throws IOException {
+        if (isLibrary()) {
+            return PeerFacts.library(new PeerLibrary(root, label()).version());
+        }
+        String version = new BuildTree(root).version(server);
+        return new PeerFacts(
+                "of " + (server == Product.LIBERTY ? "Open Liberty " : "WildFly ") + version,
+                "a queue's messages forced before they are confirmed",
+                false);
+    }
+}

@@ -1,0 +1,23 @@
+package io.mpreg.bench.beans.app.broker;
+
+import io.mpreg.bench.beans.app.Arrivals;
+import io.mpreg.bench.beans.app.Order;
+import jakarta.ejb.EJBException;
+import jakarta.jms.JMSException;
+import jakarta.jms.Message;
+import jakarta.jms.MessageListener;
+
+/**
+ * The message-driven bean, which the receiver's descriptor declares for the queue and the topic.
+ */
+public class OrderListener implements MessageListener {
+
+    @Override
+    public void onMessage(Message message) {
+        try {
+            Arrivals.add(BrokerTransport.JSON.fromJson(message.getBody(String.class), Order.class));
+        } catch (JMSException e) {
+            throw new EJBException(e);
+        }
+    }
+}

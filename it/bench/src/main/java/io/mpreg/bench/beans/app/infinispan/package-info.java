@@ -1,0 +1,5 @@
+/** The part of the application that uses an embedded node of Infinispan. */
+@NullMarked
+package io.mpreg.bench.beans.app.infinispan;
+
+import org.jspecify.annotations.NullMarked;
