@@ -26,7 +26,7 @@ final class Turn {
     private static final int WINDOW = 2048;
 
     private static final int CACHED_KEYS = 1024;
-    private static final long PAUSE_NANOS = 200_000;
+    private static final long PAUSE_NANOS = 1_000_000;
     private static final Duration PATIENCE = Duration.ofSeconds(30);
 
     /** The pace of a turn. */
@@ -44,7 +44,12 @@ final class Turn {
     private final Pace pace;
     private final double intervalNanos;
     private final AtomicLong tickets = new AtomicLong();
+
+    // One thread waits for the time, or for arrivals, so that the others cost no processor
+    // meanwhile.
     private final ReentrantLock timer = new ReentrantLock();
+    private final ReentrantLock poller = new ReentrantLock();
+
     private final long countBefore = Arrivals.count();
     private final long sumBefore = Arrivals.sum();
     private final long start = System.nanoTime();
@@ -118,7 +123,6 @@ final class Turn {
                     ? null
                     : Order.of(tickets.getAndIncrement(), pace == Pace.TIMED ? now : 0);
         }
-        // One thread waits for the time, so that the others cost no processor meanwhile.
         timer.lock();
         try {
             long due = start + Math.round(tickets.get() * intervalNanos);
@@ -147,12 +151,17 @@ final class Turn {
             return;
         }
         long begun = System.nanoTime();
-        while (arrived() < count) {
-            if (System.nanoTime() - begun > PATIENCE.toNanos()) {
-                throw new TimeoutException(
-                        "only " + arrived() + " of " + count + " orders have arrived");
+        poller.lock();
+        try {
+            while (arrived() < count) {
+                if (System.nanoTime() - begun > PATIENCE.toNanos()) {
+                    throw new TimeoutException(
+                            "only " + arrived() + " of " + count + " orders have arrived");
+                }
+                LockSupport.parkNanos(PAUSE_NANOS);
             }
-            LockSupport.parkNanos(PAUSE_NANOS);
+        } finally {
+            poller.unlock();
         }
     }
 
