@@ -4,25 +4,29 @@ import io.mpreg.engine.time.Timers;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
-import java.util.Map;
-import java.util.concurrent.ArrayBlockingQueue;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.ArrayDeque;
+import java.util.HashSet;
+import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadFactory;
-import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.concurrent.locks.Condition;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The threads on which listeners, functions and the engine's own longer tasks run.
  *
  * <p>A few threads serve any number of short tasks best. Functions of applications may block,
- * though, and wait for each other: when tasks have waited for some milliseconds, the pool grows, up
- * to its limit, and shrinks again when its threads have nothing to do.
+ * though, and wait for each other: when tasks have found no thread for some milliseconds, the pool
+ * grows, up to its limit. A thread beyond the usual number ends after a second without work.
+ *
+ * <p>Waking a thread costs more than most tasks. So one thread is woken at a time, and wakes the
+ * next only if it leaves tasks behind. It is always the one that has rested least, which lets the
+ * surplus ones end. A {@code ThreadPoolExecutor} wakes a thread for each task, and all in turn.
  *
  * <p><b>Threads.</b> Safe for use by any number of threads.
  *
@@ -34,59 +38,65 @@ public final class WorkerPool implements Executor, AutoCloseable {
     private static final Logger LOG = System.getLogger(WorkerPool.class.getName());
     private static final Duration CHECK_INTERVAL = Duration.ofMillis(2);
 
-    /** The number of checks without a completed task after which all threads count as blocked. */
+    /** The number of checks without a started task after which all threads count as blocked. */
     private static final int STUCK_CHECKS = 10;
 
-    /**
-     * The idle time after which a thread above the core size ends; shorter than the idle check
-     * interval.
-     */
-    private static final long KEEP_ALIVE_MILLIS = 5;
-
-    private static final Duration IDLE_CHECK_INTERVAL = Duration.ofMillis(20);
+    private static final long KEEP_ALIVE_NANOS = TimeUnit.SECONDS.toNanos(1);
     private static final long STOP_SECONDS = 5;
 
     private final WorkerSettings settings;
+    private final ThreadFactory factory;
     private final Timers timers;
-    private final ThreadPoolExecutor pool;
-    private final AtomicBoolean watched = new AtomicBoolean();
     private final LongAdder refused = new LongAdder();
+    private final ReentrantLock lock = new ReentrantLock();
+    private final Condition ended = lock.newCondition();
 
-    /** The live threads, each with the generation in which it started. */
-    private final Map<Thread, Integer> living = new ConcurrentHashMap<>();
+    // Guarded by the lock. While tasks wait and threads are idle, some thread is waking.
+    private final ArrayDeque<Runnable> tasks = new ArrayDeque<>();
+    private final Set<Worker> workers = new HashSet<>();
+    private final ArrayDeque<Worker> idle = new ArrayDeque<>();
+    private int starting;
+    private int waking;
+    private long started;
+    private boolean watched;
+    private boolean closed;
 
-    private final AtomicInteger generation = new AtomicInteger();
-
-    /** True while threads of an earlier generation may be alive. */
-    private volatile boolean renewing;
-
-    public WorkerPool(WorkerSettings settings, ThreadFactory threads, Timers timers) {
+    public WorkerPool(WorkerSettings settings, ThreadFactory factory, Timers timers) {
         this.settings = settings;
+        this.factory = factory;
         this.timers = timers;
-        this.pool = new Pool(settings, work -> threads.newThread(() -> live(work)));
     }
 
     @Override
     public void execute(Runnable task) {
+        Worker added;
+        lock.lock();
         try {
-            pool.execute(task);
-        } catch (RejectedExecutionException e) {
-            refused.increment();
-            throw e;
+            boolean full = shortage() >= settings.maxWaiting();
+            if (closed || (full && workers.size() >= settings.maxThreads())) {
+                refused.increment();
+                throw new RejectedExecutionException(
+                        closed ? "the pool is closed" : tasks.size() + " tasks wait for a thread");
+            }
+            tasks.add(task);
+            added = shortage() > 0 && (full || workers.size() < settings.threads()) ? add() : null;
+            serve();
+        } finally {
+            lock.unlock();
         }
-        if (!pool.getQueue().isEmpty()) {
-            watch();
+        if (added != null) {
+            startFor(task, added);
         }
     }
 
     /** Returns the current number of threads. */
     public int threads() {
-        return pool.getPoolSize();
+        return locked(workers::size);
     }
 
     /** Returns the number of queued tasks. */
     public int waiting() {
-        return pool.getQueue().size();
+        return locked(tasks::size);
     }
 
     /** Returns the number of tasks refused since the start. */
@@ -99,148 +109,270 @@ public final class WorkerPool implements Executor, AutoCloseable {
      * threads end at once, busy threads after their task.
      */
     public void renew() {
-        generation.incrementAndGet();
-        renewing = true;
-        // Threads beyond the core end when they have had nothing to do for a moment.
-        pool.setCorePoolSize(0);
-        timers.schedule(IDLE_CHECK_INTERVAL, this::renewed);
-    }
-
-    private void renewed() {
-        if (pool.getCorePoolSize() == 0) {
-            pool.setCorePoolSize(settings.threads());
-        }
-        int latest = generation.get();
-        renewing = living.values().stream().anyMatch(born -> born < latest);
-        if (renewing) {
-            timers.schedule(IDLE_CHECK_INTERVAL.multipliedBy(50), this::renewed);
+        lock.lock();
+        try {
+            workers.forEach(worker -> worker.retired = true);
+            while (!idle.isEmpty()) {
+                wake();
+            }
+        } finally {
+            lock.unlock();
         }
     }
 
     /** Refuses new tasks, interrupts running tasks and waits a limited time for them. */
     @Override
     public void close() {
-        pool.shutdownNow();
+        lock.lock();
         try {
-            if (!pool.awaitTermination(STOP_SECONDS, TimeUnit.SECONDS)) {
+            closed = true;
+            tasks.clear();
+            renew();
+            workers.forEach(Worker::interrupt);
+            long left = TimeUnit.SECONDS.toNanos(STOP_SECONDS);
+            while (!workers.isEmpty() && left > 0) {
+                left = ended.awaitNanos(left);
+            }
+            if (!workers.isEmpty()) {
                 LOG.log(
                         Level.WARNING,
                         "{0} listeners or functions did not end within {1} s of the stop",
-                        pool.getActiveCount(),
+                        workers.size(),
                         STOP_SECONDS);
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-        }
-    }
-
-    /** Runs a worker thread and tracks it while it is alive. */
-    private void live(Runnable work) {
-        Thread thread = Thread.currentThread();
-        living.put(thread, generation.get());
-        try {
-            work.run();
-        } catch (Renewal end) {
-            // The pool has started a replacement.
-            return;
         } finally {
-            living.remove(thread);
+            lock.unlock();
         }
     }
 
-    /** Ends a thread after its task; a busy {@link ThreadPoolExecutor} offers no other way. */
-    private static final class Renewal extends RuntimeException {
-
-        private static final long serialVersionUID = 1L;
-
-        Renewal() {
-            super("the thread gives way to a new one", null, false, false);
+    private <T> T locked(Supplier<T> value) {
+        lock.lock();
+        try {
+            return value.get();
+        } finally {
+            lock.unlock();
         }
     }
 
-    private final class Pool extends ThreadPoolExecutor {
+    /** Returns the number of waiting tasks for which no thread is free. */
+    private int shortage() {
+        return tasks.size() - starting - waking - idle.size();
+    }
 
-        Pool(WorkerSettings settings, ThreadFactory threads) {
-            super(
-                    settings.threads(),
-                    settings.maxThreads(),
-                    KEEP_ALIVE_MILLIS,
-                    TimeUnit.MILLISECONDS,
-                    new ArrayBlockingQueue<>(settings.maxWaiting()),
-                    threads);
+    /** Sees to it that the waiting tasks get a thread. */
+    private void serve() {
+        if (waking == 0 && !tasks.isEmpty() && !idle.isEmpty()) {
+            wake();
         }
+        if (!watched && shortage() > 0) {
+            watched = true;
+            checkLater(1);
+        }
+    }
 
-        @Override
-        protected void afterExecute(Runnable task, @Nullable Throwable failure) {
-            if (renewing
-                    && failure == null
-                    && living.getOrDefault(Thread.currentThread(), 0) < generation.get()) {
-                throw new Renewal();
+    private void wake() {
+        Worker worker = idle.pop();
+        worker.state = State.WAKING;
+        waking++;
+        worker.woken.signal();
+    }
+
+    /** Counts a new worker, which the caller must start outside the lock. */
+    private Worker add() {
+        Worker worker = new Worker();
+        workers.add(worker);
+        starting++;
+        return worker;
+    }
+
+    /* If no thread can be created, the task is refused, unless another thread has taken it. */
+    private void startFor(Runnable task, Worker worker) {
+        try {
+            worker.start();
+        } catch (RuntimeException | Error e) {
+            if (locked(() -> tasks.removeLastOccurrence(task))) {
+                refused.increment();
+                throw e;
             }
         }
     }
 
-    private void watch() {
-        if (watched.compareAndSet(false, true)) {
-            timers.schedule(CHECK_INTERVAL, new Watch(pool.getCompletedTaskCount(), 1));
+    private void checkLater(int looks) {
+        long before = started;
+        timers.schedule(CHECK_INTERVAL, () -> check(before, looks));
+    }
+
+    /** Grows the pool while tasks find no thread. */
+    private void check(long startedBefore, int looks) {
+        int wanted = 0;
+        lock.lock();
+        try {
+            watched = shortage() > 0;
+            if (watched) {
+                boolean stuck = started == startedBefore && looks >= STUCK_CHECKS;
+                checkLater(started == startedBefore && !stuck ? looks + 1 : 1);
+                wanted =
+                        stuck || leavesProcessorsIdle()
+                                ? settings.threads()
+                                : settings.threads() - workers.size();
+            }
+        } finally {
+            lock.unlock();
+        }
+        for (int i = 0; i < wanted; i++) {
+            Worker worker = addIfNeeded();
+            if (worker == null) {
+                return;
+            }
+            worker.start();
+        }
+    }
+
+    private @Nullable Worker addIfNeeded() {
+        lock.lock();
+        try {
+            return shortage() > 0 && workers.size() < settings.maxThreads() ? add() : null;
+        } finally {
+            lock.unlock();
         }
     }
 
     /*
-     * More threads only help if the existing ones are blocked. Threads blocked in native calls look runnable; the count of completed tasks detects that case.
+     * More threads only help if the existing ones are blocked. Threads blocked in native calls look
+     * runnable; the count of started tasks detects that case.
      */
     private boolean leavesProcessorsIdle() {
-        int working = 0;
-        int processors = Runtime.getRuntime().availableProcessors();
-        for (Thread thread : living.keySet()) {
-            if (thread.getState() == Thread.State.RUNNABLE && ++working >= processors) {
-                return false;
-            }
-        }
-        return true;
+        return starting + waking == 0
+                && !lock.hasQueuedThreads()
+                && workers.stream().filter(Worker::isRunnable).count()
+                        < Runtime.getRuntime().availableProcessors();
     }
 
-    /** A periodic check that grows the pool while tasks are queued, and shrinks it afterwards. */
-    private final class Watch implements Runnable {
+    /** A thread is starting or waking until it looks for a task. */
+    private enum State {
+        STARTING,
+        BUSY,
+        IDLE,
+        WAKING
+    }
 
-        private final long completed;
-        private final int looks;
+    private final class Worker implements Runnable {
+        private final Condition woken = lock.newCondition();
 
-        Watch(long completed, int looks) {
-            this.completed = completed;
-            this.looks = looks;
+        // Guarded by the lock.
+        private @Nullable Thread thread;
+        private State state = State.STARTING;
+        private boolean retired;
+
+        void start() {
+            try {
+                factory.newThread(this).start();
+            } catch (RuntimeException | Error e) {
+                leave();
+                throw e;
+            }
         }
 
         @Override
         public void run() {
-            int waiting = pool.getQueue().size();
-            if (waiting > 0) {
-                long done = pool.getCompletedTaskCount();
-                boolean stuck = done == completed && looks >= STUCK_CHECKS;
-                if (stuck || leavesProcessorsIdle()) {
-                    grow(Math.min(waiting, settings.threads()));
+            try {
+                while (runNext()) {
+                    // A method of its own, so that an idle thread does not hold its last task.
                 }
-                again(CHECK_INTERVAL, done == completed && !stuck ? looks + 1 : 1, done);
-            } else if (pool.getCorePoolSize() > settings.threads()
-                    && pool.getActiveCount() >= settings.threads()) {
-                again(IDLE_CHECK_INTERVAL, 1, pool.getCompletedTaskCount());
-            } else {
-                pool.setCorePoolSize(settings.threads());
-                watched.set(false);
-                if (!pool.getQueue().isEmpty()) {
-                    watch();
+            } finally {
+                leave();
+            }
+        }
+
+        private boolean runNext() {
+            Runnable task = next();
+            if (task != null) {
+                task.run();
+            }
+            return task != null;
+        }
+
+        /** Waits for a task; returns null if the thread shall end. */
+        private @Nullable Runnable next() {
+            lock.lock();
+            try {
+                thread = Thread.currentThread();
+                becomeBusy();
+                while (!retired && tasks.isEmpty()) {
+                    rest();
+                    becomeBusy();
+                }
+                if (retired) {
+                    leave();
+                    return null;
+                }
+                Runnable task = tasks.remove();
+                started++;
+                serve();
+                // An interrupt was meant for the task before.
+                Thread.interrupted();
+                return task;
+            } finally {
+                lock.unlock();
+            }
+        }
+
+        private void rest() {
+            state = State.IDLE;
+            idle.push(this);
+            long left = KEEP_ALIVE_NANOS;
+            while (state == State.IDLE) {
+                if (workers.size() <= settings.threads()) {
+                    woken.awaitUninterruptibly();
+                } else if (left > 0) {
+                    left = await(left);
+                } else {
+                    idle.removeLastOccurrence(this);
+                    retired = tasks.isEmpty();
+                    return;
                 }
             }
         }
 
-        private void again(Duration pause, int look, long done) {
-            timers.schedule(pause, new Watch(done, look));
+        @SuppressWarnings("WaitNotInLoop") // the caller has the loop
+        private long await(long nanos) {
+            try {
+                return woken.awaitNanos(nanos);
+            } catch (InterruptedException e) {
+                return nanos;
+            }
         }
 
-        private void grow(int more) {
-            int size = Math.min(settings.maxThreads(), pool.getPoolSize() + more);
-            if (size > pool.getCorePoolSize()) {
-                pool.setCorePoolSize(size);
+        private void becomeBusy() {
+            if (state == State.STARTING) {
+                starting--;
+            } else if (state == State.WAKING) {
+                waking--;
+            }
+            state = State.BUSY;
+        }
+
+        private void leave() {
+            lock.lock();
+            try {
+                becomeBusy();
+                workers.remove(this);
+                ended.signalAll();
+                serve();
+            } finally {
+                lock.unlock();
+            }
+        }
+
+        boolean isRunnable() {
+            return thread != null && thread.getState() == Thread.State.RUNNABLE;
+        }
+
+        void interrupt() {
+            if (thread != null) {
+                thread.interrupt();
             }
         }
     }

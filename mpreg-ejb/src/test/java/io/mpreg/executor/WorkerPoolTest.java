@@ -7,14 +7,20 @@ import static org.awaitility.Awaitility.await;
 import io.mpreg.engine.time.ThreadTimers;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.CyclicBarrier;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.locks.Condition;
+import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -98,6 +104,113 @@ class WorkerPoolTest {
             gate.countDown();
         }
         assertThat(pool.refused()).isEqualTo(1);
+    }
+
+    @Test
+    void givesEachTaskToTheThreadThatHasRestedLeast() throws Exception {
+        CyclicBarrier together = new CyclicBarrier(2);
+        Set<Thread> both = ConcurrentHashMap.newKeySet();
+        Runnable meet =
+                () -> {
+                    both.add(Thread.currentThread());
+                    pass(together);
+                };
+        CompletableFuture.allOf(
+                        CompletableFuture.runAsync(meet, pool),
+                        CompletableFuture.runAsync(meet, pool))
+                .get(30, TimeUnit.SECONDS);
+        Set<Thread> used = new HashSet<>();
+        for (int i = 0; i < 10; i++) {
+            await().pollInterval(Duration.ofMillis(1))
+                    .until(
+                            () ->
+                                    both.stream()
+                                            .map(LockSupport::getBlocker)
+                                            .allMatch(Condition.class::isInstance));
+            used.add(
+                    CompletableFuture.supplyAsync(Thread::currentThread, pool)
+                            .get(30, TimeUnit.SECONDS));
+        }
+        assertThat(used).hasSize(1);
+    }
+
+    @Test
+    void losesNoTaskWhileThreadsAreRenewedAndFail() throws Exception {
+        int tasks = 20_000;
+        CountDownLatch done = new CountDownLatch(2 * tasks);
+        try (WorkerPool busy =
+                new WorkerPool(
+                        new WorkerSettings(3, 6, 2 * tasks), WorkerPoolTest::quiet, timers)) {
+            for (int i = 0; i < tasks; i++) {
+                boolean fails = i % 1000 == 1;
+                busy.execute(
+                        () -> {
+                            busy.execute(done::countDown);
+                            done.countDown();
+                            if (fails) {
+                                throw new IllegalStateException("a task fails");
+                            }
+                        });
+                if (i % 1000 == 500) {
+                    busy.renew();
+                }
+            }
+            assertThat(done.await(30, TimeUnit.SECONDS)).isTrue();
+        }
+    }
+
+    private static Thread quiet(Runnable work) {
+        Thread thread = new Thread(work);
+        thread.setUncaughtExceptionHandler((ended, failure) -> {});
+        return thread;
+    }
+
+    @Test
+    void refusesATaskForWhichNoThreadCanBeCreated() throws Exception {
+        AtomicBoolean fails = new AtomicBoolean(true);
+        ThreadFactory factory =
+                work -> {
+                    if (fails.getAndSet(false)) {
+                        throw new IllegalStateException("no thread");
+                    }
+                    return new Thread(work);
+                };
+        List<String> ran = new CopyOnWriteArrayList<>();
+        try (WorkerPool one =
+                new WorkerPool(
+                        new WorkerSettings(1, 1, 4), factory, (delay, task) -> () -> false)) {
+            assertThatThrownBy(() -> one.execute(() -> ran.add("refused"))).hasMessage("no thread");
+            CompletableFuture.runAsync(() -> ran.add("taken"), one).get(30, TimeUnit.SECONDS);
+            assertThat(one.refused()).isEqualTo(1);
+        }
+        assertThat(ran).containsExactly("taken");
+    }
+
+    @Test
+    void anInterruptDoesNotReachTheNextTask() throws Exception {
+        try (WorkerPool one = new WorkerPool(new WorkerSettings(1, 1, 4), Thread::new, timers)) {
+            one.execute(() -> Thread.currentThread().interrupt());
+            assertThat(
+                            CompletableFuture.supplyAsync(Thread::interrupted, one)
+                                    .get(30, TimeUnit.SECONDS))
+                    .isFalse();
+        }
+    }
+
+    @Test
+    void itsEndInterruptsARunningTaskAndWaitsForIt() {
+        CountDownLatch running = new CountDownLatch(1);
+        AtomicBoolean interrupted = new AtomicBoolean();
+        pool.execute(
+                () -> {
+                    running.countDown();
+                    pass(new CountDownLatch(1));
+                    interrupted.set(Thread.interrupted());
+                });
+        pass(running);
+        pool.close();
+        assertThat(interrupted).isTrue();
+        assertThat(pool.threads()).isZero();
     }
 
     @Test
