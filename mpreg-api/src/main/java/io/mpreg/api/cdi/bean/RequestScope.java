@@ -3,7 +3,9 @@ package io.mpreg.api.cdi.bean;
 import jakarta.enterprise.context.control.RequestContextController;
 import jakarta.enterprise.inject.spi.Bean;
 import jakarta.enterprise.inject.spi.BeanManager;
+import java.util.Queue;
 import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,18 +18,22 @@ public final class RequestScope {
     private final BeanManager manager;
     private final Bean<?> controllers;
 
+    /**
+     * A controller serves one call at a time, and creating it costs more than most calls. There are
+     * as many as there have been calls at once.
+     */
+    private final Queue<RequestContextController> free = new ConcurrentLinkedQueue<>();
+
     public RequestScope(BeanManager manager) {
         this.manager = manager;
         this.controllers = manager.resolve(manager.getBeans(RequestContextController.class));
     }
 
     public @Nullable Object call(Callable<?> call) throws Exception {
-        RequestContextController request =
-                (RequestContextController)
-                        manager.getReference(
-                                controllers,
-                                RequestContextController.class,
-                                manager.createCreationalContext(controllers));
+        RequestContextController request = free.poll();
+        if (request == null) {
+            request = create();
+        }
         boolean activated = request.activate();
         try {
             return call.call();
@@ -35,6 +41,15 @@ public final class RequestScope {
             if (activated) {
                 request.deactivate();
             }
+            free.add(request);
         }
+    }
+
+    private RequestContextController create() {
+        return (RequestContextController)
+                manager.getReference(
+                        controllers,
+                        RequestContextController.class,
+                        manager.createCreationalContext(controllers));
     }
 }
