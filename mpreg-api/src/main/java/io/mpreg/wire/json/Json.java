@@ -109,12 +109,11 @@ public final class Json {
     }
 
     /**
-     * Checks that a text is one value of a shape.
+     * Checks that a text is one value of a shape, and returns its tokens.
      *
-     * @return the text, in which numbers may have been rewritten
      * @throws JsonException naming the part that does not fit
      */
-    public static byte[] fitted(byte[] utf8, JsonShape shape) {
+    public static JsonTokens fitted(byte[] utf8, JsonShape shape) {
         return new ShapeFitter(utf8).of(shape);
     }
 

@@ -23,7 +23,7 @@ public interface JsonShape {
      * Checks a scalar.
      *
      * @param value a {@code String}, {@code Boolean}, {@code Long}, {@code BigDecimal} or null
-     * @return the replacement text, or null to keep the value
+     * @return the text of a number that replaces it, or null to keep the value
      * @throws JsonException if it does not fit
      */
     default @Nullable String scalar(@Nullable Object value) {

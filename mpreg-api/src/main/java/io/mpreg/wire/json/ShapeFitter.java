@@ -1,51 +1,57 @@
 package io.mpreg.wire.json;
 
+import io.mpreg.wire.json.JsonTokens.Kind;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
-/** Compares a text with a shape, without making a tree of it. <b>Not</b> thread-safe. */
+/** Compares a text with a shape, and lists its tokens. <b>Not</b> thread-safe. */
 final class ShapeFitter extends JsonReader {
 
+    private final JsonTokens tokens;
     private @Nullable ByteArrayOutputStream out;
     private int copied;
 
     ShapeFitter(byte[] in) {
         super(in, Json.MAX_DEPTH);
+        tokens = new JsonTokens(in);
     }
 
-    byte[] of(JsonShape shape) {
+    JsonTokens of(JsonShape shape) {
         fit(shape);
         finish();
         ByteArrayOutputStream changed = out;
-        if (changed == null) {
-            return in;
+        if (changed != null) {
+            changed.write(in, copied, end - copied);
+            tokens.rewritten(changed.toByteArray());
         }
-        changed.write(in, copied, end - copied);
-        return changed.toByteArray();
+        return tokens;
     }
 
     private void fit(@Nullable JsonShape shape) {
         skipSpace();
-        if (shape == null) {
-            skip();
-        } else if (peek() == '{') {
+        if (peek() == '{') {
+            tokens.add(Kind.START_OBJECT, null);
             fields(shape);
+            tokens.add(Kind.END_OBJECT, null);
         } else if (in[at] == '[') {
-            items(shape);
+            tokens.add(Kind.START_ARRAY, null);
+            items(shape == null ? null : shape.item());
+            tokens.add(Kind.END_ARRAY, null);
         } else {
             scalar(shape);
         }
     }
 
-    private void fields(JsonShape shape) {
+    private void fields(@Nullable JsonShape shape) {
         if (begin('}')) {
             return;
         }
         do {
             String name = name();
+            tokens.add(Kind.NAME, name);
             try {
-                fit(shape.field(name));
+                fit(shape == null ? null : shape.field(name));
             } catch (JsonException e) {
                 throw e.in(name);
             }
@@ -53,11 +59,10 @@ final class ShapeFitter extends JsonReader {
         depth--;
     }
 
-    private void items(JsonShape shape) {
+    private void items(@Nullable JsonShape item) {
         if (begin(']')) {
             return;
         }
-        JsonShape item = shape.item();
         int index = 0;
         do {
             try {
@@ -70,26 +75,39 @@ final class ShapeFitter extends JsonReader {
         depth--;
     }
 
-    private void scalar(JsonShape shape) {
+    private void scalar(@Nullable JsonShape shape) {
         int from = at;
         Object value = value(RawPaths.NONE);
-        String other = shape.scalar(value);
+        String other = shape == null ? null : shape.scalar(value);
+        boolean minusZero =
+                in[from] == '-' && value instanceof Number zero && zero.doubleValue() == 0;
         if (other != null) {
             replace(from, other);
-        } else if (in[from] == '-' && value instanceof Number zero && zero.doubleValue() == 0) {
+        } else if (minusZero && shape != null) {
             // Zero has no sign.
-            replace(from, new String(in, from + 1, at - from - 1, StandardCharsets.US_ASCII));
+            replace(from, text(from + 1));
+        } else if (value instanceof Number) {
+            tokens.add(Kind.NUMBER, value instanceof Long && !minusZero ? value : text(from));
+        } else if (value instanceof Boolean flag) {
+            tokens.add(flag ? Kind.TRUE : Kind.FALSE, null);
+        } else {
+            tokens.add(value == null ? Kind.NULL : Kind.STRING, value);
         }
     }
 
-    private void replace(int from, String other) {
+    private String text(int from) {
+        return new String(in, from, at - from, StandardCharsets.ISO_8859_1);
+    }
+
+    private void replace(int from, String number) {
+        tokens.add(Kind.NUMBER, number);
         ByteArrayOutputStream changed = out;
         if (changed == null) {
             changed = new ByteArrayOutputStream(end);
             out = changed;
         }
         changed.write(in, copied, from - copied);
-        changed.writeBytes(other.getBytes(StandardCharsets.UTF_8));
+        changed.writeBytes(number.getBytes(StandardCharsets.UTF_8));
         copied = at;
     }
 }

@@ -7,11 +7,11 @@ import io.mpreg.api.codec.mapping.TreeReader;
 import io.mpreg.api.codec.mapping.TreeWriter;
 import io.mpreg.wire.json.Json;
 import io.mpreg.wire.json.JsonShape;
+import io.mpreg.wire.json.JsonTokens;
 import io.mpreg.wire.json.Utf8;
 import jakarta.json.bind.Jsonb;
 import jakarta.json.bind.JsonbConfig;
 import java.lang.reflect.Type;
-import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -36,6 +36,7 @@ public final class JsonbCodec extends JsonCodec implements ApplicationCodec {
     private final Jsonb jsonb;
     private final ProviderLimits limits;
     private final Shapes shapes;
+    private final ProviderReader provider;
     private final TreeReader reader;
 
     /** The shape of each type that the provider reads, and empty for the other types. */
@@ -62,6 +63,7 @@ public final class JsonbCodec extends JsonCodec implements ApplicationCodec {
         this.jsonb = rules.converters().open();
         this.limits = new ProviderLimits(rules);
         this.shapes = new Shapes(rules);
+        this.provider = new ProviderReader(jsonb);
         this.reader = new TreeReader(rules);
     }
 
@@ -88,9 +90,9 @@ public final class JsonbCodec extends JsonCodec implements ApplicationCodec {
                         key -> limits.reads(key) ? Optional.of(shapes.of(key)) : Optional.empty());
         if (shape.isPresent()) {
             // JSON-B silently truncates numbers that do not fit, so check them first.
-            byte[] fitted = Json.fitted(utf8, shape.get());
+            JsonTokens fitted = Json.fitted(utf8, shape.get());
             try {
-                return jsonb.fromJson(new String(fitted, StandardCharsets.UTF_8), type);
+                return provider.read(fitted, type);
             } catch (RuntimeException | StackOverflowError e) {
                 // The mapping below either succeeds, or names the member and the remedy.
             }
