@@ -18,6 +18,7 @@ import io.mpreg.engine.federation.carrier.LocalInterests;
 import io.mpreg.engine.federation.carrier.QueueCarrier;
 import io.mpreg.engine.federation.carrier.SummaryResponder;
 import io.mpreg.engine.federation.carrier.TimelineCarrier;
+import io.mpreg.engine.federation.carrier.TopicArrivals;
 import io.mpreg.engine.federation.carrier.TopicCarrier;
 import io.mpreg.engine.federation.core.FederationHost;
 import io.mpreg.engine.federation.durable.FederationQueues;
@@ -107,8 +108,9 @@ public final class FederationEngine implements FederationPort, AutoCloseable {
         RemoteQueueNames.keep(host, directory);
         explainer = new ExportExplainer(host, directory);
         ForeignCalls rpc = systems.rpc.foreignCalls();
-        TopicCarrier topics =
-                new TopicCarrier(host, directory, relay, queues, systems.topics::client);
+        TopicCarrier topics = new TopicCarrier(host, directory, relay, queues);
+        TopicArrivals arrivals =
+                new TopicArrivals(host, topics, systems.topics::client, systems.topics.burst());
         CallCarrier calls = new CallCarrier(host, directory, relay, rpc);
         QueueCarrier sends = new QueueCarrier(host, directory, queues, held);
         CacheCarrier changes = new CacheCarrier(host, directory, relay, queues, systems.cache);
@@ -117,9 +119,10 @@ public final class FederationEngine implements FederationPort, AutoCloseable {
                 relay,
                 stores,
                 held,
+                arrivals,
                 Map.of(
                         FederationKind.PUBSUB,
-                        topics::arrive,
+                        arrivals::arrive,
                         FederationKind.RPC,
                         calls::arrive,
                         FederationKind.QUEUE,

@@ -2,6 +2,7 @@ package io.mpreg.engine.federation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.mpreg.api.Guarantee;
 import io.mpreg.api.Message;
 import io.mpreg.api.MpregClient;
 import io.mpreg.api.MpregSystem;
@@ -48,6 +49,47 @@ class FederatedTopicsTest extends FederationFixture {
         assertThat(world.link("c", "b").received()).isEqualTo(2);
         assertThat(world.link("a", "b").p50Ms()).isEqualTo(2);
         assertThat(world.node("a").router().statistics().federated()).isPositive();
+    }
+
+    @Test
+    void aRunOfPublicationsKeepsItsOrderAndEachOneItsOwnTopicAndHeaders() {
+        MpregClient a = chain(QUAKES);
+        List<String> got = new ArrayList<>();
+        world.client("c")
+                .topics()
+                .subscribe(
+                        "quakes.*",
+                        Integer.class,
+                        message ->
+                                got.add(
+                                        message.body()
+                                                + " "
+                                                + message.topic()
+                                                + " "
+                                                + message.headers().values().get("depth")));
+        world.advance(100);
+        long frames = world.link("a", "b").framesSent();
+        List<String> sent = new ArrayList<>();
+        List<Ulid> ids = new ArrayList<>();
+        for (int i = 0; i < 200; i++) {
+            String topic = i % 7 == 0 ? "quakes.weak" : "quakes.strong";
+            Publication one = Publication.on(topic).payload(i).header("depth", "d" + i / 3);
+            ids.add(
+                    a.topics()
+                            .publish(i == 199 ? one.guarantee(Guarantee.AT_LEAST_ONCE) : one)
+                            .messageId());
+            sent.add(i + " " + topic + " d" + i / 3);
+        }
+        world.advance(100);
+
+        assertThat(world.link("a", "b").framesSent() - frames).isLessThan(20);
+        assertThat(got).isEqualTo(sent);
+        for (int i : List.of(6, 7, 8)) {
+            assertThat(world.node("c").monitor().client().timelineOfMessage(ids.get(i)))
+                    .filteredOn(event -> event.type().equals("federation.received"))
+                    .extracting(event -> event.details().get("name"))
+                    .containsOnly(i == 7 ? "quakes.weak" : "quakes.strong");
+        }
     }
 
     @Test

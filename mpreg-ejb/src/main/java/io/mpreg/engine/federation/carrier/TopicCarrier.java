@@ -5,8 +5,6 @@ import io.mpreg.api.MpregRequestException;
 import io.mpreg.api.Priority;
 import io.mpreg.api.federation.FederationKind;
 import io.mpreg.api.topic.CopyOptions;
-import io.mpreg.api.topic.Publication;
-import io.mpreg.api.topic.TopicClient;
 import io.mpreg.engine.federation.core.FederationHost;
 import io.mpreg.engine.federation.durable.LinkQueues;
 import io.mpreg.engine.federation.protocol.Envelope;
@@ -18,7 +16,6 @@ import io.mpreg.engine.federation.rule.ClusterDirectory;
 import io.mpreg.engine.federation.rule.Export;
 import io.mpreg.engine.federation.rule.ExportTable;
 import io.mpreg.engine.gate.Caller;
-import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.pubsub.spi.PublicationExport;
 import io.mpreg.engine.route.MessageKind;
 import io.mpreg.engine.route.Target;
@@ -34,12 +31,11 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiConsumer;
-import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * Publications to and from other clusters. This cluster's rules also forward those that arrive, to
- * clusters for which no earlier rule has decided.
+ * Publications to other clusters. This cluster's rules also forward those that arrive, to clusters
+ * for which no earlier rule has decided.
  *
  * <p><b>Threads.</b> Safe for use by any number of threads.
  */
@@ -51,22 +47,16 @@ public final class TopicCarrier implements PublicationExport {
     private final ClusterDirectory directory;
     private final Relay relay;
     private final LinkQueues queues;
-    private final ForeignIdentity<TopicClient> clients;
 
     /** Guarded by the directory. */
     private Set<Registered> registered = Set.of();
 
     public TopicCarrier(
-            FederationHost host,
-            ClusterDirectory directory,
-            Relay relay,
-            LinkQueues queues,
-            Function<ClientContext, TopicClient> topics) {
+            FederationHost host, ClusterDirectory directory, Relay relay, LinkQueues queues) {
         this.host = host;
         this.directory = directory;
         this.relay = relay;
         this.queues = queues;
-        clients = new ForeignIdentity<>(host, topics);
         directory.onChange(this::register);
     }
 
@@ -261,34 +251,12 @@ public final class TopicCarrier implements PublicationExport {
                 export.rule().strategy());
     }
 
-    /**
-     * Publishes a message of another cluster. With a guarantee, the nodes and queues deduplicate it
-     * too.
-     */
-    public CompletionStage<?> arrive(Envelope envelope) {
-        FederationMessage message = envelope.message();
-        Guarantee guarantee =
-                switch (message.guarantee()) {
-                    case FIRE_AND_FORGET, BROADCAST -> message.guarantee();
-                    default -> Guarantee.EXACTLY_ONCE;
-                };
-        CompletableFuture<?> here =
-                clients.of(envelope.source())
-                        .publishAsync(
-                                new Publication(
-                                        message.name(),
-                                        message.payload(),
-                                        ForeignIdentity.inbound(envelope),
-                                        Optional.of(message.id()),
-                                        guarantee,
-                                        message.priority(),
-                                        envelope.life(),
-                                        1))
-                        .toCompletableFuture();
-        List<Export> all = exports(message.name());
+    /** Forwards an arrival by this cluster's rules, unless it was refused here. */
+    CompletionStage<?> onward(Envelope envelope, CompletableFuture<?> here) {
+        List<Export> all = exports(envelope.message().name());
         return all.isEmpty()
                         || here.isCompletedExceptionally()
-                        || message.covered().contains(envelope.source())
+                        || envelope.message().covered().contains(envelope.source())
                 ? here
                 : forwardArrival(envelope, all, here);
     }

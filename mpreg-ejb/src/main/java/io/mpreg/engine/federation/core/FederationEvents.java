@@ -15,11 +15,13 @@ import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The monitor events, control topics and drop counts of federation.
@@ -41,6 +43,9 @@ public final class FederationEvents {
     private final Map<String, Long> warned = new HashMap<>();
     private final LongAdder dropped = new LongAdder();
     private final BooleanSupplier forwardingWatched;
+
+    /** The subject of the latest event. It is immutable, so threads share it without a lock. */
+    private @Nullable Subject latest;
 
     FederationEvents(FederatedNode node, BooleanSupplier forwardingWatched) {
         this.node = node;
@@ -132,9 +137,16 @@ public final class FederationEvents {
             return;
         }
         FederationMessage message = envelope.message();
-        String path = String.join(",", envelope.path());
-        String kind = message.operation().kind().name();
-        String name = message.name();
+        Subject subject = latest;
+        if (subject == null || !subject.isOf(envelope, link)) {
+            subject = Subject.of(envelope, link);
+            latest = subject;
+        }
+        Map<String, String> details = subject.details();
+        if (!reason.isEmpty()) {
+            details = new HashMap<>(details);
+            details.put("reason", reason);
+        }
         node.monitor()
                 .record(
                         new Event(
@@ -143,18 +155,49 @@ public final class FederationEvents {
                                 type,
                                 MpregSystem.FEDERATION,
                                 null,
-                                message.operation() == FederationMessage.Operation.PUBLISH
-                                        ? topic(message.name()).orElse(null)
-                                        : null,
+                                subject.topic(),
                                 0,
                                 reason.isEmpty(),
-                                reason.isEmpty()
-                                        ? Map.of(
-                                                "cluster", link, "path", path, "kind", kind, "name",
-                                                name)
-                                        : Map.of(
-                                                "cluster", link, "path", path, "kind", kind, "name",
-                                                name, "reason", reason)));
+                                Map.copyOf(details)));
+    }
+
+    /** The parts of an event that the messages of one name on one way have in common. */
+    private record Subject(
+            String link,
+            List<String> path,
+            FederationMessage.Operation operation,
+            String name,
+            @Nullable TopicName topic,
+            Map<String, String> details) {
+
+        static Subject of(Envelope envelope, String link) {
+            FederationMessage.Operation operation = envelope.message().operation();
+            String name = envelope.message().name();
+            return new Subject(
+                    link,
+                    envelope.path(),
+                    operation,
+                    name,
+                    operation == FederationMessage.Operation.PUBLISH
+                            ? FederationEvents.topic(name).orElse(null)
+                            : null,
+                    Map.of(
+                            "cluster",
+                            link,
+                            "path",
+                            String.join(",", envelope.path()),
+                            "kind",
+                            operation.kind().name(),
+                            "name",
+                            name));
+        }
+
+        boolean isOf(Envelope envelope, String on) {
+            return operation == envelope.message().operation()
+                    && name.equals(envelope.message().name())
+                    && link.equals(on)
+                    && path.equals(envelope.path());
+        }
     }
 
     private static Optional<TopicName> topic(String name) {

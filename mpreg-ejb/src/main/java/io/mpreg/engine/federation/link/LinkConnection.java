@@ -218,6 +218,8 @@ final class LinkConnection implements LinkListener, Channel.Sent {
             }
         } catch (BinaryException | MpregException e) {
             end(FederationHost.typed(e), true);
+        } finally {
+            table.owner.frameEnded();
         }
         ungranted += frame.length;
         if (ungranted > LinkProtocol.WINDOW / 8 && !ended) {

@@ -52,6 +52,9 @@ public final class LinkTable {
         /** Handles an envelope of a neighbour. An exception ends the connection. */
         void receive(String neighbour, Envelope envelope);
 
+        /** Reports that all envelopes of a frame have been received. */
+        void frameEnded();
+
         /** Handles an envelope that has not left, because its connection has ended. */
         void unsent(String neighbour, Envelope envelope);
 

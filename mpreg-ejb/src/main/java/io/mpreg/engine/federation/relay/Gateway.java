@@ -36,6 +36,7 @@ final class Gateway implements LinkTable.Owner {
     private final ClusterDirectory directory;
     private final InboundCheck check;
     private final Consumer<Envelope> arrivals;
+    private final Runnable frameEnded;
     private final Runnable refreshLater;
 
     /** The paths of link queues, which would lose their order if each message chose anew. */
@@ -43,10 +44,15 @@ final class Gateway implements LinkTable.Owner {
 
     private long pinnedVersion;
 
-    Gateway(FederationHost host, ClusterDirectory directory, Consumer<Envelope> arrivals) {
+    Gateway(
+            FederationHost host,
+            ClusterDirectory directory,
+            Consumer<Envelope> arrivals,
+            Runnable frameEnded) {
         this.host = host;
         this.directory = directory;
         this.arrivals = arrivals;
+        this.frameEnded = frameEnded;
         graph =
                 new ClusterGraph(
                         host.self,
@@ -164,6 +170,11 @@ final class Gateway implements LinkTable.Owner {
         } else {
             forward(envelope, envelope.route().indexOf(host.self) + 1);
         }
+    }
+
+    @Override
+    public void frameEnded() {
+        frameEnded.run();
     }
 
     @Override

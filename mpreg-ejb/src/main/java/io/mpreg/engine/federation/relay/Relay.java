@@ -64,9 +64,11 @@ public final class Relay {
     /** The members that have sent as {@link #REPLICAS}, with the last time. Used by the loop. */
     private final Map<Member, Long> leaders = new LinkedHashMap<>();
 
+    private volatile Runnable frameEnded = () -> {};
+
     public Relay(FederationHost host, ClusterDirectory directory) {
         this.host = host;
-        gateway = new Gateway(host, directory, this::arrived);
+        gateway = new Gateway(host, directory, this::arrived, () -> frameEnded.run());
         election = new GatewayElection(host, directory, gateway);
         on(Envelope.Type.SUMMARY, gateway.survey::summarized);
         directory.onChange(gateway::graphChanged);
@@ -108,6 +110,11 @@ public final class Relay {
     /** Sets the handler of the envelopes of one type that end here. */
     public void on(Envelope.Type type, Consumer<Envelope> handler) {
         handlers.put(type, handler);
+    }
+
+    /** Sets the action that follows the handlers of the envelopes of each frame. */
+    public void afterFrame(Runnable action) {
+        frameEnded = action;
     }
 
     public void start(LinkDialler dialler) {
