@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * block can block. This class therefore flushes only when {@link Headroom} guarantees room, and
  * otherwise waits for a pong. If the ping itself is still buffered, it pads the block. Pongs arrive
  * on the container's threads, so an output that has threads of its own does not wait for one: it
- * goes on there, and may block.
+ * goes on there, may block, and pads nothing before its end.
  *
  * <p><b>Threads.</b> Safe for use by any number of threads. One thread writes at a time, and also
  * writes the others' frames.
@@ -35,6 +35,12 @@ final class StreamOutput implements WriteListener {
     static final int BLOCK = 32 << 10;
 
     private static final int SMALL = 4 << 10;
+
+    /**
+     * The least time between two pings of an output with threads of its own. A pong only spares it
+     * a change of threads, and costs the container two.
+     */
+    private static final long PING_NANOS = 5_000_000;
 
     private static final int MAX_PONG = 2 + FrameHead.MAX_CONTROL;
 
@@ -86,6 +92,7 @@ final class StreamOutput implements WriteListener {
     private @Nullable Piece current;
     private boolean mayBlock;
     private int buffered;
+    private long pinged = System.nanoTime() - PING_NANOS;
     private boolean unflushed;
     private boolean closeSent;
     private boolean finished;
@@ -298,7 +305,7 @@ final class StreamOutput implements WriteListener {
         if (ping != null) {
             return new Piece(Opcode.PONG, ping, NO_CALLBACK);
         }
-        ByteBuffer mark = pingDue.getAndSet(false) ? headroom.mark() : headroom.pingDue();
+        ByteBuffer mark = pingDue.getAndSet(false) ? headroom.mark() : nextPing();
         if (mark != null) {
             return new Piece(Opcode.PING, mark.array(), NO_CALLBACK);
         }
@@ -310,6 +317,16 @@ final class StreamOutput implements WriteListener {
             return null;
         }
         return waiting.poll();
+    }
+
+    private @Nullable ByteBuffer nextPing() {
+        if (blockingThreads == null) {
+            return headroom.pingDue();
+        }
+        long now = System.nanoTime();
+        ByteBuffer mark = now - pinged < PING_NANOS ? null : headroom.pingDue();
+        pinged = mark == null ? pinged : now;
+        return mark;
     }
 
     private void put(byte[] bytes) throws IOException {
@@ -327,7 +344,8 @@ final class StreamOutput implements WriteListener {
             return true;
         }
         if (buffered > 0 && !mayBlock && !headroom.canFlush()) {
-            if (!closeSent && onEnd == null && headroom.expectsPong(buffered)) {
+            boolean goesOn = blockingThreads != null || headroom.expectsPong(buffered);
+            if (!closeSent && onEnd == null && goesOn) {
                 continueBlocking();
                 return true;
             }

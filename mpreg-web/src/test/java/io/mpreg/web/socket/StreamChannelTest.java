@@ -217,6 +217,19 @@ class StreamChannelTest {
     }
 
     @Test
+    void withThreadsOfItsOwnItSendsNoPadding() {
+        open();
+        ArrayDeque<Runnable> own = new ArrayDeque<>();
+        link.blockOn(own::add);
+        byte[] message = new byte[40_000];
+        link.send(message, fake(Channel.Sent.class, (method, arguments) -> null));
+        while (!own.isEmpty()) {
+            own.remove().run();
+        }
+        assertThat(out.read(1 << 20)).hasSizeBetween(message.length, message.length + 32);
+    }
+
+    @Test
     void withThreadsOfItsOwnTheSenderStillNeverBlocks() {
         open();
         ArrayDeque<Runnable> own = new ArrayDeque<>();
