@@ -20,8 +20,11 @@ import java.util.List;
 record SendBatch(String queue, long epoch, long sequence, boolean parked, List<Item> items) {
     static final int MAX_ITEMS = 256;
 
-    /** The size at which a batch ends. */
-    static final int FULL_BYTES = 256 << 10;
+    /**
+     * The size at which a batch ends. Its buffer then need not grow to 512 KiB, from which G1
+     * starts a marking cycle for an array in a small heap.
+     */
+    static final int FULL_BYTES = 224 << 10;
 
     /** A send; {@code repeat} is true if an earlier attempt may have stored it. */
     record Item(QueueSend send, boolean repeat) {
