@@ -19,6 +19,7 @@ import io.mpreg.bench.jcache.SessionsWorkload;
 import io.mpreg.bench.jms.JmsWorkload;
 import io.mpreg.bench.kill.KillWorkload;
 import io.mpreg.bench.locks.LocksWorkload;
+import io.mpreg.bench.monitor.ConnectionsWorkload;
 import io.mpreg.bench.monitor.MonitorCostWorkload;
 import io.mpreg.bench.monitor.ScrapeWorkload;
 import io.mpreg.bench.monitor.SystemsWorkload;
@@ -63,7 +64,7 @@ public final class Workloads {
             List.of(
                     WorkloadSpec.of("beans", BeansWorkload::new)
                             .on("liberty", StartMode.BRIEF)
-                            .beside("hazelcast infinispan broker")
+                            .beside("hazelcast infinispan vertx broker")
                             .takes("rounds seconds warm-up parts senders tail port mpreg.*"),
                     WorkloadSpec.of("pubsub", SocketWorkload::pubsub)
                             .on("liberty", StartMode.ARCHIVED)
@@ -135,11 +136,12 @@ public final class Workloads {
                             .on("liberty", StartMode.BRIEF)
                             .beside("nats rabbitmq")
                             .takes("rounds seconds warmup nodes subscribers messages")
-                            .takes("bytes samples window port mpreg.*"),
+                            .takes("bytes samples window over port mpreg.*"),
                     WorkloadSpec.of("cluster", ClusterWorkload::new)
                             .on("liberty", StartMode.BRIEF)
                             .beside("vertx hazelcast artemis")
-                            .takes("rounds seconds warmup part bytes callers calls window port"),
+                            .takes(
+                                    "rounds seconds warmup part bytes callers calls window over port"),
                     WorkloadSpec.of("cluster-cache", ClusterCacheWorkload::new)
                             .on("liberty", StartMode.BRIEF)
                             .takes("rounds puts operations reads port mpreg.*"),
@@ -175,6 +177,9 @@ public final class Workloads {
                     WorkloadSpec.of("systems", SystemsWorkload::new)
                             .on("liberty", StartMode.BRIEF)
                             .takes("operations port"),
+                    WorkloadSpec.of("connections", ConnectionsWorkload::new)
+                            .on("liberty", StartMode.BRIEF)
+                            .takes("rounds seconds warm-up applications port"),
                     WorkloadSpec.of("scrape", ScrapeWorkload::new)
                             .on("liberty", StartMode.BRIEF)
                             .takes("rounds queues port"),

@@ -39,7 +39,7 @@ final class BeanRounds {
                     Stream.of(Part.values()).filter(part -> parts.contains(part.label())).toList(),
                     options.number("rounds", quick ? 3 : 5, 1000),
                     Math.round(1e3 * options.seconds("seconds", quick ? 0.1 : 1)),
-                    Math.round(1e3 * options.seconds("warm-up", quick ? 0.6 : 15)),
+                    Math.round(1e3 * options.seconds("warm-up", quick ? 0.6 : 24)),
                     Math.round(1e3 * options.seconds("tail", quick ? 0.1 : 1.5)),
                     options.number("senders", 16, MAX_SENDERS));
         }

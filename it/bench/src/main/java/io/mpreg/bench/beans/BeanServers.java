@@ -17,6 +17,7 @@ import io.mpreg.bench.server.RunningNode;
 import io.mpreg.bench.server.ServerSetup;
 import io.mpreg.bench.server.Servers;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -107,26 +108,21 @@ final class BeanServers implements AutoCloseable {
         for (Subject subject : subjects) {
             war.typesOf(root, PACKAGE + "." + subject.label());
             if (subject.isLibrary()) {
-                // CDI would fail on the interceptors in Infinispan's provider of JCache.
-                war.libraries(
-                        new PeerLibrary(root, subject.label())
-                                .files().orElseThrow().stream()
-                                        .filter(
-                                                jar ->
-                                                        !jar.getFileName()
-                                                                .toString()
-                                                                .matches(
-                                                                        ".*(jcache|cdi|cache-api|jakarta).*"))
-                                        .toList());
+                war.libraries(jars(subject));
             }
         }
         if (receiver && subjects.contains(Subject.BROKER)) {
             war.text("ejb-jar.xml", broker.descriptor(PACKAGE + ".broker.OrderListener"));
         }
+        // The peers use sun.misc.Unsafe and the JVM's own management beans.
         String structure = "jboss-deployment-structure.xml";
-        return war.file(
+        String modules = "<module name=\"jdk.unsupported\"/><module name=\"jdk.management\"/>";
+        return war.text(
                         structure,
-                        root.resolve("it/sample/src/main/webapp/WEB-INF").resolve(structure))
+                        Files.readString(
+                                        root.resolve(
+                                                "it/sample/src/main/webapp/WEB-INF/" + structure))
+                                .replace("</dependencies>", modules + "</dependencies>"))
                 .text(
                         "beans.xml",
                         """
@@ -138,6 +134,21 @@ final class BeanServers implements AutoCloseable {
                                                 : "<scan><exclude name=\""
                                                         + PACKAGE
                                                         + ".mpreg.Receivers\"/></scan>"));
+    }
+
+    /*
+     * CDI would fail on the interceptors in Infinispan's provider of JCache. Vert.x brings an older
+     * Hazelcast than the one that is measured.
+     */
+    private List<Path> jars(Subject subject) throws IOException, InterruptedException {
+        String unwanted =
+                subject == Subject.VERTX && subjects.contains(Subject.HAZELCAST)
+                        ? "hazelcast-.*"
+                        : ".*(jcache|cdi|cache-api|jakarta).*";
+        return new PeerLibrary(root, subject.label())
+                .files().orElseThrow().stream()
+                        .filter(jar -> !jar.getFileName().toString().matches(unwanted))
+                        .toList();
     }
 
     /** Returns the processor time of both servers. */

@@ -49,7 +49,8 @@ public final class BeansWorkload implements Workload {
     private List<Subject> subjects(Options options, List<Part> parts, Lines lines)
             throws IOException, InterruptedException {
         List<Subject> subjects = new ArrayList<>(List.of(Subject.MPREG));
-        for (Subject peer : List.of(Subject.HAZELCAST, Subject.INFINISPAN, Subject.BROKER)) {
+        for (Subject peer :
+                List.of(Subject.HAZELCAST, Subject.INFINISPAN, Subject.VERTX, Subject.BROKER)) {
             if (!options.measures(peer.label()) || parts.stream().noneMatch(peer::has)) {
                 continue;
             }

@@ -15,6 +15,7 @@ enum Subject {
     MPREG("MpregTransport", Part.values()),
     HAZELCAST("HazelcastTransport", Part.TOPIC, Part.CALL, Part.CACHED),
     INFINISPAN("InfinispanTransport", Part.CALL, Part.CACHED),
+    VERTX("VertxTransport", Part.CALL),
     /** The messaging engine of Open Liberty, or WildFly's Artemis. */
     BROKER("BrokerTransport", Part.TOPIC, Part.QUEUE);
 
@@ -44,7 +45,7 @@ enum Subject {
 
     /** Returns whether its jars come from Maven. */
     boolean isLibrary() {
-        return this == HAZELCAST || this == INFINISPAN;
+        return this != MPREG && this != BROKER;
     }
 
     /** Returns the ratio that the rate of MPREG shall reach beside this peer. */

@@ -10,6 +10,7 @@ import io.mpreg.bench.server.Application;
 import io.mpreg.bench.server.ClusterSpecs;
 import io.mpreg.bench.server.RunningNode;
 import io.mpreg.bench.server.Servers;
+import io.mpreg.bench.server.Sockets;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -36,6 +37,7 @@ public final class ClusterWorkload implements Workload {
     public void measure(Options options, Lines lines) throws Exception {
         Collection<ClusterPart> chosen = chosen(options.settings().getOrDefault("part", "all"));
         String on = options.settings().getOrDefault("on", "liberty");
+        Sockets sockets = Sockets.of(options);
         lines.progress("starting two nodes on " + on);
         List<RunningNode> nodes =
                 servers.startCluster(
@@ -45,12 +47,13 @@ public final class ClusterWorkload implements Workload {
                                 on,
                                 2,
                                 options.number("port", PORT),
-                                Map.of(),
+                                sockets.settings(),
                                 Set.of(Application.MPREG)));
         try {
-            String first = nodes.get(0).spec().webSocket();
+            sockets.checkLink(nodes.get(0).spec(), "members");
+            String first = sockets.url(nodes.get(0).spec());
             for (ClusterPart part : chosen) {
-                part.measure(first, nodes.get(1).spec().webSocket(), options, lines);
+                part.measure(first, sockets.url(nodes.get(1).spec()), options, lines);
             }
         } finally {
             for (RunningNode node : nodes) {

@@ -15,6 +15,7 @@ import io.mpreg.bench.server.ClusterSpecs;
 import io.mpreg.bench.server.FederationSpecs;
 import io.mpreg.bench.server.NodeSpec;
 import io.mpreg.bench.server.RunningNode;
+import io.mpreg.bench.server.Sockets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -41,6 +42,32 @@ public final class FederationWorkload implements Workload {
 
     @Override
     public void measure(Options options, Lines lines) throws Exception {
+        Sockets sockets = Sockets.of(options);
+        if (sockets == Sockets.WEBSOCKET) {
+            trafficAndHop(options, lines);
+        } else {
+            hop(sockets, options, lines);
+        }
+    }
+
+    /* A link that moves to a TCP port leaves the proxy that would count its traffic. */
+    private void hop(Sockets sockets, Options options, Lines lines) throws Exception {
+        try (LinkedServers servers = new LinkedServers(root)) {
+            List<NodeSpec> specs =
+                    servers.chain(
+                            Map.of("a", 1, "b", 1),
+                            options.choice("on", "liberty", "wildfly", "mixed"),
+                            options);
+            NodeSpec source =
+                    ClusterSpecs.with(specs.get(0), Map.of(FederationSpecs.RULE + "far", "far.#"));
+            servers.start(List.of(source, specs.get(1)));
+            sockets.checkLink(source, "gateways");
+            new TopicsAcrossClusters(root)
+                    .measure(sockets.url(source), sockets.url(specs.get(1)), options, lines);
+        }
+    }
+
+    private void trafficAndHop(Options options, Lines lines) throws Exception {
         try (LinkedServers servers = new LinkedServers(root)) {
             List<NodeSpec> specs =
                     servers.chain(

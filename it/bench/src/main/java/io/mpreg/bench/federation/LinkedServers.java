@@ -9,6 +9,7 @@ import io.mpreg.bench.server.FederationSpecs;
 import io.mpreg.bench.server.NodeSpec;
 import io.mpreg.bench.server.RunningNode;
 import io.mpreg.bench.server.Servers;
+import io.mpreg.bench.server.Sockets;
 import io.mpreg.client.MpregClients;
 import io.mpreg.client.RemoteMpregClient;
 import io.mpreg.client.RemoteOptions;
@@ -41,6 +42,7 @@ final class LinkedServers implements AutoCloseable {
             throws IOException {
         Map<String, String> settings = new HashMap<>(options.settings());
         settings.keySet().removeIf(key -> !key.startsWith("mpreg."));
+        settings.putAll(Sockets.of(options).settings());
         return FederationSpecs.chain(
                 servers,
                 new TreeMap<>(sizes),

@@ -10,7 +10,6 @@ import io.mpreg.api.rpc.Command;
 import io.mpreg.api.rpc.FunctionSpec;
 import io.mpreg.api.rpc.RpcRequest;
 import io.mpreg.api.topic.Publication;
-import io.mpreg.client.RemoteMpregClient;
 import java.util.List;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
@@ -18,15 +17,14 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A chain through the four systems on three nodes. A publication's listener sends to a queue, whose
- * consumer calls a function, which writes to the cache. Only the publisher names the correlation.
+ * A chain through the four systems. A publication's listener sends to a queue, whose consumer calls
+ * a function, which writes to the cache. Only the publisher names the correlation.
  */
-final class SystemChain implements AutoCloseable {
+final class SystemChain {
 
     /** The operations that clients request in one chain: publish, send, call and put. */
     static final int OPERATIONS = 4;
 
-    private static final String NAME = "systems";
     private static final int IN_FLIGHT = 128;
     private static final List<String> STEPS =
             List.of(
@@ -39,40 +37,56 @@ final class SystemChain implements AutoCloseable {
                     "rpc.completed",
                     "queue.acknowledged");
 
-    private final List<RemoteMpregClient> clients;
+    /** The client of each step. */
+    record Roles(
+            MpregClient publisher,
+            MpregClient subscriber,
+            MpregClient sender,
+            MpregClient consumer,
+            MpregClient caller,
+            MpregClient provider,
+            MpregClient writer) {}
+
+    private final String name;
+    private final MpregClient publisher;
     private final Semaphore window = new Semaphore(IN_FLIGHT);
     private final AtomicReference<Throwable> failure = new AtomicReference<>();
 
-    SystemChain(List<RemoteMpregClient> clients) {
-        this.clients = clients;
-        MpregClient first = clients.get(0);
-        MpregClient second = clients.get(1);
-        MpregClient third = clients.get(2);
-        first.rpc()
+    /** Creates the function, the queue and the subscription of a name. */
+    SystemChain(String name, Roles roles) {
+        this.name = name;
+        this.publisher = roles.publisher();
+        roles.provider()
+                .rpc()
                 .register(
-                        FunctionSpec.named(NAME),
+                        FunctionSpec.named(name),
                         call -> {
-                            first.cache(NAME)
+                            roles.writer()
+                                    .cache(name)
                                     .put("key" + call.correlationId().hashCode() % 1000, 1);
                             return 1;
                         });
-        third.queues().create(QueueSpec.named(NAME));
-        third.queues()
+        roles.consumer().queues().create(QueueSpec.named(name));
+        roles.consumer()
+                .queues()
                 .consume(
-                        ConsumerSpec.of(NAME).prefetch(IN_FLIGHT),
+                        ConsumerSpec.of(name).prefetch(IN_FLIGHT),
                         Integer.class,
                         delivery ->
-                                third.rpc()
-                                        .executeAsync(RpcRequest.of(Command.of("call", NAME)))
+                                roles.caller()
+                                        .rpc()
+                                        .executeAsync(RpcRequest.of(Command.of("call", name)))
                                         .thenCompose(result -> delivery.ack())
                                         .whenComplete((acknowledged, failed) -> ended(failed)));
-        second.topics()
+        roles.subscriber()
+                .topics()
                 .subscribe(
-                        NAME + ".*",
+                        name + ".*",
                         Integer.class,
                         message ->
-                                second.queues()
-                                        .sendAsync(NAME, QueueMessage.of(1))
+                                roles.sender()
+                                        .queues()
+                                        .sendAsync(name, QueueMessage.of(1))
                                         .whenComplete(this::endIfFailed));
     }
 
@@ -93,10 +107,10 @@ final class SystemChain implements AutoCloseable {
     void run(int from, int to) throws InterruptedException {
         for (int i = from; i < to; i++) {
             acquire(1);
-            clients.get(0)
+            publisher
                     .topics()
                     .publishAsync(
-                            Publication.on(NAME + ".placed").payload(i).correlationId(NAME + i))
+                            Publication.on(name + ".placed").payload(i).correlationId(name + i))
                     .whenComplete(this::endIfFailed);
         }
         acquire(IN_FLIGHT);
@@ -111,21 +125,11 @@ final class SystemChain implements AutoCloseable {
     }
 
     /** Returns whether the timeline of a chain has each step once and in order. */
-    boolean isComplete(int chain) {
-        return monitor(chain).timelineOfCorrelation(NAME + chain).stream()
+    boolean isComplete(int chain, MonitorClient monitor) {
+        return monitor.timelineOfCorrelation(name + chain).stream()
                 .map(MonitorEvent::type)
                 .filter(STEPS::contains)
                 .toList()
                 .equals(STEPS);
-    }
-
-    /** Returns the monitor of each node in turn. */
-    MonitorClient monitor(int turn) {
-        return clients.get(turn % clients.size()).monitor();
-    }
-
-    @Override
-    public void close() {
-        clients.forEach(RemoteMpregClient::close);
     }
 }

@@ -1,6 +1,8 @@
 package io.mpreg.bench.monitor;
 
+import io.mpreg.api.MpregClient;
 import io.mpreg.api.monitor.EventQuery;
+import io.mpreg.api.monitor.MonitorClient;
 import io.mpreg.bench.Options;
 import io.mpreg.bench.Workload;
 import io.mpreg.bench.report.Lines;
@@ -10,8 +12,10 @@ import io.mpreg.bench.server.ClusterSpecs;
 import io.mpreg.bench.server.RunningNode;
 import io.mpreg.bench.server.Servers;
 import io.mpreg.client.MpregClients;
+import io.mpreg.client.RemoteMpregClient;
 import io.mpreg.client.RemoteOptions;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -29,6 +33,7 @@ public final class SystemsWorkload implements Workload {
     private static final int SEARCHES = 30;
 
     private final Servers servers;
+    private final List<RemoteMpregClient> clients = new ArrayList<>();
 
     public SystemsWorkload(Path root) {
         servers = new Servers(root);
@@ -49,31 +54,36 @@ public final class SystemsWorkload implements Workload {
                                 options.number("port", PORT),
                                 Map.of(),
                                 Set.of(Application.MPREG)));
-        try (SystemChain chain =
-                new SystemChain(
-                        nodes.stream()
-                                .map(
-                                        node ->
-                                                MpregClients.connect(
-                                                        RemoteOptions.to(node.spec().webSocket())))
-                                .toList())) {
+        try {
+            nodes.forEach(
+                    node ->
+                            clients.add(
+                                    MpregClients.connect(
+                                            RemoteOptions.to(node.spec().webSocket()))));
+            MpregClient first = clients.get(0);
+            MpregClient second = clients.get(1);
+            MpregClient third = clients.get(2);
+            SystemChain chain =
+                    new SystemChain(
+                            "systems",
+                            new SystemChain.Roles(
+                                    first, second, second, third, third, first, first));
             Map<String, Object> settings = Map.of("on", on, "nodes", 3, "operations", operations);
             load(chain, Math.max(1, operations / SystemChain.OPERATIONS), lines, settings);
             // No event matches, so the pattern is tried on all of them.
             EventQuery none = EventQuery.all().topic("#.absent");
-            lines.result(
-                    "search_ms", search(chain, none.node(nodes.get(2).spec().node())), settings);
-            lines.result("search_all_nodes_ms", search(chain, none), settings);
-            lines.result("search_page_ms", search(chain, EventQuery.all()), settings);
+            lines.result("search_ms", search(none.node(nodes.get(2).spec().node())), settings);
+            lines.result("search_all_nodes_ms", search(none), settings);
+            lines.result("search_page_ms", search(EventQuery.all()), settings);
         } finally {
+            clients.forEach(RemoteMpregClient::close);
             for (RunningNode node : nodes) {
                 servers.stop(node);
             }
         }
     }
 
-    private static void load(
-            SystemChain chain, int chains, Lines lines, Map<String, Object> settings)
+    private void load(SystemChain chain, int chains, Lines lines, Map<String, Object> settings)
             throws InterruptedException {
         Random random = new Random(1);
         Series rate = new Series();
@@ -86,7 +96,8 @@ public final class SystemsWorkload implements Workload {
             rate.add(1e9 * (to - from) * SystemChain.OPERATIONS / (System.nanoTime() - begun));
             for (int i = 0; i < SAMPLES_PER_STEP; i++) {
                 sampled++;
-                complete += chain.isComplete(random.nextInt(from, to)) ? 1 : 0;
+                int number = random.nextInt(from, to);
+                complete += chain.isComplete(number, monitor(number)) ? 1 : 0;
             }
             lines.progress(
                     "%,d of %,d chains; %d of %d timelines are complete"
@@ -97,14 +108,19 @@ public final class SystemsWorkload implements Workload {
         lines.result("timelines_complete_percent", Series.of(100.0 * complete / sampled), settings);
     }
 
-    private static Series search(SystemChain chain, EventQuery query) {
+    /** Returns the monitor of each node in turn. */
+    private MonitorClient monitor(int turn) {
+        return clients.get(turn % clients.size()).monitor();
+    }
+
+    private Series search(EventQuery query) {
         Series millis = new Series();
         for (int i = 0; i < 2 * SEARCHES; i++) {
             if (i == SEARCHES) {
                 millis.clear();
             }
             long begun = System.nanoTime();
-            chain.monitor(i).search(query);
+            monitor(i).search(query);
             millis.add((System.nanoTime() - begun) / 1e6);
         }
         return millis;

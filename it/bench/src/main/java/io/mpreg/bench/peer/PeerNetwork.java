@@ -9,13 +9,14 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * The loopback ports of Hazelcast and Infinispan in the servers of one cluster. System properties
- * pass them to the files in {@code it/bench/peers/embedded}.
+ * The loopback ports of Hazelcast, Infinispan and Vert.x in the servers of one cluster. System
+ * properties pass them to the files in {@code it/bench/peers/embedded}.
  */
 public final class PeerNetwork {
 
     private static final int HAZELCAST_OFFSET = 100;
     private static final int INFINISPAN_OFFSET = 200;
+    private static final int VERTX_OFFSET = 500;
 
     /** The access that Hazelcast asks for to reach its full speed. */
     private static final List<String> ACCESS =
@@ -30,12 +31,14 @@ public final class PeerNetwork {
     private final List<NodeSpec> nodes;
     private final List<Integer> hazelcast;
     private final List<Integer> infinispan;
+    private final List<Integer> vertx;
 
     public PeerNetwork(Path root, List<NodeSpec> nodes) throws IOException {
         this.root = root;
         this.nodes = nodes;
         this.hazelcast = freePorts(nodes, HAZELCAST_OFFSET);
         this.infinispan = freePorts(nodes, INFINISPAN_OFFSET);
+        this.vertx = freePorts(nodes, VERTX_OFFSET);
     }
 
     private static List<Integer> freePorts(List<NodeSpec> nodes, int offset) throws IOException {
@@ -64,6 +67,8 @@ public final class PeerNetwork {
         options.add("-Dbench.hazelcast.members=" + members("127.0.0.1:%s", hazelcast));
         options.add("-Dbench.infinispan.port=" + infinispan.get(index));
         options.add("-Dbench.infinispan.members=" + members("127.0.0.1[%s]", infinispan));
+        options.add("-Dbench.vertx.port=" + vertx.get(index));
+        options.add("-Dbench.vertx.members=" + members("127.0.0.1:%s", vertx));
         return options;
     }
 

@@ -6,7 +6,10 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 
-/** A {@code redis-server} from the PATH, without persistence, on a loopback port. */
+/**
+ * A {@code valkey-server} or else {@code redis-server} from the PATH, without persistence, on a
+ * loopback port.
+ */
 public final class RedisServer implements AutoCloseable {
 
     private static final int PORT = 16_379;
@@ -21,7 +24,7 @@ public final class RedisServer implements AutoCloseable {
 
     /** The binary, if it is installed. */
     public static Optional<Path> binary() {
-        return PeerProcess.onPath("redis-server");
+        return PeerProcess.onPath("valkey-server").or(() -> PeerProcess.onPath("redis-server"));
     }
 
     /** Starts one and waits until it takes connections. */

@@ -4,6 +4,7 @@ import io.mpreg.bench.Options;
 import io.mpreg.bench.report.Lines;
 import io.mpreg.bench.report.Series;
 import io.mpreg.bench.server.Servers;
+import io.mpreg.bench.server.Sockets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,9 +28,7 @@ public final class TopicsAcrossClusters {
         this.root = root;
     }
 
-    /**
-     * Measures by turns with the nodes at two WebSocket URLs, between which {@code far.#} crosses.
-     */
+    /** Measures by turns with the nodes at two URLs, between which {@code far.#} crosses. */
     public void measure(String first, String second, Options options, Lines lines)
             throws Exception {
         int bytes = options.number("bytes", 128);
@@ -48,7 +47,13 @@ public final class TopicsAcrossClusters {
             rounds(hops, options, lines);
             Hop own = hops.get(0);
             Map<String, Object> settings =
-                    Map.of("on", options.settings().getOrDefault("on", "liberty"), "bytes", bytes);
+                    Map.of(
+                            "on",
+                            options.settings().getOrDefault("on", "liberty"),
+                            "over",
+                            Sockets.of(options).label(),
+                            "bytes",
+                            bytes);
             lines.result(RATE, own.far().rates(), settings);
             lines.result(ADDED, own.added(), settings);
             for (Hop peer : hops.subList(1, hops.size())) {

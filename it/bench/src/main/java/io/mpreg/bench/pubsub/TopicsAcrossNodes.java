@@ -2,6 +2,7 @@ package io.mpreg.bench.pubsub;
 
 import io.mpreg.bench.Options;
 import io.mpreg.bench.report.Lines;
+import io.mpreg.bench.server.Sockets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -22,7 +23,7 @@ public final class TopicsAcrossNodes {
         this.root = root;
     }
 
-    /** Measures by turns with the nodes at two WebSocket URLs. */
+    /** Measures by turns with the nodes at two URLs. */
     public void measure(String first, String second, Options options, Lines lines)
             throws Exception {
         int bytes = options.number("bytes", 128);
@@ -41,6 +42,8 @@ public final class TopicsAcrossNodes {
                     Map.of(
                             "on",
                             options.settings().getOrDefault("on", "liberty"),
+                            "over",
+                            Sockets.of(options).label(),
                             "bytes",
                             bytes,
                             "window",
@@ -83,7 +86,7 @@ public final class TopicsAcrossNodes {
                     other.name(),
                     far.rates(),
                     other.rates(),
-                    other.name().equals(SAME_NODE) ? SAME_NODE_TARGET : 1.0);
+                    other.name().equals(SAME_NODE) ? SAME_NODE_TARGET : 1.2);
         }
     }
 }

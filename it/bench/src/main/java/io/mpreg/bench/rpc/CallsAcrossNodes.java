@@ -2,6 +2,7 @@ package io.mpreg.bench.rpc;
 
 import io.mpreg.bench.Options;
 import io.mpreg.bench.report.Lines;
+import io.mpreg.bench.server.Sockets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -10,8 +11,8 @@ import java.util.TreeMap;
 /**
  * Calls to a provider on another node, beside calls on one node and calls in other clusters.
  *
- * <p>Caller and provider are WebSocket clients, so a call to another node crosses three connections
- * each way. The peers run between two members, which is one.
+ * <p>Caller and provider are clients, so a call to another node crosses three connections each way.
+ * The peers run between two members, which is one.
  */
 public final class CallsAcrossNodes {
     private static final String SAME_NODE = "same-node";
@@ -23,7 +24,7 @@ public final class CallsAcrossNodes {
         this.root = root;
     }
 
-    /** Measures by turns with the nodes at two WebSocket URLs. */
+    /** Measures by turns with the nodes at two URLs. */
     public void measure(String first, String second, Options options, Lines lines)
             throws Exception {
         int bytes = options.number("bytes", 128);
@@ -58,6 +59,8 @@ public final class CallsAcrossNodes {
                     Map.of(
                             "on",
                             options.settings().getOrDefault("on", "liberty"),
+                            "over",
+                            Sockets.of(options).label(),
                             "bytes",
                             bytes,
                             "callers",

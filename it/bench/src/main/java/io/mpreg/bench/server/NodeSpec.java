@@ -33,6 +33,7 @@ public record NodeSpec(
         Set<Application> applications) {
 
     public static final String TCP = "mpreg.transport.tcp";
+    static final String TCP_TLS = TCP + "-tls";
 
     /** An address of the TCP transport: host and port. */
     private static final Pattern TCP_ADDRESS =
@@ -75,7 +76,7 @@ public record NodeSpec(
                         .strip()
                         .replaceFirst("^(|\\*|0\\.0\\.0\\.0)$", "127.0.0.1");
         return Optional.of(
-                (settings.containsKey(TCP + "-tls") ? "tls://" : "tcp://")
+                (settings.containsKey(TCP_TLS) ? "tls://" : "tcp://")
                         + host
                         + ":"
                         + parts.group(2));

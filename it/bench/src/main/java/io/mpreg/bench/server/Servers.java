@@ -131,6 +131,9 @@ public final class Servers {
         Files.createDirectories(spec.data());
         Launcher.of(spec.product(), tree).install(spec, setup);
         deploy(spec, build());
+        if (LoopbackTls.isUsedBy(spec)) {
+            configure(spec, new LoopbackTls(tree).configuration(spec));
+        }
         if (setup.jms().isPresent()) {
             installJms(spec, setup.jms().get());
         }
@@ -255,7 +258,11 @@ public final class Servers {
         try {
             for (NodeSpec spec : specs) {
                 List<String> options =
-                        QuickStart.complete(tree, spec.product(), jvmOptions.apply(spec));
+                        new ArrayList<>(
+                                QuickStart.complete(tree, spec.product(), jvmOptions.apply(spec)));
+                if (LoopbackTls.isUsedBy(spec)) {
+                    options.addAll(new LoopbackTls(tree).jvmOptions());
+                }
                 logs.add(StartLog.fromNow(spec, awaitedArchives(spec)));
                 Process process = Launcher.of(spec.product(), tree).launch(spec, options);
                 processes.add(process);
