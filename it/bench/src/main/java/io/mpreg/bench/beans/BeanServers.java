@@ -2,7 +2,7 @@ package io.mpreg.bench.beans;
 
 import io.mpreg.bench.Options;
 import io.mpreg.bench.WebArchive;
-import io.mpreg.bench.beans.app.Arrivals;
+import io.mpreg.bench.beans.app.ArrivedOrders;
 import io.mpreg.bench.beans.app.Part;
 import io.mpreg.bench.peer.PeerLibrary;
 import io.mpreg.bench.peer.PeerNetwork;
@@ -86,7 +86,7 @@ final class BeanServers implements AutoCloseable {
         List<String> common =
                 List.of(
                         "-Xms512m",
-                        "-D" + Arrivals.FILE + "=" + folder.resolve("arrivals"),
+                        "-D" + ArrivedOrders.FILE + "=" + folder.resolve("arrivals"),
                         "-Dbench.broker.factory=" + broker.factory(),
                         "-Dbench.infinispan.config="
                                 + PeerNetwork.configuration(root, "infinispan"));

@@ -1,6 +1,7 @@
 package io.mpreg.bench.cluster;
 
 import io.mpreg.bench.Options;
+import io.mpreg.bench.Sockets;
 import io.mpreg.bench.UsageException;
 import io.mpreg.bench.Workload;
 import io.mpreg.bench.pubsub.TopicsAcrossNodes;
@@ -10,7 +11,6 @@ import io.mpreg.bench.server.Application;
 import io.mpreg.bench.server.ClusterSpecs;
 import io.mpreg.bench.server.RunningNode;
 import io.mpreg.bench.server.Servers;
-import io.mpreg.bench.server.Sockets;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.LinkedHashMap;

@@ -1,10 +1,10 @@
 package io.mpreg.bench.pubsub;
 
 import io.mpreg.bench.Options;
+import io.mpreg.bench.Sockets;
 import io.mpreg.bench.report.Lines;
 import io.mpreg.bench.report.Series;
 import io.mpreg.bench.server.Servers;
-import io.mpreg.bench.server.Sockets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,8 +1,8 @@
 package io.mpreg.bench.pubsub;
 
 import io.mpreg.bench.Options;
+import io.mpreg.bench.Sockets;
 import io.mpreg.bench.report.Lines;
-import io.mpreg.bench.server.Sockets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;

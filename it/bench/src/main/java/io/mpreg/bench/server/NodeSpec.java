@@ -1,5 +1,6 @@
 package io.mpreg.bench.server;
 
+import io.mpreg.bench.server.tls.LoopbackTls;
 import io.mpreg.wire.tcp.TcpRedirect;
 import java.nio.file.Path;
 import java.util.Map;
@@ -33,7 +34,7 @@ public record NodeSpec(
         Set<Application> applications) {
 
     public static final String TCP = "mpreg.transport.tcp";
-    static final String TCP_TLS = TCP + "-tls";
+    public static final String TCP_TLS = TCP + "-tls";
 
     /** An address of the TCP transport: host and port. */
     private static final Pattern TCP_ADDRESS =
@@ -96,6 +97,10 @@ public record NodeSpec(
                             + (Integer.parseInt(parts.group(2)) + offset));
         }
         return own;
+    }
+
+    boolean hasLoopbackTls() {
+        return LoopbackTls.NAME.equals(settings.get(TCP_TLS));
     }
 
     /** Whether an application is deployed on it. */

@@ -4,6 +4,7 @@ import io.mpreg.bench.server.Readiness.StartLog;
 import io.mpreg.bench.server.deploy.ConnectorJar;
 import io.mpreg.bench.server.deploy.Deployment;
 import io.mpreg.bench.server.deploy.Tool;
+import io.mpreg.bench.server.tls.LoopbackTls;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -131,8 +132,11 @@ public final class Servers {
         Files.createDirectories(spec.data());
         Launcher.of(spec.product(), tree).install(spec, setup);
         deploy(spec, build());
-        if (LoopbackTls.isUsedBy(spec)) {
-            configure(spec, new LoopbackTls(tree).configuration(spec));
+        if (spec.hasLoopbackTls()) {
+            configure(
+                    spec,
+                    new LoopbackTls(tree.servers())
+                            .configuration(spec.product() == Product.LIBERTY, spec.folder()));
         }
         if (setup.jms().isPresent()) {
             installJms(spec, setup.jms().get());
@@ -260,8 +264,8 @@ public final class Servers {
                 List<String> options =
                         new ArrayList<>(
                                 QuickStart.complete(tree, spec.product(), jvmOptions.apply(spec)));
-                if (LoopbackTls.isUsedBy(spec)) {
-                    options.addAll(new LoopbackTls(tree).jvmOptions());
+                if (spec.hasLoopbackTls()) {
+                    options.addAll(new LoopbackTls(tree.servers()).jvmOptions());
                 }
                 logs.add(StartLog.fromNow(spec, awaitedArchives(spec)));
                 Process process = Launcher.of(spec.product(), tree).launch(spec, options);

@@ -46,7 +46,7 @@ public class BeansServlet extends HttpServlet {
                 yield new double[] {1};
             }
             case "/ready" -> new double[] {transport.isReady() ? 1 : 0};
-            case "/latencies" -> Arrivals.LATENCIES.take();
+            case "/latencies" -> ArrivedOrders.LATENCIES.take();
             case "/turn" ->
                     new Turn(
                                     transport,

@@ -6,7 +6,7 @@ import java.math.BigDecimal;
 /** The result of a call. */
 public record Receipt(long number, int items, BigDecimal total) implements Serializable {
 
-    public static Receipt of(Order order) {
+    public static Receipt of(ShopOrder order) {
         return new Receipt(order.number(), order.items().size(), order.total());
     }
 }

@@ -12,5 +12,5 @@ public interface Transport {
     /**
      * Sends an order by a part that the product has, and returns the number that it has got back.
      */
-    long send(Part part, Order order) throws Exception;
+    long send(Part part, ShopOrder order) throws Exception;
 }

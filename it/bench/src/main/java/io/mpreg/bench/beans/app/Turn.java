@@ -50,8 +50,8 @@ final class Turn {
     private final ReentrantLock timer = new ReentrantLock();
     private final ReentrantLock poller = new ReentrantLock();
 
-    private final long countBefore = Arrivals.count();
-    private final long sumBefore = Arrivals.sum();
+    private final long countBefore = ArrivedOrders.count();
+    private final long sumBefore = ArrivedOrders.sum();
     private final long start = System.nanoTime();
     private final long end;
 
@@ -78,7 +78,7 @@ final class Turn {
         }
         if (part.isOneWay()) {
             awaitArrivals(sent);
-            if (arrived() != sent || Arrivals.sum() - sumBefore != sent * (sent - 1) / 2) {
+            if (arrived() != sent || ArrivedOrders.sum() - sumBefore != sent * (sent - 1) / 2) {
                 throw new IllegalStateException("of " + sent + " orders, some have arrived twice");
             }
         }
@@ -87,11 +87,11 @@ final class Turn {
 
     /* A hit can take less time than a ticket or a look at the clock. */
     private long read() throws Exception {
-        List<Order> keys =
-                IntStream.range(0, CACHED_KEYS).mapToObj(key -> Order.of(key, 0)).toList();
+        List<ShopOrder> keys =
+                IntStream.range(0, CACHED_KEYS).mapToObj(key -> ShopOrder.of(key, 0)).toList();
         long reads = 0;
         do {
-            for (Order key : keys) {
+            for (ShopOrder key : keys) {
                 check(key, transport.send(part, key));
             }
             reads += CACHED_KEYS;
@@ -101,13 +101,13 @@ final class Turn {
 
     private long send() throws Exception {
         long sent = 0;
-        for (Order order = next(); order != null; order = next()) {
+        for (ShopOrder order = next(); order != null; order = next()) {
             if (part.isOneWay()) {
                 awaitArrivals(order.number() - WINDOW);
             }
             check(order, transport.send(part, order));
             if (!part.isOneWay()) {
-                Arrivals.time(order);
+                ArrivedOrders.time(order);
             }
             sent++;
         }
@@ -115,13 +115,13 @@ final class Turn {
     }
 
     /** Returns the next order once it is due; null at the end of the turn. */
-    private @Nullable Order next() {
+    private @Nullable ShopOrder next() {
         if (pace != Pace.FIXED) {
             long now = System.nanoTime();
             boolean over = now - end > 0 || (pace == Pace.TIMED && isFull());
             return over && tickets.get() > 0
                     ? null
-                    : Order.of(tickets.getAndIncrement(), pace == Pace.TIMED ? now : 0);
+                    : ShopOrder.of(tickets.getAndIncrement(), pace == Pace.TIMED ? now : 0);
         }
         timer.lock();
         try {
@@ -132,7 +132,7 @@ final class Turn {
             for (long left = due - System.nanoTime(); left > 0; left = due - System.nanoTime()) {
                 LockSupport.parkNanos(left);
             }
-            return Order.of(tickets.getAndIncrement(), due);
+            return ShopOrder.of(tickets.getAndIncrement(), due);
         } finally {
             timer.unlock();
         }
@@ -143,7 +143,7 @@ final class Turn {
     }
 
     private long arrived() {
-        return Arrivals.count() - countBefore;
+        return ArrivedOrders.count() - countBefore;
     }
 
     private void awaitArrivals(long count) throws TimeoutException {
@@ -165,7 +165,7 @@ final class Turn {
         }
     }
 
-    private static void check(Order order, long answer) {
+    private static void check(ShopOrder order, long answer) {
         if (answer != order.number()) {
             throw new IllegalStateException(
                     "order " + order.number() + " got the answer for " + answer);

@@ -1,7 +1,7 @@
 package io.mpreg.bench.beans.app.broker;
 
-import io.mpreg.bench.beans.app.Order;
 import io.mpreg.bench.beans.app.Part;
+import io.mpreg.bench.beans.app.ShopOrder;
 import io.mpreg.bench.beans.app.Transport;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.jms.ConnectionFactory;
@@ -38,7 +38,7 @@ public class BrokerTransport implements Transport {
     }
 
     @Override
-    public long send(Part part, Order order) {
+    public long send(Part part, ShopOrder order) {
         boolean queue = part == Part.QUEUE;
         // A context from the pool for each send, as in a request of an application.
         try (JMSContext jms = factory.createContext()) {

@@ -1,7 +1,7 @@
 package io.mpreg.bench.beans.app.broker;
 
-import io.mpreg.bench.beans.app.Arrivals;
-import io.mpreg.bench.beans.app.Order;
+import io.mpreg.bench.beans.app.ArrivedOrders;
+import io.mpreg.bench.beans.app.ShopOrder;
 import jakarta.ejb.EJBException;
 import jakarta.jms.JMSException;
 import jakarta.jms.Message;
@@ -15,7 +15,8 @@ public class OrderListener implements MessageListener {
     @Override
     public void onMessage(Message message) {
         try {
-            Arrivals.add(BrokerTransport.JSON.fromJson(message.getBody(String.class), Order.class));
+            ArrivedOrders.add(
+                    BrokerTransport.JSON.fromJson(message.getBody(String.class), ShopOrder.class));
         } catch (JMSException e) {
             throw new EJBException(e);
         }

@@ -8,11 +8,11 @@ import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.core.IExecutorService;
 import com.hazelcast.map.IMap;
 import com.hazelcast.topic.ITopic;
-import io.mpreg.bench.beans.app.Arrivals;
+import io.mpreg.bench.beans.app.ArrivedOrders;
 import io.mpreg.bench.beans.app.Item;
-import io.mpreg.bench.beans.app.Order;
 import io.mpreg.bench.beans.app.Part;
 import io.mpreg.bench.beans.app.Receipt;
+import io.mpreg.bench.beans.app.ShopOrder;
 import io.mpreg.bench.beans.app.Transport;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.util.List;
@@ -30,12 +30,12 @@ public class HazelcastTransport implements Transport {
     private HazelcastInstance member;
     private boolean receiver;
     private Member other;
-    private ITopic<Order> topic;
+    private ITopic<ShopOrder> topic;
     private IExecutorService executor;
-    private IMap<Long, Order> map;
+    private IMap<Long, ShopOrder> map;
 
     /** The task of a call. */
-    public record Pricing(Order order) implements Callable<Receipt> {
+    public record Pricing(ShopOrder order) implements Callable<Receipt> {
         @Override
         public Receipt call() {
             return Receipt.of(order);
@@ -44,8 +44,8 @@ public class HazelcastTransport implements Transport {
 
     @Override
     public void start(boolean receives) {
-        Config config = Config.load().setClassLoader(Order.class.getClassLoader());
-        List.of(Order.class, Item.class, Receipt.class, Pricing.class)
+        Config config = Config.load().setClassLoader(ShopOrder.class.getClassLoader());
+        List.of(ShopOrder.class, Item.class, Receipt.class, Pricing.class)
                 .forEach(config.getSerializationConfig().getCompactSerializationConfig()::addClass);
         // Like MPREG, it keeps the bytes on each node, and gives each caller an object of its own.
         config.getMapConfig(NAME)
@@ -68,7 +68,7 @@ public class HazelcastTransport implements Transport {
         map = member.getMap(NAME);
         topic = member.getTopic(topicOfTheSender());
         if (receiver) {
-            topic.addMessageListener(message -> Arrivals.add(message.getMessageObject()));
+            topic.addMessageListener(message -> ArrivedOrders.add(message.getMessageObject()));
         }
         return true;
     }
@@ -87,7 +87,7 @@ public class HazelcastTransport implements Transport {
     }
 
     @Override
-    public long send(Part part, Order order) throws Exception {
+    public long send(Part part, ShopOrder order) throws Exception {
         return switch (part) {
             case TOPIC -> {
                 topic.publish(order);
@@ -99,8 +99,8 @@ public class HazelcastTransport implements Transport {
         };
     }
 
-    private Order cached(Order order) {
-        Order found = map.get(order.number());
+    private ShopOrder cached(ShopOrder order) {
+        ShopOrder found = map.get(order.number());
         if (found == null) {
             map.set(order.number(), order);
         }

@@ -1,8 +1,8 @@
 package io.mpreg.bench.beans.app.infinispan;
 
-import io.mpreg.bench.beans.app.Order;
 import io.mpreg.bench.beans.app.Part;
 import io.mpreg.bench.beans.app.Receipt;
+import io.mpreg.bench.beans.app.ShopOrder;
 import io.mpreg.bench.beans.app.Transport;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.io.IOException;
@@ -24,9 +24,9 @@ public class InfinispanTransport implements Transport {
 
     private EmbeddedCacheManager manager;
     private ClusterExecutor other;
-    private Cache<Long, Order> cache;
+    private Cache<Long, ShopOrder> cache;
 
-    private record Pricing(Order order)
+    private record Pricing(ShopOrder order)
             implements Function<EmbeddedCacheManager, Receipt>, Serializable {
         @Override
         public Receipt apply(EmbeddedCacheManager node) {
@@ -53,7 +53,7 @@ public class InfinispanTransport implements Transport {
     }
 
     @Override
-    public long send(Part part, Order order) throws Exception {
+    public long send(Part part, ShopOrder order) throws Exception {
         return switch (part) {
             case CALL -> call(order).number();
             case CACHED -> cached(order).number();
@@ -61,7 +61,7 @@ public class InfinispanTransport implements Transport {
         };
     }
 
-    private Receipt call(Order order) throws Exception {
+    private Receipt call(ShopOrder order) throws Exception {
         CompletableFuture<Receipt> result = new CompletableFuture<>();
         other.submitConsumer(
                 new Pricing(order),
@@ -75,8 +75,8 @@ public class InfinispanTransport implements Transport {
         return result.get(30, TimeUnit.SECONDS);
     }
 
-    private Order cached(Order order) {
-        Order found = cache.get(order.number());
+    private ShopOrder cached(ShopOrder order) {
+        ShopOrder found = cache.get(order.number());
         if (found == null) {
             cache.put(order.number(), order);
         }

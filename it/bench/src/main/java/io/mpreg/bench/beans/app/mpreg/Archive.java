@@ -1,7 +1,7 @@
 package io.mpreg.bench.beans.app.mpreg;
 
 import io.mpreg.api.cache.MpregCached;
-import io.mpreg.bench.beans.app.Order;
+import io.mpreg.bench.beans.app.ShopOrder;
 import jakarta.enterprise.context.ApplicationScoped;
 
 /** A cached method. */
@@ -9,7 +9,7 @@ import jakarta.enterprise.context.ApplicationScoped;
 public class Archive {
 
     @MpregCached(region = "orders")
-    public Order order(long number) {
-        return Order.of(number, 0);
+    public ShopOrder order(long number) {
+        return ShopOrder.of(number, 0);
     }
 }

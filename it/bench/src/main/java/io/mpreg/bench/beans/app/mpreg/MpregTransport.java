@@ -3,9 +3,9 @@ package io.mpreg.bench.beans.app.mpreg;
 import static java.util.Objects.requireNonNull;
 
 import io.mpreg.api.MpregClient;
-import io.mpreg.bench.beans.app.Order;
 import io.mpreg.bench.beans.app.Part;
 import io.mpreg.bench.beans.app.Receipt;
+import io.mpreg.bench.beans.app.ShopOrder;
 import io.mpreg.bench.beans.app.Transport;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -29,7 +29,7 @@ public class MpregTransport implements Transport {
     }
 
     @Override
-    public long send(Part part, Order order) {
+    public long send(Part part, ShopOrder order) {
         return switch (part) {
             case TOPIC -> {
                 mpreg.topics().publish(TOPIC, order);

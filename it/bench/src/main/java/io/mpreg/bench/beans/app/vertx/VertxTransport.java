@@ -1,9 +1,9 @@
 package io.mpreg.bench.beans.app.vertx;
 
 import com.hazelcast.config.Config;
-import io.mpreg.bench.beans.app.Order;
 import io.mpreg.bench.beans.app.Part;
 import io.mpreg.bench.beans.app.Receipt;
+import io.mpreg.bench.beans.app.ShopOrder;
 import io.mpreg.bench.beans.app.Transport;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -55,20 +55,20 @@ public class VertxTransport implements Transport {
     }
 
     private void answer(Message<String> call) {
-        call.reply(jsonb.toJson(Receipt.of(jsonb.fromJson(call.body(), Order.class))));
+        call.reply(jsonb.toJson(Receipt.of(jsonb.fromJson(call.body(), ShopOrder.class))));
     }
 
     @Override
     public boolean isReady() throws Exception {
         try {
-            return send(Part.CALL, Order.of(1, 0)) == 1;
+            return send(Part.CALL, ShopOrder.of(1, 0)) == 1;
         } catch (ExecutionException noReceiver) {
             return false;
         }
     }
 
     @Override
-    public long send(Part part, Order order) throws Exception {
+    public long send(Part part, ShopOrder order) throws Exception {
         Message<String> answer = await(vertx.eventBus().request(ADDRESS, jsonb.toJson(order)));
         return jsonb.fromJson(answer.body(), Receipt.class).number();
     }

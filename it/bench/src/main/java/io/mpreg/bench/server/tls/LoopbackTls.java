@@ -1,4 +1,4 @@
-package io.mpreg.bench.server;
+package io.mpreg.bench.server.tls;
 
 import io.mpreg.bench.server.deploy.Tool;
 import java.io.IOException;
@@ -15,34 +15,31 @@ import javax.net.ssl.TrustManagerFactory;
  * TLS on the TCP ports of test servers. They share one certificate for the loopback address, which
  * they and this process trust.
  */
-final class LoopbackTls {
+public final class LoopbackTls {
 
     /** The value of {@code mpreg.transport.tcp-tls} that asks for it. */
-    static final String NAME = "loopback";
+    public static final String NAME = "loopback";
 
+    private static final String PASSWORD = "only-for-tests";
     private static final Object CREATION = new Object();
 
     private final Path store;
 
-    LoopbackTls(BuildTree tree) {
-        store = tree.servers().resolve("loopback.p12").toAbsolutePath();
-    }
-
-    static boolean isUsedBy(NodeSpec spec) {
-        return NAME.equals(spec.settings().get(NodeSpec.TCP_TLS));
+    /** Creates the TLS whose key store is in a folder. */
+    public LoopbackTls(Path folder) {
+        store = folder.resolve("loopback.p12").toAbsolutePath();
     }
 
     /** Writes a drop-in for Open Liberty or a script for WildFly, and returns its file. */
-    Path configuration(NodeSpec spec) throws IOException {
+    public Path configuration(boolean liberty, Path folder) throws IOException {
         createAndTrust();
-        boolean liberty = spec.product() == Product.LIBERTY;
         String form =
                 liberty
                         ? """
                         <server>
                           <featureManager><feature>transportSecurity-1.0</feature></featureManager>
                           <httpEndpoint id="defaultHttpEndpoint" httpsPort="-1"/>
-                          <keyStore id="defaultKeyStore" location="%2$s" password="%3$s" type="PKCS12"/>
+                          <keyStore id="defaultKeyStore" location="${javax.net.ssl.trustStore}" password="%3$s" type="PKCS12"/>
                           <ssl id="%1$s" keyStoreRef="defaultKeyStore"/>
                         </server>
                         """
@@ -54,16 +51,15 @@ final class LoopbackTls {
                         ./server-ssl-context=%1$s:add(key-manager=%1$s)
                         stop-embedded-server
                         """;
-        String location = liberty ? Xml.escaped(store.toString()) : store.toString();
         return Files.writeString(
-                spec.folder().resolve(liberty ? "tls.xml" : "tls.cli"),
-                form.formatted(NAME, location, TestUsers.PASSWORD));
+                folder.resolve(liberty ? "tls.xml" : "tls.cli"),
+                form.formatted(NAME, store, PASSWORD));
     }
 
-    List<String> jvmOptions() {
+    public List<String> jvmOptions() {
         return List.of(
                 "-Djavax.net.ssl.trustStore=" + store,
-                "-Djavax.net.ssl.trustStorePassword=" + TestUsers.PASSWORD);
+                "-Djavax.net.ssl.trustStorePassword=" + PASSWORD);
     }
 
     private void createAndTrust() throws IOException {
@@ -73,8 +69,7 @@ final class LoopbackTls {
                 command.add(Path.of(System.getProperty("java.home"), "bin", "keytool").toString());
                 command.addAll(List.of("-genkeypair", "-keyalg", "EC", "-validity", "3650"));
                 command.addAll(List.of("-dname", "CN=loopback", "-ext", "san=ip:127.0.0.1"));
-                command.addAll(
-                        List.of("-keystore", store.toString(), "-storepass", TestUsers.PASSWORD));
+                command.addAll(List.of("-keystore", store.toString(), "-storepass", PASSWORD));
                 Tool.run(
                         "keytool",
                         new ProcessBuilder(command),
@@ -83,7 +78,7 @@ final class LoopbackTls {
         }
         try {
             TrustManagerFactory trust = TrustManagerFactory.getInstance("PKIX");
-            trust.init(KeyStore.getInstance(store.toFile(), TestUsers.PASSWORD.toCharArray()));
+            trust.init(KeyStore.getInstance(store.toFile(), PASSWORD.toCharArray()));
             SSLContext context = SSLContext.getInstance("TLS");
             context.init(null, trust.getTrustManagers(), null);
             SSLContext.setDefault(context);

@@ -1,6 +1,8 @@
-package io.mpreg.bench.server;
+package io.mpreg.bench;
 
-import io.mpreg.bench.Options;
+import io.mpreg.bench.server.NodeSpec;
+import io.mpreg.bench.server.Servers;
+import io.mpreg.bench.server.tls.LoopbackTls;
 import io.mpreg.client.MpregClients;
 import io.mpreg.client.RemoteMpregClient;
 import io.mpreg.client.RemoteOptions;

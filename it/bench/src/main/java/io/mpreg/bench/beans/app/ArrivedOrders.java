@@ -17,7 +17,7 @@ import java.nio.file.StandardOpenOption;
  *
  * <p><b>Threads.</b> Thread-safe.
  */
-public final class Arrivals {
+public final class ArrivedOrders {
 
     /** The system property with the file. */
     public static final String FILE = "bench.arrivals";
@@ -31,7 +31,7 @@ public final class Arrivals {
     private static final int SUM = Long.BYTES;
     private static final ByteBuffer SHARED = map();
 
-    private Arrivals() {}
+    private ArrivedOrders() {}
 
     private static ByteBuffer map() {
         try (FileChannel file =
@@ -47,7 +47,7 @@ public final class Arrivals {
     }
 
     /** Counts an order that a receiver has got. */
-    public static void add(Order order) {
+    public static void add(ShopOrder order) {
         if (order.items().size() != 2) {
             throw new IllegalStateException("order " + order.number() + " has lost its items");
         }
@@ -57,7 +57,7 @@ public final class Arrivals {
     }
 
     /** Records the latency of an order that has arrived or was answered, if it is timed. */
-    static void time(Order order) {
+    static void time(ShopOrder order) {
         if (order.due() != 0) {
             LATENCIES.addSince(order.due());
         }

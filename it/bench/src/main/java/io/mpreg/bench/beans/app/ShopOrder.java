@@ -11,7 +11,7 @@ import java.util.List;
  *
  * @param due the {@link System#nanoTime} at which it was to be sent, or 0 if it is not timed
  */
-public record Order(
+public record ShopOrder(
         long number,
         long due,
         String customer,
@@ -34,8 +34,8 @@ public record Order(
         SHIPPED
     }
 
-    public static Order of(long number, long due) {
-        return new Order(
+    public static ShopOrder of(long number, long due) {
+        return new ShopOrder(
                 number,
                 due,
                 "customer-4711",
