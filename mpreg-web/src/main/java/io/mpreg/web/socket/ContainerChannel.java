@@ -20,6 +20,7 @@ import java.util.Objects;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -160,7 +161,7 @@ public final class ContainerChannel implements Channel {
     }
 
     @Override
-    public void blockOn(Executor threads) {
+    public void blockOn(Executor threads, LongSupplier nanos) {
         blockingThreads = threads;
     }
 

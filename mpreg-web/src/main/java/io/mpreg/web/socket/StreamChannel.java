@@ -26,6 +26,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -285,8 +286,8 @@ public final class StreamChannel
     }
 
     @Override
-    public void blockOn(Executor threads) {
-        output().blockOn(threads);
+    public void blockOn(Executor threads, LongSupplier nanos) {
+        output().blockOn(threads, nanos);
     }
 
     @Override

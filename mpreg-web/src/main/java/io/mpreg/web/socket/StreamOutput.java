@@ -15,6 +15,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -83,6 +84,7 @@ final class StreamOutput implements WriteListener {
     private final AtomicBoolean threadRequested = new AtomicBoolean();
 
     private volatile @Nullable Executor blockingThreads;
+    private volatile @Nullable LongSupplier clock;
     private volatile long taken;
     private volatile long written;
     private volatile @Nullable Throwable broken;
@@ -92,7 +94,7 @@ final class StreamOutput implements WriteListener {
     private @Nullable Piece current;
     private boolean mayBlock;
     private int buffered;
-    private long pinged = System.nanoTime() - PING_NANOS;
+    private @Nullable Long pinged;
     private boolean unflushed;
     private boolean closeSent;
     private boolean finished;
@@ -142,8 +144,12 @@ final class StreamOutput implements WriteListener {
         write();
     }
 
-    /** Sets the threads that write whenever {@link Headroom} is used up. */
-    void blockOn(Executor threads) {
+    /**
+     * Sets the threads that write whenever {@link Headroom} is used up, and the clock of their
+     * pings.
+     */
+    void blockOn(Executor threads, LongSupplier nanos) {
+        clock = nanos;
         blockingThreads = threads;
     }
 
@@ -320,12 +326,15 @@ final class StreamOutput implements WriteListener {
     }
 
     private @Nullable ByteBuffer nextPing() {
-        if (blockingThreads == null) {
+        LongSupplier nanos = clock;
+        if (nanos == null) {
             return headroom.pingDue();
         }
-        long now = System.nanoTime();
-        ByteBuffer mark = now - pinged < PING_NANOS ? null : headroom.pingDue();
-        pinged = mark == null ? pinged : now;
+        long now = nanos.getAsLong();
+        ByteBuffer mark = pinged != null && now - pinged < PING_NANOS ? null : headroom.pingDue();
+        if (mark != null) {
+            pinged = now;
+        }
         return mark;
     }
 

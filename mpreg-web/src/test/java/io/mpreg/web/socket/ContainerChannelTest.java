@@ -102,7 +102,8 @@ class ContainerChannelTest {
                 task -> {
                     sent.add("own thread");
                     task.run();
-                });
+                },
+                () -> 0);
         send(link, SMALL);
         assertThat(sent).containsExactly("now");
         for (int i = 0; i < Headroom.LIMIT / SMALL.length; i++) {

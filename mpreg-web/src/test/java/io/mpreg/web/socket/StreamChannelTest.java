@@ -200,7 +200,7 @@ class StreamChannelTest {
     void withThreadsOfItsOwnItSendsAllWithoutAPong() {
         open();
         ArrayDeque<Runnable> own = new ArrayDeque<>();
-        link.blockOn(own::add);
+        link.blockOn(own::add, () -> 0);
         Channel.Sent sent = fake(Channel.Sent.class, (method, arguments) -> events.add(method));
         byte[] message = new byte[1000];
         int messages = 2000;
@@ -220,7 +220,7 @@ class StreamChannelTest {
     void withThreadsOfItsOwnItSendsNoPadding() {
         open();
         ArrayDeque<Runnable> own = new ArrayDeque<>();
-        link.blockOn(own::add);
+        link.blockOn(own::add, () -> 0);
         byte[] message = new byte[40_000];
         link.send(message, fake(Channel.Sent.class, (method, arguments) -> null));
         while (!own.isEmpty()) {
@@ -233,7 +233,7 @@ class StreamChannelTest {
     void withThreadsOfItsOwnTheSenderStillNeverBlocks() {
         open();
         ArrayDeque<Runnable> own = new ArrayDeque<>();
-        link.blockOn(own::add);
+        link.blockOn(own::add, () -> 0);
         Channel.Sent sent = fake(Channel.Sent.class, (method, arguments) -> null);
         for (int i = 0; i < 3000 && !out.hasWaited(); i++) {
             link.send(new byte[1000], sent);

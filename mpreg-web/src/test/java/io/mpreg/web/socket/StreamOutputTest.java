@@ -9,10 +9,15 @@ import io.mpreg.wire.bin.StringCache;
 import io.mpreg.wire.ws.Opcode;
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Random;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -59,6 +64,25 @@ class StreamOutputTest {
                         lost++;
                     }
                 });
+    }
+
+    @Test
+    void withThreadsOfItsOwnItSpacesItsPings() {
+        AtomicLong nanos = new AtomicLong();
+        ArrayDeque<Runnable> own = new ArrayDeque<>();
+        output.blockOn(own::add, nanos::get);
+        Set<ByteBuffer> pings = new HashSet<>();
+        for (int millis = 0; millis < 20; millis++) {
+            nanos.set(TimeUnit.MILLISECONDS.toNanos(millis));
+            send(bytes(20_000, millis));
+            while (!own.isEmpty()) {
+                own.remove().run();
+            }
+            read(ROOM);
+            pings.add(ByteBuffer.wrap(pinged));
+        }
+        assertThat(received).hasSize(20);
+        assertThat(pings).hasSize(4);
     }
 
     @Test

@@ -1,6 +1,7 @@
 package io.mpreg.engine.transport.spi;
 
 import java.util.concurrent.Executor;
+import java.util.function.LongSupplier;
 
 /**
  * The outbound half of a connection; {@link FrameReceiver} is the inbound half.
@@ -37,8 +38,10 @@ public interface Channel {
      * Gives the channel threads on which a write may block. It then sends without waiting for the
      * container's threads, which may all be in requests that wait for this connection. Only for a
      * trusted peer: one that does not read holds a thread.
+     *
+     * @param nanos a monotonic clock, by which the channel may space its pings
      */
-    default void blockOn(Executor threads) {}
+    default void blockOn(Executor threads, LongSupplier nanos) {}
 
     /** Returns whether a stopping server waits for this connection before it cuts the others. */
     default boolean delaysShutdown() {

@@ -67,7 +67,7 @@ final class AcceptedLink implements FrameReceiver {
             if (handshake.isChallenged()) {
                 answered = true;
                 admission.admit(this, handshake.readIdentity(frame), handshake.identity(""));
-                channel.blockOn(context.threads());
+                channel.blockOn(context.threads(), context.platform().clock()::nanos);
             } else {
                 handshake.readChallenge(frame);
                 writer.send(handshake.challenge());

@@ -25,6 +25,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.LongSupplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -119,7 +120,7 @@ class MeshTest {
         }
 
         @Override
-        public void blockOn(Executor threads) {
+        public void blockOn(Executor threads, LongSupplier nanos) {
             hasThreads = true;
         }
 
