@@ -21,6 +21,9 @@ public final class JsonTokens {
         NULL
     }
 
+    /** The limit of tokens, which take many times the heap of their text. */
+    private static final int MAX_TOKENS = 1 << 15;
+
     /** The kind and the value of each token, by turns. */
     private @Nullable Object[] slots = new Object[96];
 
@@ -32,6 +35,9 @@ public final class JsonTokens {
     }
 
     void add(Kind kind, @Nullable Object value) {
+        if (isTruncated()) {
+            return;
+        }
         if (used == slots.length) {
             slots = Arrays.copyOf(slots, 2 * used);
         }
@@ -46,6 +52,11 @@ public final class JsonTokens {
     /** Returns the text, in which numbers may have been rewritten. */
     public byte[] utf8() {
         return utf8;
+    }
+
+    /** Returns whether later tokens may be missing, so that only the text is whole. */
+    public boolean isTruncated() {
+        return size() == MAX_TOKENS;
     }
 
     public int size() {

@@ -14,8 +14,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Gives a checked text to the JSON-B provider. Yasson takes its tokens, which saves parsing it a
- * second time. Other providers get the text, and so do types whose deserializers need more than
- * tokens.
+ * second time. Other providers get the text, and so does Yasson for a long text, or a type whose
+ * deserializers need more than tokens.
  *
  * <p><b>Threads.</b> Thread-safe.
  */
@@ -46,7 +46,9 @@ final class ProviderReader {
      * @throws RuntimeException if the provider fails
      */
     @Nullable Object read(JsonTokens tokens, Type type) {
-        if (fromParser != null && !needText.contains(GenericTypes.canonical(type))) {
+        if (fromParser != null
+                && !tokens.isTruncated()
+                && !needText.contains(GenericTypes.canonical(type))) {
             TokenParser parser = new TokenParser(tokens);
             try {
                 Object value = fromParser.invoke(jsonb, parser, type);

@@ -149,6 +149,17 @@ class ProviderReaderTest {
     }
 
     @Test
+    void aLongTextIsReadWholeFromABoundedNumberOfTokens() {
+        String text = "[" + "7,".repeat(99_999) + "8.0]";
+        assertThat(Json.fitted(text.getBytes(UTF_8), new JsonShape() {}).size()).isLessThan(50_000);
+        try (JsonbCodec codec = new JsonbCodec()) {
+            assertThat(codec.<byte[]>decode(Payload.json(text), byte[].class))
+                    .hasSize(100_000)
+                    .endsWith(7, 8);
+        }
+    }
+
+    @Test
     void aMemberOfJsonpIsRead() {
         try (JsonbCodec codec = new JsonbCodec()) {
             Open open =
