@@ -45,10 +45,18 @@ final class HazelcastSubject implements CacheSubject {
                 configs.getMethod("loadFromString", String.class)
                         .invoke(null, CONFIG.formatted(capacity));
         configs.getMethod("setClassLoader", ClassLoader.class).invoke(config, loader);
-        instance =
-                loader.loadClass("com.hazelcast.core.Hazelcast")
-                        .getMethod("newHazelcastInstance", configs)
-                        .invoke(null, config);
+        // Through the benchmark's loader Hazelcast would detect JCache, which its own cannot load.
+        Thread thread = Thread.currentThread();
+        ClassLoader before = thread.getContextClassLoader();
+        thread.setContextClassLoader(loader);
+        try {
+            instance =
+                    loader.loadClass("com.hazelcast.core.Hazelcast")
+                            .getMethod("newHazelcastInstance", configs)
+                            .invoke(null, config);
+        } finally {
+            thread.setContextClassLoader(before);
+        }
         map =
                 (Map<String, byte[]>)
                         loader.loadClass("com.hazelcast.core.HazelcastInstance")
