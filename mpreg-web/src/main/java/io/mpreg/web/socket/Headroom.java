@@ -1,6 +1,7 @@
 package io.mpreg.web.socket;
 
 import java.nio.ByteBuffer;
+import java.util.function.BooleanSupplier;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
@@ -88,8 +89,10 @@ final class Headroom {
     }
 
     /** Returns the payload of a ping to send with a non-blocking write, or null if none is due. */
-    synchronized @Nullable ByteBuffer pingDue() {
-        return asked == null && written - read >= LIMIT / 2 ? mark() : null;
+    synchronized @Nullable ByteBuffer pingDue(BooleanSupplier allowed) {
+        return asked == null && written - read >= LIMIT / 2 && allowed.getAsBoolean()
+                ? mark()
+                : null;
     }
 
     /** Marks the current position and returns the payload for its ping. */

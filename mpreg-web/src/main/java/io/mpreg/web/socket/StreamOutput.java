@@ -1,5 +1,6 @@
 package io.mpreg.web.socket;
 
+import io.mpreg.concurrent.RateLimit;
 import io.mpreg.engine.transport.spi.Channel;
 import io.mpreg.wire.bin.MessageType;
 import io.mpreg.wire.ws.FrameHead;
@@ -8,12 +9,14 @@ import jakarta.servlet.ServletOutputStream;
 import jakarta.servlet.WriteListener;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -41,7 +44,7 @@ final class StreamOutput implements WriteListener {
      * The least time between two pings of an output with threads of its own. A pong only spares it
      * a change of threads, and costs the container two.
      */
-    private static final long PING_NANOS = 5_000_000;
+    private static final Duration PING_INTERVAL = Duration.ofMillis(5);
 
     private static final int MAX_PONG = 2 + FrameHead.MAX_CONTROL;
 
@@ -84,7 +87,7 @@ final class StreamOutput implements WriteListener {
     private final AtomicBoolean threadRequested = new AtomicBoolean();
 
     private volatile @Nullable Executor blockingThreads;
-    private volatile @Nullable LongSupplier clock;
+    private volatile BooleanSupplier mayPing = () -> true;
     private volatile long taken;
     private volatile long written;
     private volatile @Nullable Throwable broken;
@@ -94,7 +97,6 @@ final class StreamOutput implements WriteListener {
     private @Nullable Piece current;
     private boolean mayBlock;
     private int buffered;
-    private @Nullable Long pinged;
     private boolean unflushed;
     private boolean closeSent;
     private boolean finished;
@@ -149,7 +151,7 @@ final class StreamOutput implements WriteListener {
      * pings.
      */
     void blockOn(Executor threads, LongSupplier nanos) {
-        clock = nanos;
+        mayPing = new RateLimit(PING_INTERVAL, nanos)::allows;
         blockingThreads = threads;
     }
 
@@ -311,7 +313,7 @@ final class StreamOutput implements WriteListener {
         if (ping != null) {
             return new Piece(Opcode.PONG, ping, NO_CALLBACK);
         }
-        ByteBuffer mark = pingDue.getAndSet(false) ? headroom.mark() : nextPing();
+        ByteBuffer mark = pingDue.getAndSet(false) ? headroom.mark() : headroom.pingDue(mayPing);
         if (mark != null) {
             return new Piece(Opcode.PING, mark.array(), NO_CALLBACK);
         }
@@ -323,19 +325,6 @@ final class StreamOutput implements WriteListener {
             return null;
         }
         return waiting.poll();
-    }
-
-    private @Nullable ByteBuffer nextPing() {
-        LongSupplier nanos = clock;
-        if (nanos == null) {
-            return headroom.pingDue();
-        }
-        long now = nanos.getAsLong();
-        ByteBuffer mark = pinged != null && now - pinged < PING_NANOS ? null : headroom.pingDue();
-        if (mark != null) {
-            pinged = now;
-        }
-        return mark;
     }
 
     private void put(byte[] bytes) throws IOException {
