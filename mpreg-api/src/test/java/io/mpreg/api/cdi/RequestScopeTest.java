@@ -6,6 +6,9 @@ import io.mpreg.api.cdi.bean.RequestScope;
 import jakarta.annotation.PreDestroy;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.enterprise.inject.se.SeContainer;
+import jakarta.enterprise.inject.spi.BeanManager;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CyclicBarrier;
@@ -58,6 +61,30 @@ class RequestScopeTest {
             }
         } finally {
             threads.shutdown();
+        }
+    }
+
+    @Test
+    void callsInARowNeedOneController() throws Exception {
+        try (SeContainer container = Container.of(Visit.class)) {
+            AtomicInteger created = new AtomicInteger();
+            InvocationHandler counting =
+                    (proxy, method, arguments) -> {
+                        if (method.getName().equals("getReference")) {
+                            created.incrementAndGet();
+                        }
+                        return method.invoke(container.getBeanManager(), arguments);
+                    };
+            RequestScope scope =
+                    new RequestScope(
+                            (BeanManager)
+                                    Proxy.newProxyInstance(
+                                            getClass().getClassLoader(),
+                                            new Class<?>[] {BeanManager.class},
+                                            counting));
+            scope.call(() -> 1);
+            scope.call(() -> 2);
+            assertThat(created).hasValue(1);
         }
     }
 }
