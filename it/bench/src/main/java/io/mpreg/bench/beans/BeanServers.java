@@ -161,14 +161,6 @@ final class BeanServers implements AutoCloseable {
     /** Kills the servers, whose data is of no further use. */
     @Override
     public void close() throws IOException {
-        running.forEach(servers::kill);
-        try {
-            for (RunningNode node : running) {
-                servers.stop(node);
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new IOException("interrupted while the servers stop", e);
-        }
+        servers.discard(running);
     }
 }

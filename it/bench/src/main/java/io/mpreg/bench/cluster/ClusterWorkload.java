@@ -56,9 +56,7 @@ public final class ClusterWorkload implements Workload {
                 part.measure(first, sockets.url(nodes.get(1).spec()), options, lines);
             }
         } finally {
-            for (RunningNode node : nodes) {
-                servers.stop(node);
-            }
+            servers.discard(nodes);
         }
     }
 

@@ -54,7 +54,7 @@ final class LinkedServers implements AutoCloseable {
 
     List<RunningNode> start(List<NodeSpec> specs) throws IOException, InterruptedException {
         List<RunningNode> nodes = servers.startClusters(specs);
-        nodes.forEach(node -> open.push(() -> servers.stop(node)));
+        open.push(() -> servers.discard(nodes));
         if (!FederationSpecs.awaitPaths(specs)) {
             throw new IOException("the clusters have not linked, see " + specs.get(0).folder());
         }

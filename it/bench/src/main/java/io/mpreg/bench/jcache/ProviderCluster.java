@@ -94,14 +94,6 @@ final class ProviderCluster implements AutoCloseable {
     /** Kills the servers: they keep nothing, and an orderly stop would move their entries. */
     @Override
     public void close() throws IOException {
-        running.forEach(servers::kill);
-        try {
-            for (RunningNode node : running) {
-                servers.stop(node);
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new IOException("interrupted while the servers stop", e);
-        }
+        servers.discard(running);
     }
 }

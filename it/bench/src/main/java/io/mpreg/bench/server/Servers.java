@@ -347,6 +347,19 @@ public final class Servers {
         ProcessHandle.of(node.pid()).ifPresent(ProcessHandle::destroyForcibly);
     }
 
+    /** Kills servers whose data is of no further use, and waits for their end. */
+    public void discard(List<RunningNode> nodes) throws IOException {
+        nodes.forEach(this::kill);
+        try {
+            for (RunningNode node : nodes) {
+                stop(node);
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new IOException("interrupted while the servers stop", e);
+        }
+    }
+
     /** Stops everything that was started and not stopped, and returns how many there were. */
     public int stopAll() throws IOException, InterruptedException {
         int stopped = 0;

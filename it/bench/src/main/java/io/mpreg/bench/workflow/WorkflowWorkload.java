@@ -117,9 +117,8 @@ public final class WorkflowWorkload implements Workload {
             part.measure(clients);
         } finally {
             clients.forEach(RemoteMpregClient::close);
-            nodes.forEach(servers::kill);
+            servers.discard(nodes);
             for (RunningNode node : nodes) {
-                servers.stop(node);
                 servers.wipe(node.spec());
             }
         }
