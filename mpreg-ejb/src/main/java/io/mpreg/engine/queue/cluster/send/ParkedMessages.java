@@ -193,8 +193,7 @@ final class ParkedMessages {
     boolean isAlmostThrough() {
         return stalledBy == null
                 && parking.directory.locate(target).owner() != null
-                && lastParked.get() - forwarded.get()
-                        <= (long) SendLine.MAX_BATCHES * SendBatch.MAX_ITEMS;
+                && lastParked.get() - forwarded.get() <= SendWindow.MAX_SENDS;
     }
 
     void checkRoom() {

@@ -26,7 +26,7 @@ import java.util.concurrent.atomic.AtomicInteger;
  */
 final class SendIntake {
     /** As many ids as a sender has unconfirmed. */
-    private static final int REMEMBERED = (SendLine.MAX_BATCHES + 1) * SendBatch.MAX_ITEMS;
+    private static final int REMEMBERED = SendWindow.MAX_SENDS + SendBatch.MAX_ITEMS;
 
     private final LiveQueue queue;
     private final SendOrigin first;

@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * <p><b>Threads.</b> Any thread adds; all else happens in the steps of one loop.
  */
 final class SendLine {
-    static final int MAX_BATCHES = 8;
+
     private final ForwardedSends sends;
     private final OwnerContext context;
     private final String queue;
@@ -39,6 +39,7 @@ final class SendLine {
 
     private final ArrayDeque<OpenSend> waiting = new ArrayDeque<>();
     private final ArrayDeque<Flight> flights = new ArrayDeque<>();
+    private final SendWindow window = new SendWindow();
     private final ArrayDeque<OpenSend> repeats = new ArrayDeque<>(0);
     private @Nullable CompletableFuture<Boolean> creation;
 
@@ -49,7 +50,8 @@ final class SendLine {
     private long sequence;
     private long resumeAt = Long.MIN_VALUE;
 
-    private record Flight(List<OpenSend> sends, CompletableFuture<List<SendOutcome>> outcomes) {}
+    private record Flight(
+            List<OpenSend> sends, long bytes, CompletableFuture<List<SendOutcome>> outcomes) {}
 
     SendLine(ForwardedSends sends, OwnerContext context, String queue) {
         this.sends = sends;
@@ -106,6 +108,7 @@ final class SendLine {
     private void collect(boolean abandon) {
         while (!flights.isEmpty() && (abandon || flights.element().outcomes.isDone())) {
             Flight flight = flights.remove();
+            window.answered(flight.sends.size(), flight.bytes);
             List<SendOutcome> outcomes =
                     flight.outcomes.getNow(
                             Collections.nCopies(flight.sends.size(), SendOutcome.UNKNOWN));
@@ -165,7 +168,7 @@ final class SendLine {
         if (!flights.isEmpty()) {
             return to != null
                     && to.equals(owner)
-                    && flights.size() < MAX_BATCHES
+                    && window.isOpen(context.now())
                     && sends.allowsMoreInFlight()
                     && launch(to);
         }
@@ -233,9 +236,11 @@ final class SendLine {
             sequence = 0;
         }
         sends.inFlight.addAndGet(batch.size());
+        window.launched(batch.size(), bytes, context.now());
         flights.add(
                 new Flight(
                         batch,
+                        bytes,
                         loop.wakeWhen(
                                 sends.carrier.send(
                                         to,
