@@ -4,7 +4,9 @@ import io.mpreg.api.codec.ApplicationCodec;
 import io.mpreg.api.codec.Codecs;
 import io.mpreg.api.spi.Identity;
 import io.mpreg.client.connection.ClientSettings;
+import io.mpreg.client.connection.LeaderConnector;
 import io.mpreg.client.link.BridgeConnector;
+import io.mpreg.client.link.Connector;
 import io.mpreg.client.link.WebSocketConnector;
 import java.util.Optional;
 
@@ -36,11 +38,21 @@ public final class MpregClients {
 
     /** Creates a client on the caller's threads. Closing the client closes them. */
     public static RemoteMpregClient connect(RemoteOptions options, ClientThreads threads) {
+        ClientSettings settings =
+                ClientSettings.of(options.application())
+                        .timeouts(options.timeout(), options.patience())
+                        .packFrom(options.packFrom());
+        WebSocketConnector inTurn = new WebSocketConnector(options, threads);
+        Connector connector =
+                options.nearQueue()
+                        .<Connector>map(
+                                queue ->
+                                        new LeaderConnector(
+                                                queue, inTurn, inTurn.each(), settings, threads))
+                        .orElse(inTurn);
         return new ProtocolClient(
-                        new WebSocketConnector(options, threads),
-                        ClientSettings.of(options.application())
-                                .timeouts(options.timeout(), options.patience())
-                                .packFrom(options.packFrom()),
+                        connector,
+                        settings,
                         threads,
                         options.codec()
                                 .<ApplicationCodec>map(ApplicationCodec.Unbound::new)

@@ -3,6 +3,7 @@ package io.mpreg.client;
 import io.mpreg.api.MpregRequestException;
 import io.mpreg.api.codec.ValueCodec;
 import io.mpreg.client.link.Address;
+import io.mpreg.wire.name.NameGrammar;
 import java.net.URI;
 import java.time.Duration;
 import java.util.Arrays;
@@ -25,6 +26,7 @@ import javax.net.ssl.SSLContext;
  * @param codec the converter of values, instead of the standard one
  * @param packFrom the size in bytes from which messages are compressed, in both directions; 0 for
  *     never. Compression costs processor time at both ends and pays on slow networks
+ * @param nearQueue the queue whose node is preferred; see {@link #nearQueue(String)}
  * @since 0.1
  */
 public record RemoteOptions(
@@ -35,7 +37,8 @@ public record RemoteOptions(
         Duration timeout,
         Duration patience,
         Optional<ValueCodec> codec,
-        int packFrom) {
+        int packFrom,
+        Optional<String> nearQueue) {
 
     public RemoteOptions {
         credentials =
@@ -58,6 +61,30 @@ public record RemoteOptions(
         if (packFrom < 0) {
             throw MpregRequestException.field("packFrom", "it must not be negative");
         }
+        Objects.requireNonNull(nearQueue, "nearQueue")
+                .ifPresent(queue -> NameGrammar.checkName("nearQueue", queue));
+    }
+
+    /** Creates options that prefer no node. */
+    public RemoteOptions(
+            List<URI> urls,
+            String application,
+            Optional<Credentials> credentials,
+            Optional<SSLContext> tls,
+            Duration timeout,
+            Duration patience,
+            Optional<ValueCodec> codec,
+            int packFrom) {
+        this(
+                urls,
+                application,
+                credentials,
+                tls,
+                timeout,
+                patience,
+                codec,
+                packFrom,
+                Optional.empty());
     }
 
     /** Returns default options for connecting to the first of these URLs that answers. */
@@ -131,6 +158,17 @@ public record RemoteOptions(
         return with(next -> next.packFrom = bytes);
     }
 
+    /**
+     * Prefers the URL of the node that leads or owns a queue, which spares its messages a hop. The
+     * client chooses each time that it connects. If it finds no such node within 5 s, or half of
+     * its {@link #patience}, it takes another one and logs the reason.
+     *
+     * @since 0.3
+     */
+    public RemoteOptions nearQueue(String queue) {
+        return with(next -> next.nearQueue = Optional.of(queue));
+    }
+
     private RemoteOptions with(Consumer<Draft> change) {
         Draft next = new Draft();
         change.accept(next);
@@ -142,7 +180,8 @@ public record RemoteOptions(
                 next.timeout,
                 next.patience,
                 next.codec,
-                next.packFrom);
+                next.packFrom,
+                next.nearQueue);
     }
 
     /** A mutable copy of the components that the copy methods change. */
@@ -154,5 +193,6 @@ public record RemoteOptions(
         Duration patience = patience();
         Optional<ValueCodec> codec = codec();
         int packFrom = packFrom();
+        Optional<String> nearQueue = nearQueue();
     }
 }

@@ -178,6 +178,7 @@ final class Reconnector implements LinkAttempt.Listener {
             usable = null;
             cancelRetry.run();
         }
+        shared.connector().cancel();
         if (last != null) {
             last.end();
         }

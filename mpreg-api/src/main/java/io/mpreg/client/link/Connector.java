@@ -13,4 +13,7 @@ public interface Connector {
 
     /** Returns the destination, for logs and error texts. */
     String target();
+
+    /** Gives up the work for a link that is no longer wanted. No link is opened afterwards. */
+    default void cancel() {}
 }

@@ -52,7 +52,15 @@ public final class WebSocketConnector implements Connector {
 
     @Override
     public CompletionStage<Link> open(Link.Inbound inbound) {
-        URI url = urls.get(Math.floorMod(turn.getAndIncrement(), urls.size()));
+        return open(urls.get(Math.floorMod(turn.getAndIncrement(), urls.size())), inbound);
+    }
+
+    /** Returns a connector for each of the URLs. */
+    public List<Connector> each() {
+        return urls.stream().<Connector>map(url -> new Single(this, url)).toList();
+    }
+
+    private CompletionStage<Link> open(URI url, Link.Inbound inbound) {
         if (SocketConnector.leadsToTcp(url)) {
             return sockets.open(url, inbound).orElseGet(() -> withoutThread(url));
         }
@@ -137,5 +145,23 @@ public final class WebSocketConnector implements Connector {
     @Override
     public String target() {
         return urls.toString();
+    }
+
+    private record Single(WebSocketConnector all, URI url) implements Connector {
+
+        @Override
+        public CompletionStage<Link> open(Link.Inbound inbound) {
+            return all.open(url, inbound);
+        }
+
+        @Override
+        public Attachment attachment() {
+            return all.attachment();
+        }
+
+        @Override
+        public String target() {
+            return url.toString();
+        }
     }
 }

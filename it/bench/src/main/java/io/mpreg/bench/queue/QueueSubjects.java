@@ -21,6 +21,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
@@ -113,8 +114,8 @@ final class QueueSubjects implements AutoCloseable {
     }
 
     /**
-     * Adds a replicated queue for each way: {@code socket} uses it at its leader, {@code follower}
-     * at another node.
+     * Adds a replicated queue for each way. The clients of {@code follower} know only such a node;
+     * those of {@code socket} know it first, and must find the leader.
      */
     void cluster(String on, int size, int port, List<String> ways) throws Exception {
         List<RunningNode> nodes =
@@ -127,7 +128,7 @@ final class QueueSubjects implements AutoCloseable {
                                 port,
                                 Map.of(),
                                 Set.of(Application.MPREG)));
-        nodes.forEach(node -> open.push(() -> servers.stop(node)));
+        open.push(() -> servers.discard(nodes));
         RemoteMpregClient setup = connect(nodes.get(0), "setup");
         for (String way : ways) {
             setup.queues().create(QueueSpec.builder(way).replicas(size).build());
@@ -138,24 +139,32 @@ final class QueueSubjects implements AutoCloseable {
                             .orElseThrow()
                             .leader()
                             .orElseThrow();
-            RunningNode node =
+            String[] urls =
                     nodes.stream()
-                            .filter(
-                                    one ->
-                                            one.spec().node().equals(leader)
-                                                    == way.equals(QueueSubject.SOCKET))
-                            .findFirst()
-                            .orElseThrow();
+                            .map(RunningNode::spec)
+                            .sorted(Comparator.comparing(spec -> spec.node().equals(leader)))
+                            .map(NodeSpec::webSocket)
+                            .toArray(String[]::new);
+            boolean near = way.equals(QueueSubject.SOCKET);
+            RemoteOptions options =
+                    near ? RemoteOptions.to(urls).nearQueue(way) : RemoteOptions.to(urls[0]);
+            RemoteMpregClient sender = connect(options.application("sender"));
+            RemoteMpregClient receiver = connect(options.application("receiver"));
+            for (RemoteMpregClient client : List.of(sender, receiver)) {
+                if (client.node().node().equals(leader) != near) {
+                    throw new IllegalStateException(
+                            "a client of the way "
+                                    + way
+                                    + " is at "
+                                    + client.node().node()
+                                    + ", and the leader is "
+                                    + leader);
+                }
+            }
             addMpreg(
                     way,
                     FORCED + ", on a majority",
-                    n ->
-                            new MpregBroker(
-                                    way,
-                                    connect(node, "sender").queues(),
-                                    connect(node, "receiver").queues(),
-                                    bytes,
-                                    n));
+                    n -> new MpregBroker(way, sender.queues(), receiver.queues(), bytes, n));
         }
     }
 
@@ -189,9 +198,11 @@ final class QueueSubjects implements AutoCloseable {
     }
 
     private RemoteMpregClient connect(RunningNode node, String application) {
-        RemoteMpregClient client =
-                MpregClients.connect(
-                        RemoteOptions.to(node.spec().webSocket()).application(application));
+        return connect(RemoteOptions.to(node.spec().webSocket()).application(application));
+    }
+
+    private RemoteMpregClient connect(RemoteOptions options) {
+        RemoteMpregClient client = MpregClients.connect(options);
         open.push(client);
         return client;
     }

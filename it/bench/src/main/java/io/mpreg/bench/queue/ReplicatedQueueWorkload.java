@@ -46,7 +46,7 @@ public final class ReplicatedQueueWorkload implements Workload {
                     lines,
                     subjects.contenders(),
                     Map.of("bytes", bytes, "inFlight", inFlight, "on", on, "replicas", NODES),
-                    peer -> peer.name().equals("rabbitmq") ? 2 : 1);
+                    peer -> peer.name().equals("rabbitmq") ? 4 : 1);
         }
     }
 }

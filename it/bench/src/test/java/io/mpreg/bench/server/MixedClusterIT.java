@@ -46,10 +46,7 @@ class MixedClusterIT {
 
     @AfterEach
     void stop() throws Exception {
-        for (RunningNode node : nodes) {
-            servers.kill(node);
-            servers.stop(node);
-        }
+        servers.discard(nodes);
     }
 
     @Test
@@ -170,6 +167,11 @@ class MixedClusterIT {
             shareQueue(here, there, from.node(), to.node());
             shareRegion(here.cache(to.node()), there.cache(to.node()));
         }
+        RemoteOptions near =
+                options(from.webSocket(), to.webSocket()).nearQueue("jobs." + to.node());
+        try (RemoteMpregClient client = MpregClients.connect(near)) {
+            assertThat(client.node().node()).isEqualTo(to.node());
+        }
     }
 
     private static void shareQueue(
@@ -219,7 +221,10 @@ class MixedClusterIT {
     }
 
     private static RemoteMpregClient connect(NodeSpec node) {
-        return MpregClients.connect(
-                RemoteOptions.to(node.webSocket()).basic(TestUsers.ADMIN, TestUsers.PASSWORD));
+        return MpregClients.connect(options(node.webSocket()));
+    }
+
+    private static RemoteOptions options(String... urls) {
+        return RemoteOptions.to(urls).basic(TestUsers.ADMIN, TestUsers.PASSWORD);
     }
 }

@@ -44,6 +44,12 @@ public record ApplicationSettings(
      */
     public static final String URL = "mpreg.client.url";
 
+    /**
+     * The queue whose node is preferred among those in {@code url}. See {@code
+     * docs/how-to/replication.md#connect-to-the-leader}.
+     */
+    static final String NEAR_QUEUE = "mpreg.client.near-queue";
+
     /** The user name for the login. */
     static final String USER = "mpreg.client.user";
 
@@ -77,6 +83,7 @@ public record ApplicationSettings(
                     "mpreg.client.",
                     List.of(
                             URL,
+                            NEAR_QUEUE,
                             USER,
                             PASSWORD_FILE,
                             TOKEN_FILE,
@@ -221,10 +228,19 @@ public record ApplicationSettings(
             }
             try {
                 String[] all = ListText.of(urls.get()).urls().toArray(String[]::new);
-                return Optional.of(encrypted(authenticated(RemoteOptions.to(all))));
+                return Optional.of(encrypted(authenticated(near(RemoteOptions.to(all)))));
             } catch (MpregException | MalformedTextException e) {
                 problems.add(URL + ": " + e.getMessage());
                 return Optional.empty();
+            }
+        }
+
+        private RemoteOptions near(RemoteOptions options) {
+            try {
+                return text(NEAR_QUEUE).map(options::nearQueue).orElse(options);
+            } catch (MpregException e) {
+                problems.add(NEAR_QUEUE + ": " + e.getMessage());
+                return options;
             }
         }
 

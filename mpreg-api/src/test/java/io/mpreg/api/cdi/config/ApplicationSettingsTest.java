@@ -194,4 +194,26 @@ class ApplicationSettingsTest {
         assertThat(options.urls()).map(URI::getHost).containsExactly("a", "b");
         assertThat(header(options)).isEqualTo("Basic dTpwO3c=");
     }
+
+    @Test
+    void theNearQueueIsOneValidNameAndNeedsAUrl() {
+        String key = ApplicationSettings.NEAR_QUEUE;
+        assertThat(
+                        read(Map.of(ApplicationSettings.URL, "ws://a/ws", key, " orders "))
+                                .remote()
+                                .flatMap(RemoteOptions::nearQueue))
+                .hasValue("orders");
+        assertThatThrownBy(
+                        () ->
+                                read(
+                                        Map.of(
+                                                ApplicationSettings.URL,
+                                                "ws://a/ws",
+                                                key,
+                                                "orders, invoices")))
+                .hasMessageContaining(key);
+        Map<String, String> local = Map.of(key, "orders");
+        assertThat(read(local).keysWithoutEffect(name -> Optional.ofNullable(local.get(name))))
+                .containsExactly(key);
+    }
 }
