@@ -10,6 +10,7 @@ import io.mpreg.api.Payload;
 import io.mpreg.api.Ulid;
 import io.mpreg.api.federation.FederationRule;
 import io.mpreg.api.federation.HopStrategy;
+import io.mpreg.api.federation.LinkStatus;
 import io.mpreg.api.monitor.MonitorEvent;
 import io.mpreg.api.monitor.TimelineKey;
 import io.mpreg.api.queue.QueueBinding;
@@ -277,5 +278,40 @@ class FederatedTopicsTest extends FederationFixture {
                         "cluster.b.join",
                         "forward.b.quakes.strong",
                         "cluster.b.leave");
+    }
+
+    @Test
+    void likePublicationsCrossEachLinkAsBlocksWhateverTheirSizesAndTypes() {
+        MpregClient a = chain(QUAKES);
+        List<List<Object>> got = new ArrayList<>();
+        world.client("c")
+                .topics()
+                .subscribe(
+                        "quakes.*",
+                        Payload.class,
+                        message -> got.add(List.of(message.id(), message.payload())));
+        world.advance(100);
+        List<List<Object>> sent = new ArrayList<>();
+        long payloadBytes = 0;
+        for (int i = 0; i < 900; i++) {
+            Payload payload =
+                    i % 100 == 50
+                            ? new Payload("image/png", new byte[i * i])
+                            : Payload.json("\"" + "x".repeat(i) + "\"");
+            Publication one =
+                    Publication.on("quakes.strong")
+                            .payload(payload)
+                            .header("note", "n".repeat(500));
+            sent.add(List.of(a.topics().publish(one).messageId(), payload));
+            payloadBytes += payload.size();
+        }
+        world.advance(2000);
+
+        assertThat(got).isEqualTo(sent);
+        for (LinkStatus link : List.of(world.link("a", "b"), world.link("b", "c"))) {
+            assertThat(link.forwarded()).isEqualTo(900);
+            assertThat((link.bytesSent() - payloadBytes) / 900).isLessThan(100);
+        }
+        assertThat(world.link("c", "b").received()).isEqualTo(900);
     }
 }

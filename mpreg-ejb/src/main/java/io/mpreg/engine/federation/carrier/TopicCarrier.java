@@ -32,6 +32,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiConsumer;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Publications to other clusters. This cluster's rules also forward those that arrive, to clusters
@@ -50,6 +51,9 @@ public final class TopicCarrier implements PublicationExport {
 
     /** Guarded by the directory. */
     private Set<Registered> registered = Set.of();
+
+    /** The model of further publications. It is immutable, so threads share it without a lock. */
+    private @Nullable Envelope latest;
 
     public TopicCarrier(
             FederationHost host, ClusterDirectory directory, Relay relay, LinkQueues queues) {
@@ -239,16 +243,30 @@ public final class TopicCarrier implements PublicationExport {
     }
 
     private void send(Export export, FederationMessage message, boolean shared) {
-        relay.send(
+        relay.send(envelope(export.cluster(), message, shared), export.rule().strategy());
+    }
+
+    private Envelope envelope(String target, FederationMessage message, boolean shared) {
+        Envelope model = latest;
+        if (model != null
+                && !shared
+                && model.target().equals(target)
+                && message.isLike(model.message())) {
+            return model.sibling(message.id(), message.payload());
+        }
+        Envelope made =
                 new Envelope(
                         Envelope.Type.MESSAGE,
-                        List.of(host.self, export.cluster()),
+                        List.of(host.self, target),
                         Envelope.Reference.NONE,
                         0,
                         shared,
                         message.toBytes(),
-                        message),
-                export.rule().strategy());
+                        message);
+        if (made.suitsBlock()) {
+            latest = made;
+        }
+        return made;
     }
 
     /** Forwards an arrival by this cluster's rules, unless it was refused here. */

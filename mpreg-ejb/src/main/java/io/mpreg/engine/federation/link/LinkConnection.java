@@ -9,6 +9,7 @@ import io.mpreg.engine.federation.protocol.FederationCodec;
 import io.mpreg.engine.federation.spi.LinkListener;
 import io.mpreg.engine.time.HybridClock;
 import io.mpreg.engine.transport.spi.Channel;
+import io.mpreg.wire.bin.Arguments;
 import io.mpreg.wire.bin.BinaryException;
 import io.mpreg.wire.bin.BinaryReader;
 import io.mpreg.wire.bin.BinaryWriter;
@@ -57,6 +58,9 @@ final class LinkConnection implements LinkListener, Channel.Sent {
     private long pingedAt;
     private boolean pinging;
 
+    /** The latest whole envelope of the frame that is being read. */
+    private @Nullable Envelope model;
+
     LinkConnection(FederationHost host, LinkTable table, String principal, String dialled) {
         this.host = host;
         this.table = table;
@@ -95,7 +99,8 @@ final class LinkConnection implements LinkListener, Channel.Sent {
                         out.number(LinkProtocol.VERSION)
                                 .number(LinkProtocol.VERSION)
                                 .text(host.self)
-                                .text(host.node.info().node()));
+                                .text(host.node.info().node())
+                                .flag(true));
     }
 
     void establish(String cluster, LinkMeter counts) {
@@ -219,6 +224,7 @@ final class LinkConnection implements LinkListener, Channel.Sent {
         } catch (BinaryException | MpregException e) {
             end(FederationHost.typed(e), true);
         } finally {
+            model = null;
             table.owner.frameEnded();
         }
         ungranted += frame.length;
@@ -260,7 +266,12 @@ final class LinkConnection implements LinkListener, Channel.Sent {
                             + newest
                             + "; upgrade the older one");
         }
-        table.greeted(this, FederationCodec.id(in), FederationCodec.id(in));
+        String cluster = FederationCodec.id(in);
+        String node = FederationCodec.id(in);
+        if (in.hasMoreFields() && in.flag()) {
+            output.allowBlocks();
+        }
+        table.greeted(this, cluster, node);
     }
 
     private void record(int type, BinaryReader in) {
@@ -281,6 +292,7 @@ final class LinkConnection implements LinkListener, Channel.Sent {
             case LinkProtocol.PATHS -> table.announced(peer, in.rest());
             case LinkProtocol.ENVELOPE -> {
                 Envelope envelope = Envelope.read(in, () -> in.sized());
+                model = envelope;
                 if (envelope.shared()) {
                     recent.add(envelope);
                 }
@@ -289,10 +301,20 @@ final class LinkConnection implements LinkListener, Channel.Sent {
                 }
                 table.owner.receive(peer, envelope);
             }
+            case LinkProtocol.SIBLING -> sibling(in);
             case LinkProtocol.REPEAT ->
                     table.owner.receive(peer, Envelope.read(in, () -> repeated(in.ulid())));
             default -> {}
         }
+    }
+
+    private void sibling(BinaryReader in) {
+        if (model == null || model.type() != Envelope.Type.MESSAGE) {
+            throw new BinaryException("a block must begin with an unguaranteed publication");
+        }
+        Envelope envelope = model.sibling(in.ulid(), Arguments.value(in));
+        meter.received.increment();
+        table.owner.receive(peer, envelope);
     }
 
     /* A wrong clock in another cluster must not carry this cluster's away. */

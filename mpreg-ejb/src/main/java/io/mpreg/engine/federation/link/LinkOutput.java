@@ -3,7 +3,9 @@ package io.mpreg.engine.federation.link;
 import io.mpreg.engine.federation.core.FederationHost;
 import io.mpreg.engine.federation.protocol.Envelope;
 import io.mpreg.engine.federation.protocol.FederationCodec;
+import io.mpreg.engine.federation.protocol.FederationMessage;
 import io.mpreg.engine.federation.spi.LinkListener;
+import io.mpreg.wire.bin.Arguments;
 import io.mpreg.wire.bin.BinaryWriter;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -33,6 +35,10 @@ final class LinkOutput {
     private int longOffset;
     private long credit = LinkProtocol.WINDOW;
     private boolean bulkTurn;
+    private boolean blocks;
+
+    /** The latest whole envelope of the frame, if siblings may follow it. */
+    private @Nullable Envelope model;
 
     LinkOutput(FederationHost host) {
         this.host = host;
@@ -44,6 +50,11 @@ final class LinkOutput {
             fields.accept(frame.begin(type));
             frame.end();
         }
+    }
+
+    /** Lets publications travel in blocks, because the peer reads them. */
+    void allowBlocks() {
+        blocks = true;
     }
 
     void paths(byte[] update) {
@@ -89,6 +100,7 @@ final class LinkOutput {
         }
         byte[] bytes = frame.toBytes();
         frame.clear();
+        model = null;
         credit -= bytes.length;
         return bytes;
     }
@@ -121,16 +133,28 @@ final class LinkOutput {
                     .end();
             return;
         }
-        envelope.writeHead(record.begin(LinkProtocol.ENVELOPE))
-                .number(envelope.body().length)
-                .rest(envelope.body())
-                .end();
+        if (continuesBlock(envelope)) {
+            FederationMessage message = envelope.message();
+            Arguments.value(
+                    record.begin(LinkProtocol.SIBLING).ulid(message.id()), message.payload());
+        } else {
+            envelope.writeHead(record.begin(LinkProtocol.ENVELOPE)).sized(envelope.body());
+            model = blocks && envelope.suitsBlock() && record.size() <= CHUNK ? envelope : null;
+        }
+        record.end();
         if (envelope.shared()) {
             recent.add(envelope);
         }
         if (envelope.type().hasMessage()) {
             meter.forwarded.increment();
         }
+    }
+
+    /* The body of another cluster may have fields of a later release, which must pass unchanged. */
+    private boolean continuesBlock(Envelope envelope) {
+        return model != null
+                && envelope.isLike(model)
+                && (envelope.isSibling() || envelope.source().equals(host.self));
     }
 
     private void appendPart() {

@@ -10,8 +10,8 @@ final class LinkProtocol {
     static final int VERSION = 1;
 
     /**
-     * The oldest and the newest version spoken, the cluster and the node. The dialling side is
-     * first.
+     * The oldest and the newest version spoken, the cluster, the node, and whether it reads {@link
+     * #SIBLING}. The dialling side is first.
      */
     static final int HELLO = 200;
 
@@ -42,6 +42,12 @@ final class LinkProtocol {
 
     /** The hybrid clock, which orders the events of a timeline. */
     static final int CLOCK = 210;
+
+    /**
+     * The id and payload of an unguaranteed publication, whose other fields are those of the latest
+     * {@link #ENVELOPE} in its frame.
+     */
+    static final int SIBLING = 211;
 
     /** The bytes that a sender may have without credit. */
     static final int WINDOW = 4 << 20;

@@ -2,6 +2,8 @@ package io.mpreg.engine.federation.protocol;
 
 import io.mpreg.api.Guarantee;
 import io.mpreg.api.MpregException;
+import io.mpreg.api.Payload;
+import io.mpreg.api.Ulid;
 import io.mpreg.wire.bin.BinaryException;
 import io.mpreg.wire.bin.BinaryReader;
 import io.mpreg.wire.bin.BinaryWriter;
@@ -23,7 +25,9 @@ import org.jspecify.annotations.Nullable;
  * @param reference its place in an exchange, which an answer repeats
  * @param ageMs the time that the message has waited in a link queue
  * @param shared whether the same body travels in other envelopes too
+ * @param encoded the {@link #body}; for a sibling that of its model, which only counts as weight
  * @param content the decoded body; null for a signal
+ * @param isSibling whether it was made by {@link #sibling}
  */
 @SuppressWarnings("ArrayRecordComponent") // never modified or compared
 public record Envelope(
@@ -32,10 +36,14 @@ public record Envelope(
         Reference reference,
         long ageMs,
         boolean shared,
-        byte[] body,
-        @Nullable FederationMessage content) {
+        byte[] encoded,
+        @Nullable FederationMessage content,
+        boolean isSibling) {
 
     private static final int OVERHEAD_BYTES = 256;
+
+    /** The weight beyond which a block would save too little to be worth keeping a model. */
+    private static final int MAX_BLOCK_WEIGHT = 8 << 10;
 
     /** The types of envelopes. Their order is part of the protocol. */
     public enum Type {
@@ -95,6 +103,18 @@ public record Envelope(
         public static final Reference NONE = new Reference("", 0, 0);
     }
 
+    /** Creates an envelope with its own body. */
+    public Envelope(
+            Type type,
+            List<String> route,
+            Reference reference,
+            long ageMs,
+            boolean shared,
+            byte[] body,
+            @Nullable FederationMessage content) {
+        this(type, route, reference, ageMs, shared, body, content, false);
+    }
+
     /** Creates a signal that is not routed yet. */
     public static Envelope signal(
             Type type, String source, String target, Reference reference, byte[] body) {
@@ -103,6 +123,33 @@ public record Envelope(
 
     public FederationMessage message() {
         return Objects.requireNonNull(content);
+    }
+
+    /** Returns the body, which a sibling encodes at each call. */
+    public byte[] body() {
+        return isSibling ? message().toBytes() : encoded;
+    }
+
+    /**
+     * Returns whether it is a small, unguaranteed publication that takes one path to one target.
+     */
+    public boolean suitsBlock() {
+        return type == Type.MESSAGE && !shared && weight() <= MAX_BLOCK_WEIGHT;
+    }
+
+    /** Returns an envelope that differs from this one, its model, only in id and payload. */
+    public Envelope sibling(Ulid id, Payload payload) {
+        return new Envelope(
+                type, route, reference, ageMs, shared, encoded, message().with(id, payload), true);
+    }
+
+    /** Returns whether it could be a {@link #sibling} of another envelope that suits a block. */
+    public boolean isLike(Envelope model) {
+        return suitsBlock()
+                && ageMs == model.ageMs
+                && route.equals(model.route)
+                && reference.equals(model.reference)
+                && message().isLike(model.message());
     }
 
     public String source() {
@@ -129,15 +176,28 @@ public record Envelope(
 
     /** Returns its approximate heap size. */
     public long weight() {
-        return OVERHEAD_BYTES + (content == null ? 1L : 2L) * body.length;
+        if (isSibling) {
+            Payload payload = message().payload();
+            return OVERHEAD_BYTES
+                    + 2L * payload.size()
+                    + payload.contentType().length()
+                    + encoded.length;
+        }
+        return OVERHEAD_BYTES + (content == null ? 1L : 2L) * encoded.length;
     }
 
     /** Returns a copy that takes a path from the source's neighbour to the target. */
     public Envelope along(List<String> path, boolean redundant) {
+        if (!redundant && path.size() == 1 && route.size() == 2) {
+            // The direct link is its route already.
+            return this;
+        }
         List<String> all = new ArrayList<>(path.size() + 1);
         all.add(source());
         all.addAll(path);
-        return new Envelope(type, all, reference, ageMs, shared || redundant, body, content);
+        return redundant
+                ? new Envelope(type, all, reference, ageMs, true, body(), content)
+                : new Envelope(type, all, reference, ageMs, shared, encoded, content, isSibling);
     }
 
     /** Returns a copy with another position in its exchange. */
@@ -148,7 +208,7 @@ public record Envelope(
                 new Reference(reference.node, reference.number, sequence),
                 ageMs,
                 shared,
-                body,
+                body(),
                 content);
     }
 

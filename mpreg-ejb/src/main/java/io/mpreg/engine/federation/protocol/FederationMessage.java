@@ -10,7 +10,9 @@ import io.mpreg.wire.bin.Arguments;
 import io.mpreg.wire.bin.BinaryException;
 import io.mpreg.wire.bin.BinaryReader;
 import io.mpreg.wire.bin.BinaryWriter;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 
 /**
  * The one message that all four systems send to other clusters.
@@ -68,6 +70,35 @@ public record FederationMessage(
         return new Ulid(
                 id.high() ^ name.hashCode(),
                 id.low() ^ ((long) operation.name().hashCode() << Integer.SIZE));
+    }
+
+    /** Returns a copy with another id and payload. */
+    FederationMessage with(Ulid otherId, Payload otherPayload) {
+        return new FederationMessage(
+                otherId,
+                operation,
+                name,
+                guarantee,
+                priority,
+                lifeMs,
+                passed,
+                covered,
+                headers,
+                otherPayload,
+                options);
+    }
+
+    /** Returns whether another message differs at most in id and payload. */
+    public boolean isLike(FederationMessage other) {
+        return operation == other.operation
+                && name.equals(other.name)
+                && guarantee == other.guarantee
+                && priority == other.priority
+                && lifeMs == other.lifeMs
+                && passed.equals(other.passed)
+                && covered.equals(other.covered)
+                && Objects.equals(headers, other.headers)
+                && Arrays.equals(options, other.options);
     }
 
     public byte[] toBytes() {

@@ -205,9 +205,7 @@ public final class Relay {
                         BinaryWriter.record(
                                 out ->
                                         FederationCodec.constant(
-                                                envelope.writeHead(out)
-                                                        .number(envelope.body().length)
-                                                        .rest(envelope.body()),
+                                                envelope.writeHead(out).sized(envelope.body()),
                                                 strategy)));
     }
 

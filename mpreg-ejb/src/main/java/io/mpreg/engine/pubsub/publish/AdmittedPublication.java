@@ -7,7 +7,7 @@ import io.mpreg.engine.topic.TopicName;
 
 /**
  * A publication that has passed the gate. Later publications of its burst that differ only in their
- * payload need no other check than that of their size.
+ * id and payload need no other check than that of their size.
  *
  * @param topic the validated topic
  * @param headers the headers with those of the publisher's thread
@@ -15,13 +15,12 @@ import io.mpreg.engine.topic.TopicName;
 record AdmittedPublication(
         ClientContext context, Publication publication, TopicName topic, Headers headers) {
 
-    /** Returns whether the checks of this publication hold for another one, which has no id yet. */
+    /** Returns whether the checks of this publication hold for another one. */
     @SuppressWarnings("ReferenceEquality") // the decoder repeats objects, and a miss is harmless
     boolean covers(ClientContext by, Publication next) {
         return by == context
                 && next.topic() == publication.topic()
                 && next.headers() == publication.headers()
-                && next.messageId().isEmpty()
                 && next.timeToLive().isEmpty()
                 && next.requiredAcks() == 1;
     }

@@ -201,15 +201,16 @@ public final class Publisher {
     private PublishReceipt publishLike(AdmittedPublication checked, Publication publication) {
         ClientContext context = checked.context();
         Payload payload = context.encode(publication.payload());
+        Ulid given = publication.messageId().orElse(null);
         UnifiedMessage message =
                 message(
-                        ids.next(burstMillis),
+                        given != null ? given : ids.next(burstMillis),
                         checked.topic(),
                         publication,
                         payload,
                         checked.headers(),
                         burstMillis);
-        int matched = sequence(context, message, burstMillis, false, true);
+        int matched = sequence(context, message, burstMillis, false, given == null);
         copies.send(context.permissions(), publication, message);
         return new PublishReceipt(message.id(), checked.headers().correlationId(), matched);
     }
