@@ -90,7 +90,12 @@ public final class InVmWorkload implements Workload {
         lines.result("text_" + METRIC, asText.rates(), settings(asText, bytes, messages));
         for (Subject peer : peers) {
             lines.peer(peer.name(), METRIC, peer.rates(), settings(peer, bytes, messages));
-            lines.ratio(METRIC, peer.name(), asBytes.rates(), peer.rates(), 1.0);
+            lines.ratio(
+                    METRIC,
+                    peer.name(),
+                    asBytes.rates(),
+                    peer.rates(),
+                    peer.name().equals(JDK) ? 0.6 : 2);
         }
     }
 
