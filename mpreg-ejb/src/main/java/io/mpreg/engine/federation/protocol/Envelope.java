@@ -25,9 +25,9 @@ import org.jspecify.annotations.Nullable;
  * @param reference its place in an exchange, which an answer repeats
  * @param ageMs the time that the message has waited in a link queue
  * @param shared whether the same body travels in other envelopes too
- * @param encoded the {@link #body}; for a sibling that of its model, which only counts as weight
+ * @param encoded the {@link #body}; null for a {@link #sibling}, which rarely needs one
  * @param content the decoded body; null for a signal
- * @param isSibling whether it was made by {@link #sibling}
+ * @param size the length of the body, which is an estimate for a sibling
  */
 @SuppressWarnings("ArrayRecordComponent") // never modified or compared
 public record Envelope(
@@ -36,9 +36,9 @@ public record Envelope(
         Reference reference,
         long ageMs,
         boolean shared,
-        byte[] encoded,
+        byte @Nullable [] encoded,
         @Nullable FederationMessage content,
-        boolean isSibling) {
+        int size) {
 
     private static final int OVERHEAD_BYTES = 256;
 
@@ -112,7 +112,7 @@ public record Envelope(
             boolean shared,
             byte[] body,
             @Nullable FederationMessage content) {
-        this(type, route, reference, ageMs, shared, body, content, false);
+        this(type, route, reference, ageMs, shared, body, content, body.length);
     }
 
     /** Creates a signal that is not routed yet. */
@@ -127,7 +127,11 @@ public record Envelope(
 
     /** Returns the body, which a sibling encodes at each call. */
     public byte[] body() {
-        return isSibling ? message().toBytes() : encoded;
+        return encoded == null ? message().toBytes() : encoded;
+    }
+
+    public boolean isSibling() {
+        return encoded == null;
     }
 
     /**
@@ -140,7 +144,18 @@ public record Envelope(
     /** Returns an envelope that differs from this one, its model, only in id and payload. */
     public Envelope sibling(Ulid id, Payload payload) {
         return new Envelope(
-                type, route, reference, ageMs, shared, encoded, message().with(id, payload), true);
+                type,
+                route,
+                reference,
+                ageMs,
+                shared,
+                null,
+                message().with(id, payload),
+                size - sizeOf(message().payload()) + sizeOf(payload));
+    }
+
+    private static int sizeOf(Payload payload) {
+        return payload.size() + (payload.isJson() ? 0 : payload.contentType().length());
     }
 
     /** Returns whether it could be a {@link #sibling} of another envelope that suits a block. */
@@ -176,14 +191,7 @@ public record Envelope(
 
     /** Returns its approximate heap size. */
     public long weight() {
-        if (isSibling) {
-            Payload payload = message().payload();
-            return OVERHEAD_BYTES
-                    + 2L * payload.size()
-                    + payload.contentType().length()
-                    + encoded.length;
-        }
-        return OVERHEAD_BYTES + (content == null ? 1L : 2L) * encoded.length;
+        return OVERHEAD_BYTES + (content == null ? 1L : 2L) * size;
     }
 
     /** Returns a copy that takes a path from the source's neighbour to the target. */
@@ -197,7 +205,7 @@ public record Envelope(
         all.addAll(path);
         return redundant
                 ? new Envelope(type, all, reference, ageMs, true, body(), content)
-                : new Envelope(type, all, reference, ageMs, shared, encoded, content, isSibling);
+                : new Envelope(type, all, reference, ageMs, shared, encoded, content, size);
     }
 
     /** Returns a copy with another position in its exchange. */
