@@ -4,7 +4,7 @@ import io.mpreg.api.codec.ApplicationCodec;
 import io.mpreg.api.codec.Codecs;
 import io.mpreg.api.spi.Identity;
 import io.mpreg.client.connection.ClientSettings;
-import io.mpreg.client.connection.LeaderConnector;
+import io.mpreg.client.leader.LeaderConnector;
 import io.mpreg.client.link.BridgeConnector;
 import io.mpreg.client.link.Connector;
 import io.mpreg.client.link.WebSocketConnector;

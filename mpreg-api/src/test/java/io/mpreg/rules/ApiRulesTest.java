@@ -147,7 +147,7 @@ class ApiRulesTest {
                     .layer("systems")
                     .definedBy(CLIENT_SYSTEMS)
                     .layer("connection")
-                    .definedBy("io.mpreg.client.connection")
+                    .definedBy("io.mpreg.client.connection", "io.mpreg.client.leader")
                     .layer("link")
                     .definedBy("io.mpreg.client.link")
                     .layer("request")

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.concurrent.Executor;
 
 /** Threads whose time a test moves on. */
-final class ManualThreads implements ClientThreads {
+public final class ManualThreads implements ClientThreads {
 
     private final List<Task> tasks = new ArrayList<>();
     private long millis = 1_000_000;
@@ -33,7 +33,7 @@ final class ManualThreads implements ClientThreads {
     }
 
     /** Moves the time on, and runs everything when it is due. */
-    void pass(Duration time) {
+    public void pass(Duration time) {
         long end = millis + time.toMillis();
         while (waiting() > 0 && next().due <= end) {
             millis = Math.max(millis, next().due);

@@ -1,9 +1,12 @@
-package io.mpreg.client.connection;
+package io.mpreg.client.leader;
 
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.client.ClientThreads;
 import io.mpreg.client.ConnectionState;
+import io.mpreg.client.connection.ClientSettings;
+import io.mpreg.client.connection.Connection;
+import io.mpreg.client.connection.PushHandler;
 import io.mpreg.client.link.Connector;
 import io.mpreg.client.request.ClientFailures;
 import io.mpreg.client.request.Request;

@@ -1,8 +1,9 @@
-package io.mpreg.client.connection;
+package io.mpreg.client.leader;
 
 import io.mpreg.api.Attachment;
 import io.mpreg.api.MpregAccessException;
 import io.mpreg.client.ClientThreads;
+import io.mpreg.client.connection.ClientSettings;
 import io.mpreg.client.link.Connector;
 import io.mpreg.client.link.Link;
 import io.mpreg.client.request.ClientFailures;

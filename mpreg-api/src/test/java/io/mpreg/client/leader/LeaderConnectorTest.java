@@ -1,4 +1,4 @@
-package io.mpreg.client.connection;
+package io.mpreg.client.leader;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -6,6 +6,10 @@ import io.mpreg.api.Attachment;
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.client.ConnectionState;
+import io.mpreg.client.connection.ClientSettings;
+import io.mpreg.client.connection.Connection;
+import io.mpreg.client.connection.ManualThreads;
+import io.mpreg.client.connection.PushHandler;
 import io.mpreg.client.link.Connector;
 import io.mpreg.client.link.Link;
 import io.mpreg.client.request.Request;
