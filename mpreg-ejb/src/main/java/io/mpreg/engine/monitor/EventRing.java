@@ -141,7 +141,7 @@ final class EventRing {
         int slot = slot(end);
         for (long left = Math.min(capacity, end - from); left > 0; left--) {
             slot = (slot == 0 ? capacity : slot) - 1;
-            read(slot, test, found);
+            read(slot, end - capacity, test, found);
         }
     }
 
@@ -163,10 +163,12 @@ final class EventRing {
         return next.get() - place;
     }
 
-    private void read(int slot, Predicate<Event> test, Consumer<RecordedEvent> found) {
+    /* A writer that has stalled for a lap may leave an event from before the first place in an empty slot. */
+    private void read(int slot, long first, Predicate<Event> test, Consumer<RecordedEvent> found) {
         while (true) {
             long stamp = (long) STAMP.getAcquire(stamps, slot);
-            if (stamp == 0 || isWriting(stamp)) {
+            long sequence = stamp / 2 - 1;
+            if (stamp == 0 || isWriting(stamp) || sequence < first) {
                 return;
             }
             RingEntry what = events[slot];
@@ -176,7 +178,6 @@ final class EventRing {
             long latest = times == null ? 0 : times.bySlot[slot];
             VarHandle.acquireFence();
             if ((long) STAMP.getOpaque(stamps, slot) == stamp) {
-                long sequence = stamp / 2 - 1;
                 if (what instanceof EventChunk chunk) {
                     read(chunk, sequence, latest, size / chunk.capacity(), test, found);
                 } else if (what instanceof Event event && test.test(event)) {

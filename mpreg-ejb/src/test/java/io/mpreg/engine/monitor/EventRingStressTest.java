@@ -69,6 +69,21 @@ class EventRingStressTest {
         assertThat(last.get(0).sequence()).isGreaterThanOrEqualTo(ring.total() - 1_000);
     }
 
+    @Test
+    void theEventOfAWriterThatHasStalledForALapIsNotShown() {
+        EventRing ring = new EventRing(1_000, 1L << 30, Clock.system());
+        long stalled = ring.reserve(1);
+        for (int i = 0; i < 40; i++) {
+            ring.put(ring.reserve(30), new EventChunk("x", MpregSystem.RPC, Map.of(), 30), i);
+        }
+        ring.put(
+                stalled,
+                new Event("a", "a", "x", MpregSystem.RPC, null, null, 0, true, Map.of()),
+                0);
+
+        assertThat(ring.select(event -> true)).isEmpty();
+    }
+
     private static void writeRuns(EventRing ring, int writer) {
         Random random = new Random(writer);
         int i = 0;
