@@ -79,7 +79,7 @@ public record Line(Kind kind, Map<?, ?> fields) {
      * Returns whether more is better. That holds for rates; all other metrics are times or sizes.
      */
     public boolean isRate() {
-        return metric().matches(".*_per_(cpu_)?s");
+        return metric().matches(".*_per_(cpu_)?s(econd)?");
     }
 
     /** Returns a sorted copy of the settings, as text. */

@@ -9,6 +9,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /** The results of one workload in two builds that run by turns. */
 final class Comparison {
@@ -16,10 +17,11 @@ final class Comparison {
     private static final String ROW = "  %-56s %10s %10s %22s  %s%n";
 
     /** Rates, times and sizes. Other results, such as the faults of a check, are not compared. */
-    private static final String MEASURED = ".*_(s|ms|us|ns|bytes|mib)";
+    private static final String MEASURED = ".*_(second|s|ms|us|ns|bytes|mib)";
 
     private final double tolerance;
     private final Map<Key, Metric> metrics = new LinkedHashMap<>();
+    private final Set<String> unmatched = new TreeSet<>();
     private int pairs;
 
     /** The identity of a result within its run. */
@@ -48,31 +50,30 @@ final class Comparison {
         this.tolerance = tolerance;
     }
 
-    /** Adds a pair of runs. A result that one of them lacks is not compared. */
+    /** Adds a pair of runs. Only results with the same metric and settings are compared. */
     void add(Run other, Run own) {
         pairs++;
         Map<Key, Line> before = results(other);
         results(own)
                 .forEach(
                         (key, now) -> {
-                            Line old = before.get(key);
-                            if (old != null) {
-                                Metric metric =
-                                        metrics.computeIfAbsent(
-                                                key,
-                                                first ->
-                                                        new Metric(
-                                                                new Series(),
-                                                                new Series(),
-                                                                new Series()));
-                                metric.other.add(old.median());
-                                metric.own.add(now.median());
-                                metric.gains.add(
-                                        now.isRate()
-                                                ? now.median() / old.median()
-                                                : old.median() / now.median());
+                            Line old = before.remove(key);
+                            if (old == null) {
+                                unmatched.add(key.metric());
+                            } else {
+                                add(key, old, now);
                             }
                         });
+        before.keySet().forEach(key -> unmatched.add(key.metric()));
+    }
+
+    private void add(Key key, Line old, Line now) {
+        Metric metric =
+                metrics.computeIfAbsent(
+                        key, first -> new Metric(new Series(), new Series(), new Series()));
+        metric.other.add(old.median());
+        metric.own.add(now.median());
+        metric.gains.add(now.isRate() ? now.median() / old.median() : old.median() / now.median());
     }
 
     private static Map<Key, Line> results(Run run) {
@@ -103,7 +104,11 @@ final class Comparison {
     }
 
     void print(PrintStream out) {
-        out.printf(ROW, pairs + " pairs of runs", "other", "this", "gain", "verdict");
+        if (isEmpty()) {
+            out.println("  ran; it has no figure to compare");
+        } else {
+            out.printf(ROW, pairs + " pairs of runs", "other", "this", "gain", "verdict");
+        }
         metrics.forEach(
                 (key, metric) ->
                         out.printf(
@@ -117,6 +122,11 @@ final class Comparison {
                                                 text(metric.gains.min()),
                                                 text(metric.gains.max())),
                                 verdict(metric)));
+        if (!unmatched.isEmpty()) {
+            out.println(
+                    "  not compared, because a run lacks them or has other settings: "
+                            + String.join(", ", unmatched));
+        }
     }
 
     private static String text(double value) {

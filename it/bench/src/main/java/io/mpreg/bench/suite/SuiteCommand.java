@@ -108,11 +108,18 @@ public final class SuiteCommand {
     }
 
     private void compare(Path other, double tolerance) throws IOException, InterruptedException {
+        boolean compared = false;
         for (WorkloadSpec spec : workloads) {
             out.println(spec.name());
-            if (!holds(spec, other, new Comparison(tolerance))) {
+            Comparison comparison = new Comparison(tolerance);
+            if (!holds(spec, other, comparison)) {
                 failed.add(spec.name());
             }
+            compared |= comparison.pairs() >= MIN_PAIRS;
+        }
+        if (!compared && failed.isEmpty()) {
+            out.println("no figure was compared");
+            workloads.forEach(spec -> failed.add(spec.name()));
         }
     }
 
@@ -133,11 +140,8 @@ public final class SuiteCommand {
                 return own.succeeded();
             }
             comparison.add(old, own);
-            if (comparison.isEmpty()) {
-                out.println("  ran; it has no figure to compare");
-                return true;
-            }
-        } while (comparison.pairs() < (comparison.isWorse() ? MAX_PAIRS : MIN_PAIRS));
+        } while (!comparison.isEmpty()
+                && comparison.pairs() < (comparison.isWorse() ? MAX_PAIRS : MIN_PAIRS));
         comparison.print(out);
         return !comparison.isWorse();
     }

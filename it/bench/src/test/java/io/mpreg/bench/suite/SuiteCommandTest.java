@@ -57,6 +57,7 @@ class SuiteCommandTest {
         "calls_per_s, 950, ok, 3",
         "calls_per_s, 800, WORSE, 10",
         "calls_per_s, 1200, better, 3",
+        "backups_per_second, 800, WORSE, 10",
         "latency_p50_us, 800, better, 3",
         "latency_p50_us, 1200, WORSE, 10"
     })
@@ -89,10 +90,23 @@ class SuiteCommandTest {
     }
 
     @Test
-    void onlyAFailureOfThisBuildFailsAComparison() throws Exception {
+    void onlyAFailureOfThisBuildFailsAWorkload() throws Exception {
         results(root, RATE, 1);
-        assertThat(all("--only rpc --against " + other)).contains("not compared", "PASSED");
-        assertThat(all("--only cache --against " + other)).contains("FAILED: exit code 1");
+        results(other, RATE, 1);
+        assertThat(all("--only rpc,cache --against " + other)).contains("FAILED: exit code 1");
+        Files.writeString(
+                root.resolve("cache.0"), Outputs.run("cache", QUICK, besideNats(RATE, 1)));
+        assertThat(all("--only rpc,cache --against " + other)).contains("not compared", "PASSED");
+    }
+
+    @Test
+    void aComparisonOfNothingDoesNotPass() throws Exception {
+        results(root, RATE, 1);
+        assertThat(all("--only rpc --against " + other))
+                .contains("no figure was compared", "FAILED");
+        results(other, "latency_p50_us", 1);
+        assertThat(all("--only rpc --against " + other))
+                .contains("other settings: calls_per_s, latency_p50_us", "FAILED");
     }
 
     @Test
