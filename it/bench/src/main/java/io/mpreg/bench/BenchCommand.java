@@ -65,8 +65,9 @@ public final class BenchCommand {
         }
     }
 
-    private static void measure(Path root, WorkloadSpec spec, Options options) throws Exception {
-        spec.check(options);
+    private static void measure(Path root, WorkloadSpec spec, Options given) throws Exception {
+        spec.check(given);
+        Options options = spec.withServer(given);
         long begun = System.nanoTime();
         System.out.println(RunHeader.of(root, spec, options));
         if (options.quick()) {

@@ -2,7 +2,9 @@ package io.mpreg.bench;
 
 import io.mpreg.bench.server.StartMode;
 import java.nio.file.Path;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -36,6 +38,15 @@ public record WorkloadSpec(
     /** Returns whether the setting {@code on} chooses the workload's server. */
     public boolean choosesServer() {
         return !server.isEmpty() && keys.contains("on");
+    }
+
+    /** Returns the options with the default server, which the header of the run names. */
+    Options withServer(Options given) {
+        Map<String, String> settings = new LinkedHashMap<>(given.settings());
+        if (choosesServer()) {
+            settings.putIfAbsent("on", server);
+        }
+        return new Options(given.words(), given.values(), given.flags(), settings);
     }
 
     WorkloadSpec beside(String names) {

@@ -3,6 +3,7 @@ package io.mpreg.bench;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.mpreg.bench.rig.RigPlan;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,6 +16,17 @@ import org.junit.jupiter.api.Test;
 
 /** The catalog agrees with the workloads. */
 class WorkloadsTest {
+
+    @Test
+    void aWorkloadRunsOnTheServerThatItsHeaderNames() {
+        WorkloadSpec backup = Workloads.named("backup");
+        Options none = Options.parse(List.of(), Set.of(), Set.of());
+        Options chosen = Options.parse(List.of("--set", "on=wildfly"), Set.of(), Set.of());
+
+        assertThat(RigPlan.of("backup", backup.withServer(none)).on()).isEqualTo(backup.server());
+        assertThat(RigPlan.of("backup", backup.withServer(chosen)).on()).isEqualTo("wildfly");
+        assertThat(Workloads.named("router").withServer(none).settings()).isEmpty();
+    }
 
     @Test
     void anUnknownSettingOrPeerIsRefusedByName() {
