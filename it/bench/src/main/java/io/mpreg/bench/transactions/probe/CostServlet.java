@@ -34,7 +34,7 @@ public abstract class CostServlet extends HttpServlet {
     protected abstract void awaitArrival(long messages) throws InterruptedException;
 
     /** Empties the queue, and returns the number of its messages. */
-    protected abstract long drain() throws Exception;
+    protected abstract long drain(long expected) throws Exception;
 
     @Override
     protected void doPost(HttpServletRequest request, HttpServletResponse response)
@@ -60,7 +60,7 @@ public abstract class CostServlet extends HttpServlet {
             awaitArrival(committed);
             double seconds = (System.nanoTime() - start) / 1e9;
 
-            long arrived = drain();
+            long arrived = drain(committed);
             if (arrived != committed) {
                 throw new IllegalStateException(
                         committed + " commits, but " + arrived + " messages");

@@ -12,6 +12,7 @@ import jakarta.transaction.UserTransaction;
 public class JmsServlet extends CostServlet {
 
     private static final long serialVersionUID = 1L;
+    private static final long PATIENCE_MS = 30_000;
 
     @Resource(lookup = "java:/JmsXA")
     transient ConnectionFactory connections;
@@ -34,11 +35,15 @@ public class JmsServlet extends CostServlet {
     }
 
     @Override
-    protected long drain() throws Exception {
+    protected long drain(long expected) throws Exception {
         long received = 0;
         transaction.begin();
         try (JMSContext jms = connections.createContext();
                 JMSConsumer consumer = jms.createConsumer(queue)) {
+            // A receive that does not wait can return nothing while the queue still has messages.
+            while (received < expected && consumer.receive(PATIENCE_MS) != null) {
+                received++;
+            }
             while (consumer.receiveNoWait() != null) {
                 received++;
             }

@@ -26,7 +26,7 @@ public class MpregServlet extends CostServlet {
     }
 
     @Override
-    protected long drain() {
+    protected long drain(long expected) {
         return mpreg.queues().purge(QUEUE);
     }
 
