@@ -74,7 +74,9 @@ final class NearReads {
                 ofMember.add(access.operations() * 1e9 / memberNanos);
             }
         }
-        lines.result("near_reads_per_s", ofMember, Map.of("keys", KEYS, "threads", 1));
+        Map<String, Integer> settings = Map.of("keys", KEYS, "threads", 1);
+        lines.result("near_reads_per_s", ofMember, settings);
+        lines.peer("one node", "near_reads_per_s", ofAlone, settings);
         lines.ratio("near_reads_per_s", "one node", ofMember, ofAlone, TARGET);
     }
 

@@ -39,14 +39,13 @@ import java.util.stream.Stream;
  */
 public final class CostWorkload implements Workload {
 
-    private static final String METRIC = "transactions_per_s";
     private static final int WARM_UP_ROUNDS = 4;
 
     /** A joined send is stored in two steps, and a plain one in one. */
     private static final double TARGET_BESIDE_PLAIN = 0.5;
 
     private static final PeerFacts BROKER =
-            new PeerFacts("that of WildFly", "forced at the commit; NIO journal", false);
+            new PeerFacts("of WildFly", "forced at the commit; NIO journal", false);
 
     private final Path root;
 
@@ -140,26 +139,31 @@ public final class CostWorkload implements Workload {
 
     private static void report(
             Map<CostSubject, Series> rates, Map<String, Object> settings, Lines lines) {
-        rates.forEach(
-                (subject, series) -> {
-                    if (subject.isPeer()) {
-                        lines.peer(subject.label(), METRIC, series, BROKER.with(settings));
-                    } else {
-                        lines.result(subject.label() + "_" + METRIC, series, settings);
-                    }
-                });
+        for (CostSubject subject : List.of(PLAIN, JOINED, OUTBOX)) {
+            lines.result(metric(subject), requireNonNull(rates.get(subject)), settings);
+        }
         for (CostSubject subject : List.of(JOINED, OUTBOX)) {
             for (CostSubject other : List.of(PLAIN, subject == JOINED ? ARTEMIS : ARTEMIS_XA)) {
-                if (rates.containsKey(other)) {
+                Series theirs = rates.get(other);
+                if (theirs != null) {
+                    lines.peer(
+                            other.label(),
+                            metric(subject),
+                            theirs,
+                            other.isPeer() ? BROKER.with(settings) : settings);
                     lines.ratio(
-                            subject.label() + "_" + METRIC,
+                            metric(subject),
                             other.label(),
                             requireNonNull(rates.get(subject)),
-                            rates.get(other),
+                            theirs,
                             other.isPeer() ? 1 : TARGET_BESIDE_PLAIN,
                             settings);
                 }
             }
         }
+    }
+
+    private static String metric(CostSubject subject) {
+        return subject.label() + "_transactions_per_s";
     }
 }
