@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.mpreg.api.ErrorCode;
+import io.mpreg.api.LogLines;
 import io.mpreg.api.MpregClient;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.Payload;
@@ -12,7 +13,6 @@ import io.mpreg.api.cache.CacheClient;
 import io.mpreg.api.cache.MpregCache;
 import io.mpreg.api.cache.MpregCached;
 import io.mpreg.api.cache.Region;
-import io.mpreg.api.cdi.fake.LogLines;
 import io.mpreg.api.cdi.fake.MemoryNode;
 import io.mpreg.api.codec.Codecs;
 import io.mpreg.api.codec.MpregCodec;

@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.mpreg.api.ErrorCode;
+import io.mpreg.api.LogLines;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.Payload;
 import io.mpreg.api.Ulid;
 import io.mpreg.api.cache.CacheKey;
-import io.mpreg.api.cdi.fake.LogLines;
 import io.mpreg.api.codec.mapping.GenericTypes;
 import io.mpreg.api.codec.mapping.PayloadProblem;
 import io.mpreg.api.codec.mapping.PlainRules;

@@ -8,7 +8,6 @@ import io.mpreg.api.MpregException;
 import io.mpreg.api.MpregLimitException;
 import io.mpreg.api.MpregStorageException;
 import io.mpreg.api.MpregUnavailableException;
-import io.mpreg.engine.TestSettings;
 import io.mpreg.engine.journal.segment.RecordFormat;
 import io.mpreg.engine.journal.segment.SegmentHeader;
 import io.mpreg.engine.journal.spi.AppendListener;
@@ -117,7 +116,9 @@ class JournalTest {
     @Test
     void releasesManyAtOnce() {
         long[] all = new long[1001];
-        settings = TestSettings.pending(settings, 1 << 20, 10_000, Duration.ZERO).sizes(1 << 20, 0);
+        settings =
+                JournalTestSettings.pending(settings, 1 << 20, 10_000, Duration.ZERO)
+                        .sizes(1 << 20, 0);
         disk = new SimDisk();
         journal = open();
         Arrays.setAll(all, i -> append("r" + i));
@@ -177,7 +178,7 @@ class JournalTest {
 
     @Test
     void limitsPendingWrites() {
-        settings = TestSettings.pending(settings, 8192, 3, Duration.ZERO);
+        settings = JournalTestSettings.pending(settings, 8192, 3, Duration.ZERO);
         reopen();
         append("1");
         append("2");
@@ -213,7 +214,8 @@ class JournalTest {
     void segmentsMayBecomeLargerAndSmaller() {
         append("s");
         journal.drive();
-        settings = TestSettings.pending(settings, 1 << 20, 64, Duration.ZERO).sizes(32768, 0);
+        settings =
+                JournalTestSettings.pending(settings, 1 << 20, 64, Duration.ZERO).sizes(32768, 0);
         reopen();
         append("l".repeat(settings.maxRecordBytes() - 1));
         work();

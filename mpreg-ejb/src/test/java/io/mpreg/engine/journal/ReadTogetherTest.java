@@ -2,7 +2,6 @@ package io.mpreg.engine.journal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.mpreg.engine.TestSettings;
 import io.mpreg.engine.journal.log.JournalReader;
 import io.mpreg.engine.journal.segment.RecordFormat;
 import io.mpreg.engine.journal.segment.SegmentHeader;
@@ -32,7 +31,7 @@ class ReadTogetherTest {
 
     private final VirtualTime time = new VirtualTime();
     private final Platform platform = new Platform(time, time, Runnable::run, Thread::new);
-    private final JournalSettings settings = TestSettings.compacting(SEGMENT, 0.6);
+    private final JournalSettings settings = JournalTestSettings.compacting(SEGMENT, 0.6);
     private SimDisk disk = new SimDisk();
     private Journal journal = open();
 

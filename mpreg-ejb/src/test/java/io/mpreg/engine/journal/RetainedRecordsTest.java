@@ -75,6 +75,6 @@ class RetainedRecordsTest {
 
     private void release(long position) {
         journal.tryRelease(new long[] {position}, SyncLevel.DISK, AppendListener.IGNORED);
-        SimJournal.work(journal);
+        JournalWork.work(journal);
     }
 }

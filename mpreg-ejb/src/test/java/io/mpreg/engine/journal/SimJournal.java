@@ -1,6 +1,5 @@
 package io.mpreg.engine.journal;
 
-import io.mpreg.engine.TestSettings;
 import io.mpreg.engine.journal.disk.JournalErrors;
 import io.mpreg.engine.journal.spi.JournalSettings;
 import io.mpreg.engine.journal.spi.JournalStatus;
@@ -55,31 +54,20 @@ public final class SimJournal {
     }
 
     private Journal open(ReplayListener replay, Relocation relocation) {
-        JournalSettings settings = TestSettings.compacting(SEGMENT, 0.6);
+        JournalSettings settings = JournalTestSettings.compacting(SEGMENT, 0.6);
         journal = Journal.open(disk, settings, platform, replay, relocation);
         return journal;
     }
 
     /** Opens a further journal in a folder of the disk. */
     public Journal open(String folder, ReplayListener replay, Relocation relocation) {
-        JournalSettings settings = TestSettings.compacting(SEGMENT, 0.6);
+        JournalSettings settings = JournalTestSettings.compacting(SEGMENT, 0.6);
         return Journal.open(disk.folder(folder), settings, platform, replay, relocation);
     }
 
     /** Does the work of the journal's threads. */
     public void work() {
-        work(journal);
-    }
-
-    /** Does the work of a further journal's threads. */
-    public static void work(Journal journal) {
-        while (journal.drive()) {
-            // Listeners may have appended more.
-        }
-        journal.keep();
-        while (journal.drive()) {
-            // Listeners may have appended more.
-        }
+        JournalWork.work(journal);
     }
 
     /** Prepares the files that further appends need. */

@@ -7,7 +7,6 @@ import io.mpreg.api.topic.Publication;
 import io.mpreg.api.topic.Subscription;
 import io.mpreg.api.topic.SubscriptionSpec;
 import io.mpreg.api.topic.TopicClient;
-import io.mpreg.engine.TestSettings;
 import io.mpreg.engine.monitor.Monitor;
 import io.mpreg.engine.pubsub.spi.BatchedListener;
 import io.mpreg.engine.pubsub.spi.MessageBatch;
@@ -286,7 +285,7 @@ class BufferBypassTest {
         try (ThreadTimers timers = new ThreadTimers(Thread::new)) {
             Exchange exchange =
                     new Exchange(
-                            TestSettings.buffer(messages),
+                            PubSubTestSettings.buffer(messages),
                             ExchangeFixture.NODE,
                             new Platform(clock, timers, pool, Thread::new),
                             new UlidSource(clock, ThreadLocalRandom.current()),

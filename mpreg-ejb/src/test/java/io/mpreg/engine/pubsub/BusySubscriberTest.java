@@ -9,7 +9,6 @@ import io.mpreg.api.topic.SlowConsumerPolicy;
 import io.mpreg.api.topic.Subscription;
 import io.mpreg.api.topic.SubscriptionSpec;
 import io.mpreg.api.topic.TopicClient;
-import io.mpreg.engine.TestSettings;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -34,7 +33,8 @@ class BusySubscriberTest {
     private static final int FIRST = 300;
     private static final int CAPACITY = 400;
 
-    private final ExchangeFixture fixture = new ExchangeFixture(TestSettings.buffer(CAPACITY), 1);
+    private final ExchangeFixture fixture =
+            new ExchangeFixture(PubSubTestSettings.buffer(CAPACITY), 1);
     private final TopicClient client = fixture.client();
     private final List<Integer> got = new ArrayList<>();
     private Subscription subscription;
@@ -148,7 +148,7 @@ class BusySubscriberTest {
     @Test
     void closingRunsFromAnotherThreadLosesAndRepeatsNothing() throws Exception {
         int messages = 200_000;
-        ExchangeFixture roomy = new ExchangeFixture(TestSettings.buffer(messages), 1);
+        ExchangeFixture roomy = new ExchangeFixture(PubSubTestSettings.buffer(messages), 1);
         ExecutorService threads = Executors.newCachedThreadPool();
         Semaphore window = new Semaphore(2_000);
         try {

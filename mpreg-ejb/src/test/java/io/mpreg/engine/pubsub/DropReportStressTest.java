@@ -6,7 +6,6 @@ import io.mpreg.api.topic.Publication;
 import io.mpreg.api.topic.SlowConsumerPolicy;
 import io.mpreg.api.topic.SubscriptionSpec;
 import io.mpreg.api.topic.TopicClient;
-import io.mpreg.engine.TestSettings;
 import io.mpreg.engine.monitor.Monitor;
 import io.mpreg.engine.pubsub.spi.DropReason;
 import io.mpreg.engine.route.UnifiedRouter;
@@ -33,7 +32,7 @@ class DropReportStressTest {
     private final ExecutorService pool = Executors.newFixedThreadPool(PUBLISHERS + 1);
     private final Exchange exchange =
             new Exchange(
-                    TestSettings.buffer(BUFFER),
+                    PubSubTestSettings.buffer(BUFFER),
                     ExchangeFixture.NODE,
                     new Platform(Clock.system(), timers, pool, Thread::new),
                     new UlidSource(Clock.system(), ThreadLocalRandom.current()),

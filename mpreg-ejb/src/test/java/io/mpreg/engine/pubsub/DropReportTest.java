@@ -8,7 +8,6 @@ import io.mpreg.api.topic.Publication;
 import io.mpreg.api.topic.SlowConsumerPolicy;
 import io.mpreg.api.topic.SubscriptionSpec;
 import io.mpreg.api.topic.TopicClient;
-import io.mpreg.engine.TestSettings;
 import io.mpreg.engine.pubsub.ExchangeFixture.Inbox;
 import io.mpreg.engine.pubsub.spi.Drop;
 import io.mpreg.engine.pubsub.spi.DropReason;
@@ -24,7 +23,8 @@ class DropReportTest {
 
     private static final int BUFFER = 8;
 
-    private final ExchangeFixture fixture = new ExchangeFixture(TestSettings.buffer(BUFFER), 1);
+    private final ExchangeFixture fixture =
+            new ExchangeFixture(PubSubTestSettings.buffer(BUFFER), 1);
     private final TopicClient client = fixture.client();
 
     private void deaf(String id) {

@@ -7,7 +7,6 @@ import io.mpreg.api.topic.SlowConsumerPolicy;
 import io.mpreg.api.topic.Subscription;
 import io.mpreg.api.topic.SubscriptionSpec;
 import io.mpreg.api.topic.TopicClient;
-import io.mpreg.engine.TestSettings;
 import io.mpreg.engine.pubsub.ExchangeFixture.Inbox;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,7 +15,7 @@ import org.junit.jupiter.api.Test;
 /** The end of a subscription, as a subscriber in the node's process sees it. */
 class EndingTest {
 
-    private final ExchangeFixture fixture = new ExchangeFixture(TestSettings.buffer(2), 1);
+    private final ExchangeFixture fixture = new ExchangeFixture(PubSubTestSettings.buffer(2), 1);
     private final TopicClient client = fixture.client();
     private final Inbox inbox = new Inbox();
     private final List<String> ends = new ArrayList<>();

@@ -7,7 +7,6 @@ import io.mpreg.api.topic.SlowConsumerPolicy;
 import io.mpreg.api.topic.Subscription;
 import io.mpreg.api.topic.SubscriptionSpec;
 import io.mpreg.api.topic.TopicClient;
-import io.mpreg.engine.TestSettings;
 import io.mpreg.engine.monitor.Monitor;
 import io.mpreg.engine.pubsub.spi.PubSubSettings;
 import io.mpreg.engine.route.UnifiedRouter;
@@ -60,8 +59,8 @@ class ExchangeStressTest {
     @Test
     void changingSubscribersSeeNoGapOrDuplicate() throws InterruptedException {
         PubSubSettings settings =
-                TestSettings.backlog(
-                        TestSettings.buffer(PUBLISHERS * MESSAGES),
+                PubSubTestSettings.backlog(
+                        PubSubTestSettings.buffer(PUBLISHERS * MESSAGES),
                         Duration.ofHours(1),
                         50,
                         1 << 20);
@@ -110,7 +109,7 @@ class ExchangeStressTest {
 
     @Test
     void aBlockingSubscriberGetsEverything() throws InterruptedException {
-        Exchange exchange = exchange(TestSettings.buffer(8));
+        Exchange exchange = exchange(PubSubTestSettings.buffer(8));
         TopicClient client = exchange.client(ExchangeFixture.context(pool));
         Watch watch = new Watch();
         client.subscribe(

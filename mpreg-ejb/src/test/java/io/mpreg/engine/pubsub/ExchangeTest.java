@@ -15,7 +15,6 @@ import io.mpreg.api.topic.SlowConsumerPolicy;
 import io.mpreg.api.topic.Subscription;
 import io.mpreg.api.topic.SubscriptionSpec;
 import io.mpreg.api.topic.TopicClient;
-import io.mpreg.engine.TestSettings;
 import io.mpreg.engine.pubsub.ExchangeFixture.Inbox;
 import io.mpreg.engine.pubsub.spi.DropReason;
 import java.time.Duration;
@@ -235,7 +234,7 @@ class ExchangeTest {
 
     @Test
     void aSlowSubscriberWithDisconnectIsEnded() {
-        ExchangeFixture small = new ExchangeFixture(TestSettings.buffer(2), 1);
+        ExchangeFixture small = new ExchangeFixture(PubSubTestSettings.buffer(2), 1);
         TopicClient topics = small.client();
         inbox.on(topics, SubscriptionSpec.of("a").onSlow(SlowConsumerPolicy.DISCONNECT));
         for (int i = 0; i < 3; i++) {
@@ -331,7 +330,7 @@ class ExchangeTest {
 
     @Test
     void aSlowSubscriberIsAnAlertOnceASecond() {
-        ExchangeFixture small = new ExchangeFixture(TestSettings.buffer(1), 1);
+        ExchangeFixture small = new ExchangeFixture(PubSubTestSettings.buffer(1), 1);
         TopicClient topics = small.client();
         inbox.on(topics, SubscriptionSpec.of("mpreg.monitoring.alert.warning.*"));
         new Inbox().on(topics, SubscriptionSpec.of("a").id("s"));

@@ -19,6 +19,7 @@ import io.mpreg.api.topic.SlowConsumerPolicy;
 import io.mpreg.api.topic.SubscriptionSpec;
 import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.journal.Journal;
+import io.mpreg.engine.journal.JournalWork;
 import io.mpreg.engine.journal.QuietJournalLog;
 import io.mpreg.engine.journal.RetiredJournal;
 import io.mpreg.engine.journal.SimJournal;
@@ -217,7 +218,7 @@ class MigrationCrashTest {
         private long append(int type, byte[] header, byte[] body) {
             long position = old.append(type, header, body, SyncLevel.OS, AppendListener.IGNORED);
             if (number % 50 == 0 || body.length > 1000) {
-                SimJournal.work(old);
+                JournalWork.work(old);
             }
             return position;
         }
@@ -243,7 +244,7 @@ class MigrationCrashTest {
         private void takeTurns(UnifiedMessage next) {
             if (next.topic().value().startsWith("x") || next.timestamp() % 50 == 0) {
                 journal.work();
-                SimJournal.work(old);
+                JournalWork.work(old);
             }
         }
 

@@ -10,7 +10,6 @@ import io.mpreg.api.topic.SlowConsumerPolicy;
 import io.mpreg.api.topic.Subscription;
 import io.mpreg.api.topic.SubscriptionSpec;
 import io.mpreg.api.topic.TopicClient;
-import io.mpreg.engine.TestSettings;
 import io.mpreg.engine.pubsub.ExchangeFixture.Inbox;
 import io.mpreg.engine.pubsub.spi.PubSubSettings;
 import io.mpreg.engine.queue.cluster.HeapQueueDisk;
@@ -128,7 +127,7 @@ class PersistentNamesTest {
         for (long seed = 0; seed < 100; seed++) {
             Random random = new Random(seed);
             HeapQueueDisk kept = new HeapQueueDisk();
-            PubSubSettings settings = TestSettings.buffer(1 + random.nextInt(8));
+            PubSubSettings settings = PubSubTestSettings.buffer(1 + random.nextInt(8));
             ExchangeFixture node = new ExchangeFixture(settings, seed, kept);
             SlowConsumerPolicy policy =
                     random.nextBoolean()

@@ -9,7 +9,6 @@ import io.mpreg.api.topic.SlowConsumerPolicy;
 import io.mpreg.api.topic.Subscription;
 import io.mpreg.api.topic.SubscriptionSpec;
 import io.mpreg.api.topic.TopicClient;
-import io.mpreg.engine.TestSettings;
 import io.mpreg.engine.pubsub.ExchangeFixture.Inbox;
 import io.mpreg.engine.pubsub.spi.DropReason;
 import io.mpreg.engine.pubsub.spi.PubSubSettings;
@@ -139,7 +138,7 @@ class PubSubPropertyTest {
             Random random = new Random(seed);
             int bound = 1 + random.nextInt(8);
             int count = random.nextInt(40);
-            ExchangeFixture fixture = new ExchangeFixture(TestSettings.buffer(bound), seed);
+            ExchangeFixture fixture = new ExchangeFixture(PubSubTestSettings.buffer(bound), seed);
             TopicClient client = fixture.client();
             Inbox oldest = new Inbox();
             Inbox newest = new Inbox();
@@ -228,7 +227,7 @@ class PubSubPropertyTest {
         for (long seed = 0; seed < 30; seed++) {
             ExchangeFixture fixture =
                     new ExchangeFixture(
-                            TestSettings.backlog(
+                            PubSubTestSettings.backlog(
                                     PubSubSettings.defaults(), Duration.ofHours(1), 10, 20_000),
                             seed);
             TopicClient client = fixture.client();

@@ -28,4 +28,19 @@ public final class PubSubTestSettings {
                 .with("durableTime", durableTime)
                 .build();
     }
+
+    /** Returns the defaults of pub/sub with another buffer capacity in messages. */
+    public static PubSubSettings buffer(int messages) {
+        return RecordCopy.of(BASE).with("buffer", messages).build();
+    }
+
+    /** Returns a copy with other backlog limits. */
+    public static PubSubSettings backlog(
+            PubSubSettings base, Duration time, int messages, long bytes) {
+        return RecordCopy.of(base)
+                .with("backlogTime", time)
+                .with("backlogMessages", messages)
+                .with("backlogBytes", bytes)
+                .build();
+    }
 }

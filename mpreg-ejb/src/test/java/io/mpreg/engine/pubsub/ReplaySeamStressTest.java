@@ -7,7 +7,6 @@ import io.mpreg.api.Ulid;
 import io.mpreg.api.topic.Subscription;
 import io.mpreg.api.topic.SubscriptionSpec;
 import io.mpreg.api.topic.TopicClient;
-import io.mpreg.engine.TestSettings;
 import io.mpreg.engine.monitor.Monitor;
 import io.mpreg.engine.route.UnifiedRouter;
 import io.mpreg.engine.time.Clock;
@@ -53,8 +52,8 @@ class ReplaySeamStressTest {
         Clock clock = Clock.system();
         Exchange exchange =
                 new Exchange(
-                        TestSettings.backlog(
-                                TestSettings.buffer(PUBLISHERS * MESSAGES),
+                        PubSubTestSettings.backlog(
+                                PubSubTestSettings.buffer(PUBLISHERS * MESSAGES),
                                 Duration.ofHours(1),
                                 MESSAGES,
                                 1L << 30),

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.mpreg.api.Ulid;
 import io.mpreg.api.topic.SubscriptionSpec;
 import io.mpreg.api.topic.TopicClient;
-import io.mpreg.engine.TestSettings;
 import io.mpreg.engine.pubsub.spi.PubSubSettings;
 import java.time.Duration;
 import java.util.List;
@@ -22,7 +21,7 @@ class TruncatedReplayTest {
 
     private static ExchangeFixture keeping(int messages, long bytes) {
         return new ExchangeFixture(
-                TestSettings.backlog(PubSubSettings.defaults(), HOUR, messages, bytes), 1);
+                PubSubTestSettings.backlog(PubSubSettings.defaults(), HOUR, messages, bytes), 1);
     }
 
     private List<Ulid> publish(String topic, int count) {

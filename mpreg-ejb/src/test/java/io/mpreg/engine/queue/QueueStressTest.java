@@ -12,12 +12,12 @@ import io.mpreg.api.queue.QueueClient;
 import io.mpreg.api.queue.QueueMessage;
 import io.mpreg.api.queue.QueueSpec;
 import io.mpreg.api.stream.StreamPosition;
-import io.mpreg.engine.TestSettings;
 import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.gate.Gate;
 import io.mpreg.engine.gate.GateSettings;
 import io.mpreg.engine.journal.Journal;
+import io.mpreg.engine.journal.JournalTestSettings;
 import io.mpreg.engine.journal.spi.JournalSettings;
 import io.mpreg.engine.memory.MemoryBudget;
 import io.mpreg.engine.monitor.Monitor;
@@ -87,7 +87,7 @@ class QueueStressTest {
     }
 
     private JournalStore journal() {
-        JournalSettings settings = TestSettings.compacting(1 << 20, 0.5);
+        JournalSettings settings = JournalTestSettings.compacting(1 << 20, 0.5);
         return new JournalStore(
                 (replay, relocation) ->
                         Journal.open(folder, settings, platform, replay, relocation),

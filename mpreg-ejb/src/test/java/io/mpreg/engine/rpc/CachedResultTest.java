@@ -2,6 +2,8 @@ package io.mpreg.engine.rpc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.mpreg.api.ErrorCode;
+import io.mpreg.api.MpregException;
 import io.mpreg.api.cache.CacheClient;
 import io.mpreg.api.rpc.Cacheability;
 import io.mpreg.api.rpc.Command;
@@ -10,20 +12,43 @@ import io.mpreg.api.rpc.RpcContext;
 import io.mpreg.api.rpc.RpcRequest;
 import io.mpreg.api.rpc.RpcResult;
 import io.mpreg.engine.cache.CacheEngine;
+import io.mpreg.engine.cache.spi.CacheSettings;
+import io.mpreg.engine.memory.MemoryBudget;
+import io.mpreg.engine.monitor.Monitor;
+import io.mpreg.engine.rpc.spi.ResultCache;
+import io.mpreg.engine.rpc.spi.RpcSettings;
+import io.mpreg.engine.system.CachedResults;
+import io.mpreg.engine.time.Platform;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Results of cacheable functions are reused until they expire or are invalidated. */
 class CachedResultTest {
 
-    private final RpcFixture fixture = RpcFixture.caching(1);
-    private final CacheEngine cache = fixture.cache;
+    private CacheEngine cache;
+    private final RpcFixture fixture = new RpcFixture(1, RpcSettings.defaults(), this::startCache);
     private final CacheClient results = cache.client(fixture.context("app"), Cacheability.REGION);
     private final CacheClient prices = cache.client(fixture.context("app"), "prices");
     private long runs;
+
+    private ResultCache startCache(RpcFixture node) {
+        cache =
+                new CacheEngine(
+                        CacheSettings.defaults(),
+                        RpcFixture.NODE,
+                        new Platform(node.time, node.time, node.scheduler, Thread::new),
+                        node.ulids,
+                        node.router,
+                        Monitor.OFF,
+                        Optional.empty(),
+                        MemoryBudget.unlimited());
+        return new CachedResults(cache, node.context("node"));
+    }
 
     @BeforeEach
     void register() {
@@ -89,5 +114,26 @@ class CachedResultTest {
         fixture.scheduler.drain();
         assertThat(running.join().result("a").as(Long.class)).isEqualTo(1L);
         assertThat(call("slow", true)).isEqualTo(2L);
+    }
+
+    @Test
+    void oneVersionNeverAnswersWithTheResultOfAnother() {
+        FunctionSpec spec =
+                FunctionSpec.named("f").idempotent(true).cacheable(Duration.ofMinutes(1));
+        AtomicInteger attempts = new AtomicInteger();
+        fixture.client.register(spec.version("1"), call -> 1);
+        fixture.client.register(
+                spec.version("2"),
+                call -> {
+                    if (attempts.incrementAndGet() == 1) {
+                        throw MpregException.of(ErrorCode.PROVIDER_UNREACHABLE, "gone");
+                    }
+                    return 2;
+                });
+        Command command = Command.of("a", "f");
+        assertThat(fixture.run(RpcRequest.of(command).cacheable(true)).result("a"))
+                .hasToString("1");
+        assertThat(fixture.run(RpcRequest.of(command.version("2")).cacheable(true)).result("a"))
+                .hasToString("2");
     }
 }

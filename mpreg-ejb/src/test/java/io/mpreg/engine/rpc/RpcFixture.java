@@ -7,8 +7,6 @@ import io.mpreg.api.rpc.Command;
 import io.mpreg.api.rpc.RpcClient;
 import io.mpreg.api.rpc.RpcRequest;
 import io.mpreg.api.rpc.RpcResult;
-import io.mpreg.engine.cache.CacheEngine;
-import io.mpreg.engine.cache.spi.CacheSettings;
 import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.gate.Gate;
@@ -20,7 +18,6 @@ import io.mpreg.engine.route.UnifiedRouter;
 import io.mpreg.engine.rpc.spi.ResultCache;
 import io.mpreg.engine.rpc.spi.RpcSettings;
 import io.mpreg.engine.rpc.spi.TriggerTopics;
-import io.mpreg.engine.system.CachedResults;
 import io.mpreg.engine.time.Clock;
 import io.mpreg.engine.time.Platform;
 import io.mpreg.engine.time.UlidSource;
@@ -33,6 +30,7 @@ import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /** A node's RPC on virtual time, with a seeded scheduler in place of every executor. */
 public final class RpcFixture {
@@ -52,7 +50,6 @@ public final class RpcFixture {
     public Consumer<Event> onEvent = event -> {};
 
     public final UlidSource ulids;
-    public final CacheEngine cache;
     public final RpcEngine engine;
     public final RpcClient client;
 
@@ -61,31 +58,14 @@ public final class RpcFixture {
     }
 
     public RpcFixture(long seed, RpcSettings settings) {
-        this(seed, settings, false);
+        this(seed, settings, fixture -> ResultCache.NONE);
     }
 
-    /** Creates a fixture that keeps the results of cacheable functions in {@link #cache}. */
-    public static RpcFixture caching(long seed) {
-        return new RpcFixture(seed, RpcSettings.defaults(), true);
-    }
-
-    private RpcFixture(long seed, RpcSettings settings, boolean caching) {
+    /** Creates a fixture with a cache of results, which is made before the engine starts. */
+    public RpcFixture(long seed, RpcSettings settings, Function<RpcFixture, ResultCache> caching) {
         scheduler = new SeededScheduler(seed);
         ulids = new UlidSource(clock(), new Random(seed));
-        cache =
-                caching
-                        ? new CacheEngine(
-                                CacheSettings.defaults(),
-                                NODE,
-                                new Platform(time, time, scheduler, Thread::new),
-                                ulids,
-                                router,
-                                Monitor.OFF,
-                                Optional.empty(),
-                                MemoryBudget.unlimited())
-                        : null;
-        ResultCache results =
-                caching ? new CachedResults(cache, context("node")) : ResultCache.NONE;
+        ResultCache results = caching.apply(this);
         engine =
                 new RpcEngine(
                         settings,

@@ -2,8 +2,8 @@ package io.mpreg.engine.session;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.mpreg.engine.TestSettings;
 import io.mpreg.engine.gate.Caller;
+import io.mpreg.engine.pubsub.PubSubTestSettings;
 import io.mpreg.engine.session.spi.SessionSettings;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 class SlowSubscriberAlertTest {
 
     private final SessionNode node =
-            new SessionNode(SessionSettings.defaults(), TestSettings.buffer(2));
+            new SessionNode(SessionSettings.defaults(), PubSubTestSettings.buffer(2));
     private final List<String> lines = new ArrayList<>();
     private final Logger logger = Logger.getLogger("io.mpreg.engine.pubsub");
     private final Handler handler =

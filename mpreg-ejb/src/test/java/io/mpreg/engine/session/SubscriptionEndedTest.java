@@ -2,7 +2,7 @@ package io.mpreg.engine.session;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.mpreg.engine.TestSettings;
+import io.mpreg.engine.pubsub.PubSubTestSettings;
 import io.mpreg.engine.session.spi.SessionSettings;
 import java.util.List;
 import java.util.Map;
@@ -14,7 +14,7 @@ class SubscriptionEndedTest {
     private static final int BUFFER = 4;
 
     private final SessionNode node =
-            new SessionNode(SessionSettings.defaults(), TestSettings.buffer(BUFFER));
+            new SessionNode(SessionSettings.defaults(), PubSubTestSettings.buffer(BUFFER));
     private final WireClient publisher = node.connect();
     private final WireClient client = node.connect();
 

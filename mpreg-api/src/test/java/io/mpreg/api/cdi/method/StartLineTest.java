@@ -2,8 +2,8 @@ package io.mpreg.api.cdi.method;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.mpreg.api.LogLines;
 import io.mpreg.api.cdi.Container;
-import io.mpreg.api.cdi.fake.LogLines;
 import io.mpreg.api.queue.MpregConsumer;
 import io.mpreg.api.rpc.MpregFunction;
 import io.mpreg.api.stream.MpregStream;

@@ -3,9 +3,9 @@ package io.mpreg.api.cdi.schedule;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.mpreg.api.LogLines;
 import io.mpreg.api.MpregClient;
 import io.mpreg.api.cdi.Container;
-import io.mpreg.api.cdi.fake.LogLines;
 import io.mpreg.api.cdi.fake.MemoryNode;
 import io.mpreg.api.queue.MpregConsumer;
 import io.mpreg.api.queue.MpregReplicas;

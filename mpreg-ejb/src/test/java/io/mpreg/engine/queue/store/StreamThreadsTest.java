@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.mpreg.api.MpregStorageException;
-import io.mpreg.engine.TestSettings;
 import io.mpreg.engine.journal.Journal;
 import io.mpreg.engine.journal.JournalCommand;
+import io.mpreg.engine.journal.JournalTestSettings;
 import io.mpreg.engine.journal.spi.JournalSettings;
 import io.mpreg.engine.queue.spi.QueueStore.Progress;
 import io.mpreg.engine.queue.store.StreamStoreLab.Outcome;
@@ -44,8 +44,8 @@ class StreamThreadsTest {
     /* The journal has room for so few records that appenders wait while they hold their lock. */
     private void start() {
         JournalSettings settings =
-                TestSettings.pending(
-                        TestSettings.compacting(256 << 10, 0.5),
+                JournalTestSettings.pending(
+                        JournalTestSettings.compacting(256 << 10, 0.5),
                         64 << 10,
                         6,
                         Duration.ofMinutes(1));

@@ -1,0 +1,69 @@
+package io.mpreg.api.cdi;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.mpreg.api.MpregClient;
+import io.mpreg.api.Payload;
+import io.mpreg.api.cdi.fake.MemoryNode;
+import io.mpreg.api.topic.MpregSubscribe;
+import io.mpreg.api.topic.SharedSubscription;
+import io.mpreg.api.topic.SubscriptionOptions;
+import io.mpreg.wire.topic.ListenerStop;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.enterprise.inject.se.SeContainer;
+import org.junit.jupiter.api.Test;
+
+/** A stopping application notifies its node, which then releases the application's classes. */
+class StoppedApplicationTest {
+
+    @ApplicationScoped
+    public static class Shop {
+        @MpregSubscribe("orders")
+        public void order(String text) {}
+    }
+
+    @ApplicationScoped
+    public static class Billing {
+        @MpregSubscribe("bills")
+        @SubscriptionOptions(durable = "billing", persistent = true)
+        @SharedSubscription
+        public void bill(String text) {}
+    }
+
+    @Test
+    void onlyAMethodWithAPersistentNameDeclinesAMessageAfterTheStop() throws Exception {
+        try (MemoryNode node = MemoryNode.published("n")) {
+            Runnable plain;
+            Runnable persistent;
+            SeContainer container = Container.of(Shop.class, Billing.class);
+            try (container) {
+                node.awaitRegistration();
+                node.awaitRegistration();
+                assertThat(node.topics.spec("bills").shared()).isTrue();
+                assertThat(node.topics.spec("orders").shared()).isFalse();
+                plain = node.topics.lateMessage("orders", Payload.json("\"late\""));
+                persistent = node.topics.lateMessage("bills", Payload.json("\"late\""));
+            }
+            plain.run();
+            assertThat(node.topics.failures).isEmpty();
+            persistent.run();
+            assertThat(node.topics.failures).singleElement().isInstanceOf(ListenerStop.class);
+        }
+    }
+
+    @Test
+    void theNodeIsNotifiedOnceAfterTheLastRegistrationHasEnded() throws Exception {
+        try (MemoryNode node = MemoryNode.published("n")) {
+            try (SeContainer container = Container.of(Shop.class)) {
+                node.awaitRegistration();
+                container
+                        .select(MpregClient.class)
+                        .get()
+                        .topics()
+                        .subscribe("a", String.class, m -> {});
+                assertThat(node.stopped).isEmpty();
+            }
+            assertThat(node.stopped).containsExactly("application with registrations []");
+        }
+    }
+}

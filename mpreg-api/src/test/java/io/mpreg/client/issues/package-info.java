@@ -1,5 +1,0 @@
-/** Regression tests of the client. */
-@NullMarked
-package io.mpreg.client.issues;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,30 @@
+package io.mpreg.engine.queue;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.mpreg.api.Guarantee;
+import io.mpreg.api.Ulid;
+import io.mpreg.api.queue.QueueMessage;
+import io.mpreg.engine.queue.QueueNode.Inbox;
+import java.time.Duration;
+import org.junit.jupiter.api.Test;
+
+/**
+ * A broadcast that expired during its backoff freed its ordering key without waking the consumer.
+ */
+class ExpiredBroadcastHoldsUpItsKeyTest {
+    @Test
+    void theNextMessageOfTheKeyIsDelivered() {
+        try (QueueNode node = new QueueNode()) {
+            Inbox inbox = node.consume("q");
+            QueueMessage message =
+                    QueueMessage.of("m").guarantee(Guarantee.BROADCAST).orderingKey("k");
+            node.client.send("q", message.timeToLive(Duration.ofMillis(500)));
+            Ulid second = node.client.send("q", message).messageId();
+            node.settle();
+            inbox.last().nack("later");
+            node.pass(Duration.ofMillis(600));
+            assertThat(inbox.last().messageId()).isEqualTo(second);
+        }
+    }
+}

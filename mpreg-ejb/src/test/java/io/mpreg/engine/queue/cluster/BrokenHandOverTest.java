@@ -1,0 +1,97 @@
+package io.mpreg.engine.queue.cluster;
+
+import static io.mpreg.engine.queue.cluster.OwnerLab.numbers;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.mpreg.api.Ulid;
+import io.mpreg.api.queue.ConsumerSpec;
+import io.mpreg.api.queue.Delivery;
+import io.mpreg.api.queue.QueueMessage;
+import io.mpreg.api.queue.Refusal;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** Hand-overs to nodes that stop or crash. */
+class BrokenHandOverTest {
+    private final OwnerLab lab = new OwnerLab(1);
+
+    @AfterEach
+    void stop() {
+        lab.close();
+    }
+
+    @Test
+    void nodesThatStopTogetherLeaveTheirQueuesAlone() {
+        lab.create("a", "q");
+        lab.send("a", "q", 0, 1);
+        List<Delivery<Integer>> open = new ArrayList<>();
+        lab.at("a").<Integer>consume(ConsumerSpec.of("q"), Integer.class, open::add);
+        lab.pass(100);
+        lab.nodes.node("b").queues().ownership().announceLeaving();
+        lab.nodes.node("c").queues().ownership().announceLeaving();
+        lab.nodes.node("a").queues().ownership().handOver();
+        assertThat(lab.holders("q")).containsExactly("a");
+        assertThat(lab.nodes.await(open.get(0).ack())).isTrue();
+    }
+
+    @Test
+    void aBatchWhoseReceiverCrashesBeforeItsAnswerIsKeptOnce() {
+        lab.create("a", "q");
+        lab.send("a", "q", 0, 10);
+        crashTheReceiver();
+        assertThat(lab.holders("q")).hasSize(1);
+        assertThat(lab.waiting("c", "q")).isEqualTo(numbers(0, 10));
+    }
+
+    @Test
+    void suchABatchIsKeptOnceForEachGroupAndWithItsDeadLetters() {
+        lab.create("a", "q");
+        ConsumerSpec idle = ConsumerSpec.of("q").group("idle");
+        lab.at("a").consume(idle, Integer.class, one -> {}).close();
+        lab.at("a")
+                .<Integer>consume(
+                        idle.group("failing"),
+                        Integer.class,
+                        one -> one.nack(Refusal.deadLetter("bad")));
+        lab.send("a", "q", 0, 10);
+        lab.pass(100);
+
+        crashTheReceiver();
+
+        assertThat(lab.consume("c", idle)).isEqualTo(numbers(0, 10));
+        assertThat(lab.at("c").deadLetters("q", 99)).hasSize(10);
+    }
+
+    private void crashTheReceiver() {
+        silenceOnArrival();
+        lab.nodes.stop("a");
+        assertThat(lab.nodes.node("b").queues().gauges()).containsKey("q");
+        lab.kill("b");
+        lab.heal();
+        lab.start("b");
+        lab.start("a");
+        lab.pass(7_000);
+    }
+
+    private void silenceOnArrival() {
+        if (lab.nodes.node("b").queues().gauges().containsKey("q")) {
+            lab.nodes.network().isolate("b");
+        } else {
+            lab.nodes.network().time().schedule(Duration.ofNanos(200_000), this::silenceOnArrival);
+        }
+    }
+
+    @Test
+    void aMergeKeepsDifferentMessagesWithOneId() {
+        try (OwnerLab apart = OwnerLab.serving()) {
+            apart.isolate("c");
+            apart.at("a").send("q", QueueMessage.of(1).messageId(new Ulid(1, 1)));
+            apart.at("c").send("q", QueueMessage.of(2).messageId(new Ulid(1, 1)));
+            apart.heal();
+            assertThat(apart.waiting("b", "q")).containsExactlyInAnyOrder(1, 2);
+        }
+    }
+}

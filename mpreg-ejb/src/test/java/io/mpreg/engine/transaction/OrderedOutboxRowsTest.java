@@ -1,0 +1,69 @@
+package io.mpreg.engine.transaction;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.mpreg.api.MpregException;
+import io.mpreg.api.Ulid;
+import io.mpreg.api.codec.Codecs;
+import io.mpreg.api.queue.ConsumerSpec;
+import io.mpreg.api.queue.QueueMessage;
+import io.mpreg.api.queue.QueueSpec;
+import io.mpreg.api.transaction.DeferredOperation;
+import io.mpreg.api.transaction.DeferredOperations;
+import io.mpreg.engine.queue.cluster.OwnerLab;
+import java.time.Clock;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/**
+ * An outbox row with an ordering key is confirmed only when its queue has it, because the key's
+ * next row may then come through another node.
+ */
+class OrderedOutboxRowsTest {
+    private final OwnerLab lab = new OwnerLab(1);
+    private final DeferredOperations deferred =
+            new DeferredOperations(Codecs.plain(), Clock.systemUTC());
+
+    @AfterEach
+    void stop() {
+        lab.close();
+    }
+
+    private DeferredOperation row(int value) {
+        return deferred.send("q", QueueMessage.of(value).orderingKey("k"));
+    }
+
+    private Map<Ulid, MpregException> deliver(String node, DeferredOperation row) {
+        return lab.nodes.client(node).transactions().deliver(List.of(row));
+    }
+
+    @Test
+    void aRowStaysWhileItsMessageIsParkedForAFullQueue() {
+        lab.at("a").create(QueueSpec.builder("q").maxDepth(1).build());
+        assertThat(deliver("b", row(0))).isEmpty();
+        DeferredOperation parked = row(1);
+        assertThat(deliver("b", parked).get(parked.id()).details())
+                .containsEntry("uncertain", true);
+        assertThat(deliver("b", parked)).hasSize(1);
+
+        List<Integer> got = lab.consume("c", ConsumerSpec.of("q"));
+        lab.pass(1_000);
+        assertThat(deliver("b", parked)).isEmpty();
+        assertThat(got).containsExactly(0, 1);
+    }
+
+    @Test
+    void aRowIsNotParkedForAnOwnerThatIsAwaySoAnyNodeMaySendItLater() {
+        lab.at("a").create(QueueSpec.named("q"));
+        lab.kill("a");
+        DeferredOperation row = row(0);
+        assertThat(deliver("b", row).get(row.id()).details()).containsEntry("uncertain", false);
+
+        lab.start("a");
+        assertThat(deliver("c", row)).isEmpty();
+        lab.pass(2_000);
+        assertThat(lab.waiting("a", "q")).containsExactly(0);
+    }
+}
