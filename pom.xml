@@ -12,7 +12,20 @@
   <description>RPC, topics, queues and cache over one topic space, for Open Liberty and WildFly</description>
 
   <modules>
+    <module>mpreg-api/core</module>
+    <module>mpreg-api/client</module>
+    <module>mpreg-api/cdi</module>
     <module>mpreg-api</module>
+    <module>mpreg-ejb/parent</module>
+    <module>mpreg-ejb/core</module>
+    <module>mpreg-ejb/journal</module>
+    <module>mpreg-ejb/cluster</module>
+    <module>mpreg-ejb/cache</module>
+    <module>mpreg-ejb/queue</module>
+    <module>mpreg-ejb/pubsub</module>
+    <module>mpreg-ejb/rpc</module>
+    <module>mpreg-ejb/federation</module>
+    <module>mpreg-ejb/node</module>
     <module>mpreg-ejb</module>
     <module>mpreg-web</module>
     <module>mpreg-ear/packaging</module>
@@ -34,6 +47,9 @@
     <!-- A fixed time stamp makes archives reproducible. -->
     <!-- Move it with each release: Open Liberty keeps an unpacked module while its time stays. -->
     <project.build.outputTimestamp>2026-12-30T00:00:00Z</project.build.outputTimestamp>
+
+    <!-- mpreg-api and mpreg-ejb contain the classes of their parts, so their users need no part. -->
+    <parts.optional>true</parts.optional>
 
     <!-- Servers -->
     <liberty.version>26.0.0.3</liberty.version>
@@ -621,6 +637,13 @@
       <build>
         <defaultGoal>package</defaultGoal>
       </build>
+    </profile>
+    <!-- An IDE compiles by itself and packs no parts, so it must see them as dependencies. -->
+    <profile>
+      <id>ide</id>
+      <properties>
+        <parts.optional>false</parts.optional>
+      </properties>
     </profile>
     <!-- A server version from the command line is unpacked in a folder of its own. -->
     <profile>

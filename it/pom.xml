@@ -13,6 +13,8 @@
   <name>MPREG :: Integration</name>
   <modules>
     <module>history</module>
+    <module>engine</module>
+    <module>rules</module>
     <module>container</module>
     <module>sample</module>
     <module>orders</module>

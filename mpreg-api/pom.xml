@@ -12,11 +12,13 @@
   <name>MPREG :: API</name>
   <description>The client interfaces, the wire codecs and the remote client</description>
 
-  <properties>
-    <javac.lint>-Xlint:all,-processing,-classfile</javac.lint>
-  </properties>
-
   <dependencies>
+    <dependency>
+      <groupId>io.mpreg</groupId>
+      <artifactId>mpreg-api-cdi</artifactId>
+      <version>${project.version}</version>
+      <optional>${parts.optional}</optional>
+    </dependency>
     <dependency>
       <groupId>jakarta.platform</groupId>
       <artifactId>jakarta.jakartaee-api</artifactId>
@@ -45,91 +47,27 @@
       <artifactId>archunit-junit5</artifactId>
       <scope>test</scope>
     </dependency>
-    <dependency>
-      <groupId>com.code-intelligence</groupId>
-      <artifactId>jazzer-junit</artifactId>
-      <version>${jazzer.version}</version>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.eclipse</groupId>
-      <artifactId>yasson</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.jboss.weld.se</groupId>
-      <artifactId>weld-se-core</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>com.h2database</groupId>
-      <artifactId>h2</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.postgresql</groupId>
-      <artifactId>postgresql</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.mariadb.jdbc</groupId>
-      <artifactId>mariadb-java-client</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.apache.derby</groupId>
-      <artifactId>derby</artifactId>
-      <version>${derby.version}</version>
-      <scope>test</scope>
-    </dependency>
   </dependencies>
 
   <build>
     <plugins>
+      <!-- One jar is released, with the classes of the three parts. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-javadoc-plugin</artifactId>
-        <configuration>
-          <excludePackageNames>io.mpreg.wire,io.mpreg.wire.*,io.mpreg.concurrent,io.mpreg.client.*,io.mpreg.api.cdi.*</excludePackageNames>
-          <doctitle>MPREG API ${project.version}</doctitle>
-          <windowtitle>MPREG API</windowtitle>
-          <bottom>MPREG ${project.version}</bottom>
-          <doclint>all,-missing</doclint>
-          <quiet>true</quiet>
-        </configuration>
+        <artifactId>maven-antrun-plugin</artifactId>
         <executions>
           <execution>
-            <id>javadoc</id>
-            <phase>verify</phase>
-            <goals>
-              <goal>jar</goal>
-            </goals>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-surefire-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>default-test</id>
+            <id>parts</id>
+            <phase>compile</phase>
+            <goals><goal>run</goal></goals>
             <configuration>
-              <excludes>
-                <exclude>**/*FuzzTest.java</exclude>
-              </excludes>
-              <forkCount>2</forkCount>
-            </configuration>
-          </execution>
-          <!-- A process of its own: the fuzzer rewrites classes, which then lack the names of their parameters. -->
-          <execution>
-            <id>fuzz-test</id>
-            <goals>
-              <goal>test</goal>
-            </goals>
-            <configuration>
-              <includes>
-                <include>**/*FuzzTest.java</include>
-              </includes>
+              <target>
+                <sync todir="${project.build.outputDirectory}" granularity="0">
+                  <fileset dir="core/target/classes"/>
+                  <fileset dir="client/target/classes"/>
+                  <fileset dir="cdi/target/classes"/>
+                </sync>
+              </target>
             </configuration>
           </execution>
         </executions>
@@ -138,7 +76,6 @@
   </build>
 
   <profiles>
-    <!-- The release zip, which has the Javadoc, is made in the phase package. -->
     <profile>
       <id>release</id>
       <build>
@@ -146,10 +83,22 @@
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-javadoc-plugin</artifactId>
+            <configuration>
+              <sourcepath>core/src/main/java;client/src/main/java;cdi/src/main/java</sourcepath>
+              <excludePackageNames>io.mpreg.wire,io.mpreg.wire.*,io.mpreg.concurrent,io.mpreg.client.*,io.mpreg.api.cdi.*</excludePackageNames>
+              <doctitle>MPREG API ${project.version}</doctitle>
+              <windowtitle>MPREG API</windowtitle>
+              <bottom>MPREG ${project.version}</bottom>
+              <doclint>all,-missing</doclint>
+              <quiet>true</quiet>
+            </configuration>
             <executions>
               <execution>
                 <id>javadoc</id>
                 <phase>package</phase>
+                <goals>
+                  <goal>jar</goal>
+                </goals>
               </execution>
             </executions>
           </plugin>

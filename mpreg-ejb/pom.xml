@@ -24,6 +24,13 @@
       <scope>provided</scope>
     </dependency>
     <dependency>
+      <groupId>io.mpreg</groupId>
+      <artifactId>mpreg-engine-node</artifactId>
+      <version>${project.version}</version>
+      <optional>${parts.optional}</optional>
+    </dependency>
+    <!-- The users of this jar do not see its parts, so it repeats their libraries. -->
+    <dependency>
       <groupId>com.github.ben-manes.caffeine</groupId>
       <artifactId>caffeine</artifactId>
     </dependency>
@@ -79,15 +86,37 @@
       <scope>provided</scope>
     </dependency>
     <dependency>
-      <groupId>io.opentelemetry</groupId>
-      <artifactId>opentelemetry-sdk-testing</artifactId>
-      <version>${opentelemetry.version}</version>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
       <groupId>org.jspecify</groupId>
       <artifactId>jspecify</artifactId>
       <scope>provided</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.mpreg</groupId>
+      <artifactId>mpreg-engine-core</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.mpreg</groupId>
+      <artifactId>mpreg-engine-journal</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.mpreg</groupId>
+      <artifactId>mpreg-engine-queue</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.mpreg</groupId>
+      <artifactId>mpreg-engine-node</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>org.junit.jupiter</groupId>
@@ -100,12 +129,6 @@
       <scope>test</scope>
     </dependency>
     <dependency>
-      <groupId>io.mpreg</groupId>
-      <artifactId>mpreg-history</artifactId>
-      <version>${project.version}</version>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
       <groupId>org.awaitility</groupId>
       <artifactId>awaitility</artifactId>
       <scope>test</scope>
@@ -113,11 +136,6 @@
     <dependency>
       <groupId>com.tngtech.archunit</groupId>
       <artifactId>archunit-junit5</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.jetbrains.lincheck</groupId>
-      <artifactId>lincheck</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>
@@ -144,21 +162,37 @@
 
   <build>
     <plugins>
-      <!-- The engine's tests use the test kit, which depends on this module. So they compile its sources. -->
+      <!-- One jar is released, with the beans and all modules of the engine. -->
       <plugin>
-        <groupId>org.codehaus.mojo</groupId>
-        <artifactId>build-helper-maven-plugin</artifactId>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-antrun-plugin</artifactId>
+        <configuration>
+          <target>
+            <sync todir="${project.build.outputDirectory}/io/mpreg/engine" granularity="0">
+              <fileset dir="core/target/classes/io/mpreg/engine"/>
+              <fileset dir="journal/target/classes/io/mpreg/engine"/>
+              <fileset dir="cluster/target/classes/io/mpreg/engine"/>
+              <fileset dir="cache/target/classes/io/mpreg/engine"/>
+              <fileset dir="queue/target/classes/io/mpreg/engine"/>
+              <fileset dir="pubsub/target/classes/io/mpreg/engine"/>
+              <fileset dir="rpc/target/classes/io/mpreg/engine"/>
+              <fileset dir="federation/target/classes/io/mpreg/engine"/>
+              <fileset dir="node/target/classes/io/mpreg/engine"/>
+            </sync>
+          </target>
+        </configuration>
         <executions>
+          <!-- The compiler finds these copies first, so they must be current. -->
           <execution>
-            <id>test-kit</id>
-            <goals>
-              <goal>add-test-source</goal>
-            </goals>
-            <configuration>
-              <sources>
-                <source>test-kit/src/main/java</source>
-              </sources>
-            </configuration>
+            <id>parts-for-compiler</id>
+            <phase>process-resources</phase>
+            <goals><goal>run</goal></goals>
+          </execution>
+          <!-- The compiler deletes classes that it made in a build of an earlier release. -->
+          <execution>
+            <id>parts</id>
+            <phase>compile</phase>
+            <goals><goal>run</goal></goals>
           </execution>
         </executions>
       </plugin>
@@ -167,8 +201,6 @@
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
           <argLine>${test.argLine} ${short-lived.argLine} @{coverage.agent}</argLine>
-          <!-- One more than two cores: many tests wait for the disk or for sockets. -->
-          <forkCount>3</forkCount>
         </configuration>
       </plugin>
       <plugin>
@@ -206,39 +238,4 @@
       </plugin>
     </plugins>
   </build>
-
-  <profiles>
-    <!-- Tests that look for races run last, with all cores and the optimising compiler. -->
-    <profile>
-      <id>all-tests</id>
-      <activation>
-        <property><name>!test</name></property>
-      </activation>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-surefire-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>default-test</id>
-                <configuration>
-                  <excludes><exclude>*StressTest,*LincheckTest,**/*$*</exclude></excludes>
-                </configuration>
-              </execution>
-              <execution>
-                <id>races</id>
-                <goals><goal>test</goal></goals>
-                <configuration>
-                  <includes><include>*StressTest,*LincheckTest</include></includes>
-                  <argLine>${test.argLine} @{coverage.agent}</argLine>
-                  <forkCount>1</forkCount>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
-  </profiles>
 </project>

@@ -68,7 +68,7 @@
       <exclusions>
         <exclusion>
           <groupId>io.mpreg</groupId>
-          <artifactId>mpreg-ejb</artifactId>
+          <artifactId>mpreg-engine-journal</artifactId>
         </exclusion>
       </exclusions>
     </dependency>

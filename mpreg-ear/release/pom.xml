@@ -99,7 +99,7 @@
                   <fileset dir="${root}" includes="README.md,docs/**"/>
                 </copy>
                 <copy todir="${folder}/ddl">
-                  <fileset dir="${root}/mpreg-api/src/main/resources/META-INF/mpreg/ddl"/>
+                  <fileset dir="${root}/mpreg-api/cdi/src/main/resources/META-INF/mpreg/ddl"/>
                 </copy>
                 <concat destfile="${folder}/THIRD-PARTY.txt" binary="true">
                   <zipentry zipfile="${folder}/mpreg.ear" name="META-INF/THIRD-PARTY.txt"/>
@@ -129,14 +129,16 @@
                 <publish artifact="mpreg-test" module="mpreg-ejb/test-kit"/>
                 <publish artifact="mpreg-ejb" module="mpreg-ejb" type="ejb"/>
                 <copy file="${folder}/mpreg-api-javadoc.jar" tofile="${group}/mpreg-api/${project.version}/mpreg-api-${project.version}-javadoc.jar"/>
-                <zip basedir="${root}/mpreg-ejb/test-kit/src/main/java" destfile="${group}/mpreg-test/${project.version}/mpreg-test-${project.version}-sources.jar"/>
+                <zip basedir="${root}/mpreg-ejb/test-kit/src/main/java" destfile="${group}/mpreg-test/${project.version}/mpreg-test-${project.version}-sources.jar">
+                  <fileset dir="${root}/mpreg-ejb/test-kit/target/generated-sources/engine"/>
+                </zip>
                 <checksum algorithm="SHA-1" fileext=".sha1">
                   <fileset dir="${group}"/>
                 </checksum>
 
                 <!-- The manual's links follow the files that have moved. Links to samples and benchmarks become text. -->
                 <fileset id="manual" dir="${folder}" includes="**/*.md"/>
-                <replaceregexp match="(\]\([./]*)(liberty-config/src/main/?|mpreg-api/src/main/resources/META-INF/mpreg/)" replace="\1" flags="g" encoding="UTF-8">
+                <replaceregexp match="(\]\([./]*)(liberty-config/src/main/?|mpreg-api/cdi/src/main/resources/META-INF/mpreg/)" replace="\1" flags="g" encoding="UTF-8">
                   <fileset refid="manual"/>
                 </replaceregexp>
                 <replaceregexp match="\[([^\]]+)\]\([./]*(it/[^)#]+)[^)]*\)" replace="\1 (`\2` in the sources)" flags="g" encoding="UTF-8">

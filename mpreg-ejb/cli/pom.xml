@@ -26,8 +26,15 @@
     <!-- For the journal commands. -->
     <dependency>
       <groupId>io.mpreg</groupId>
+      <artifactId>mpreg-engine-journal</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <!-- For the tables of the reference. -->
+    <dependency>
+      <groupId>io.mpreg</groupId>
       <artifactId>mpreg-ejb</artifactId>
       <type>ejb</type>
+      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>info.picocli</groupId>
@@ -107,7 +114,7 @@
               </artifactSet>
               <filters>
                 <filter>
-                  <artifact>io.mpreg:mpreg-ejb</artifact>
+                  <artifact>io.mpreg:mpreg-engine-*</artifact>
                   <includes>
                     <include>io/mpreg/engine/backup/**</include>
                     <include>io/mpreg/engine/journal/**</include>

@@ -53,4 +53,46 @@
       <scope>test</scope>
     </dependency>
   </dependencies>
+
+  <build>
+    <plugins>
+      <!-- The kit ships the simulated clock, disk and network of the engine's own tests. -->
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-antrun-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>simulators</id>
+            <phase>generate-sources</phase>
+            <goals><goal>run</goal></goals>
+            <configuration>
+              <target>
+                <sync todir="${project.build.directory}/generated-sources/engine" granularity="0">
+                  <fileset dir="../core/src/test/java" includes="**/VirtualTime.java"/>
+                  <fileset dir="../journal/src/test/java" includes="**/HeapFolder.java"/>
+                  <fileset dir="../cluster/src/test/java" includes="**/SimulatedGroup.java,**/SimulatedNetwork.java"/>
+                  <fileset dir="../queue/src/test/java" includes="**/HeapStreams.java,**/MemoryStore.java"/>
+                </sync>
+              </target>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>build-helper-maven-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>simulators</id>
+            <goals><goal>add-source</goal></goals>
+            <configuration>
+              <sources>
+                <source>${project.build.directory}/generated-sources/engine</source>
+              </sources>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+    </plugins>
+  </build>
 </project>

@@ -13,7 +13,6 @@ import com.tngtech.archunit.core.domain.Dependency;
 import com.tngtech.archunit.core.domain.JavaCall;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaModifier;
-import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.junit.ArchTests;
@@ -32,10 +31,10 @@ import java.time.Instant;
 import java.util.Map;
 import java.util.Set;
 
-/** The allowed dependencies between packages, as the overview of the internals describes them. */
+/** The rules for dependencies between packages that the borders of the modules do not enforce. */
 @AnalyzeClasses(
         packages = "io.mpreg",
-        importOptions = ImportOption.DoNotIncludeTests.class,
+        importOptions = ReleasedClasses.class,
         // Cached classes would crowd the heap of the later tests.
         cacheMode = CacheMode.PER_CLASS)
 class ArchitectureTest {
@@ -66,34 +65,23 @@ class ArchitectureTest {
                     Set.of("sleep", "start"));
 
     @ArchTest
-    static final ArchRule theEngineIsFreeOfFrameworks =
-            classes()
-                    .that()
-                    .resideInAPackage("io.mpreg.engine..")
-                    .should()
-                    .onlyDependOnClassesThat()
-                    .resideInAnyPackage(
-                            "java..",
-                            "javax.transaction.xa",
-                            "io.mpreg.engine..",
-                            "io.mpreg.api..",
-                            "io.mpreg.wire..",
-                            "io.mpreg.concurrent..",
-                            "org.jspecify..",
-                            "org.jgrapht..",
-                            "io.microraft..",
-                            "org.apache.activemq.artemis..",
-                            "com.github.benmanes.caffeine..",
-                            "org.HdrHistogram..");
-
-    @ArchTest
-    static final ArchRule theEngineUsesNoInjectionOfTheApi =
+    static final ArchRule theEngineUsesOnlyTheCoreOfTheJdk =
             noClasses()
                     .that()
                     .resideInAPackage("io.mpreg.engine..")
                     .should()
-                    .dependOnClassesThat()
-                    .resideInAnyPackage("io.mpreg.api.cdi..", "io.mpreg.client..");
+                    .dependOnClassesThat(
+                            resideInAnyPackage(
+                                            "javax..",
+                                            "jdk..",
+                                            "sun..",
+                                            "com.sun..",
+                                            "org.w3c..",
+                                            "org.xml..",
+                                            "org.slf4j..")
+                                    .and(
+                                            DescribedPredicate.not(
+                                                    resideInAPackage("javax.transaction.xa"))));
 
     @ArchTest
     static final ArchRule onlyItsAdapterKnowsMicroRaft =
@@ -194,11 +182,7 @@ class ArchitectureTest {
                             "io.mpreg.engine.monitor..")
                     .should()
                     .dependOnClassesThat()
-                    .resideInAnyPackage(
-                            "io.mpreg.engine.transport..",
-                            "io.mpreg.engine.session..",
-                            "io.mpreg.engine.node..",
-                            "io.mpreg.engine.system..");
+                    .resideInAPackage("io.mpreg.engine.transport..");
 
     @ArchTest
     static final ArchRule beansLiveWithTheBeans =

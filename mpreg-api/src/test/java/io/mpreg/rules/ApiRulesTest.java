@@ -118,27 +118,17 @@ class ApiRulesTest {
                     .resideInAnyPackage("java.sql..", "javax.sql..");
 
     @ArchTest
-    static final ArchRule theApiKnowsNoClient =
-            noClasses()
-                    .that(resideInAPackage("io.mpreg.api.."))
-                    .and(not(resideInAPackage(CDI)))
-                    .should()
-                    .dependOnClassesThat()
-                    .resideInAnyPackage("io.mpreg.client..", CDI);
-
-    @ArchTest
     static final ArchRule theClientIsForAnyJvm =
             classes()
                     .that(resideInAPackage("io.mpreg.client.."))
                     .should()
                     .onlyDependOnClassesThat(
                             resideInAnyPackage(
-                                            "java..",
-                                            "javax.net.ssl..",
-                                            "javax.transaction.xa",
-                                            "io.mpreg..",
-                                            "org.jspecify..")
-                                    .and(not(resideInAPackage(CDI))));
+                                    "java..",
+                                    "javax.net.ssl..",
+                                    "javax.transaction.xa",
+                                    "io.mpreg..",
+                                    "org.jspecify.."));
 
     @ArchTest
     static final ArchRule clientPackagesPointOneWay =
@@ -196,14 +186,6 @@ class ApiRulesTest {
                     .should()
                     .onlyDependOnClassesThat(
                             resideInAnyPackage("java..", "org.jspecify..", "io.mpreg.concurrent"));
-
-    @ArchTest
-    static final ArchRule wireKnowsNoClient =
-            noClasses()
-                    .that(resideInAPackage("io.mpreg.wire.."))
-                    .should()
-                    .dependOnClassesThat()
-                    .resideInAnyPackage("io.mpreg.client..", CDI);
 
     @ArchTest
     static final ArchRule theOnlyStaticStateIsTheRegistry =

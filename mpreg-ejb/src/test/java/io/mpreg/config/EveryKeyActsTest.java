@@ -7,7 +7,7 @@ import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.JavaCodeUnit;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
-import com.tngtech.archunit.core.importer.ImportOption;
+import io.mpreg.ReleasedClasses;
 import io.mpreg.api.MpregConfigException;
 import io.mpreg.network.SocketSettings;
 import java.io.IOException;
@@ -168,7 +168,7 @@ class EveryKeyActsTest {
 
         private final JavaClasses classes =
                 new ClassFileImporter()
-                        .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
+                        .withImportOption(new ReleasedClasses())
                         .importPackages(
                                 "io.mpreg.engine",
                                 "io.mpreg.ejb",

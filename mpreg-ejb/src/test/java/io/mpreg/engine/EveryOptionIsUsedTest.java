@@ -7,7 +7,7 @@ import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.JavaMethod;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
-import com.tngtech.archunit.core.importer.ImportOption;
+import io.mpreg.ReleasedClasses;
 import io.mpreg.api.cache.PutOptions;
 import io.mpreg.api.cache.RegionSpec;
 import io.mpreg.api.cache.WarmOptions;
@@ -38,7 +38,7 @@ class EveryOptionIsUsedTest {
     /* Not static: the classes would fill a third of the heap of all later tests. */
     private final JavaClasses classes =
             new ClassFileImporter()
-                    .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
+                    .withImportOption(new ReleasedClasses())
                     .importPackages("io.mpreg");
 
     @Test

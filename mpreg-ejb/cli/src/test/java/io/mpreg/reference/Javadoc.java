@@ -23,6 +23,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
@@ -41,9 +42,22 @@ import javax.tools.ToolProvider;
  */
 record Javadoc(String owner, String name, Tree declaration, List<String> blocks) {
     private static final List<Path> SOURCES =
-            List.of(
-                    ReferencePage.ROOT.resolve("mpreg-api/src/main/java"),
-                    ReferencePage.ROOT.resolve("mpreg-ejb/src/main/java"));
+            Stream.concat(
+                            Stream.of("core", "client", "cdi").map(part -> "mpreg-api/" + part),
+                            Stream.of(
+                                            "core",
+                                            "journal",
+                                            "cluster",
+                                            "cache",
+                                            "queue",
+                                            "pubsub",
+                                            "rpc",
+                                            "federation",
+                                            "node",
+                                            ".")
+                                    .map(part -> "mpreg-ejb/" + part))
+                    .map(module -> ReferencePage.ROOT.resolve(module).resolve("src/main/java"))
+                    .toList();
     private static final String BREAK = "\0";
 
     /** Returns the whole comment; fails if there is none. */
@@ -78,14 +92,16 @@ record Javadoc(String owner, String name, Tree declaration, List<String> blocks)
         List<Path> found = new ArrayList<>();
         for (Path root : SOURCES) {
             try (Stream<Path> files = Files.walk(root)) {
-                for (Path file :
-                        files.filter(path -> path.toString().endsWith(".java")).sorted().toList()) {
+                for (Path file : files.filter(path -> path.toString().endsWith(".java")).toList()) {
                     if (pattern.matcher(Files.readString(file)).find()) {
                         found.add(file);
                     }
                 }
             }
         }
+        // By package, whichever module has it.
+        found.sort(
+                Comparator.comparing(file -> file.toString().replaceFirst(".*src.main.java", "")));
         return parse(found);
     }
 
