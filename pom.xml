@@ -125,6 +125,20 @@
     <errorprone.inapplicable>-Xep:ASTHelpersSuggestions:OFF -Xep:AndroidInjectionBeforeSuper:OFF -Xep:AssistedInjectAndInjectOnSameConstructor:OFF -Xep:AsyncCallableReturnsNull:OFF -Xep:AsyncFunctionReturnsNull:OFF -Xep:AutoValueBoxedValues:OFF -Xep:AutoValueBuilderDefaultsInConstructor:OFF -Xep:AutoValueConstructorOrderChecker:OFF -Xep:AutoValueFinalMethods:OFF -Xep:AutoValueImmutableFields:OFF -Xep:AutoValueSubclassLeaked:OFF -Xep:BugPatternNaming:OFF -Xep:BundleDeserializationCast:OFF -Xep:CacheLoaderNull:OFF -Xep:ChainedAssertionLosesContext:OFF -Xep:CloseableProvides:OFF -Xep:CompatibleWithAnnotationMisuse:OFF -Xep:CompileTimeConstant:OFF -Xep:DaggerProvidesNull:OFF -Xep:DirectInvocationOnMock:OFF -Xep:DoNotMock:OFF -Xep:DoNotMockAutoValue:OFF -Xep:EmptySetMultibindingContributions:OFF -Xep:ExpensiveLenientFormatString:OFF -Xep:FloggerArgumentToString:OFF -Xep:FloggerFormatString:OFF -Xep:FloggerLogString:OFF -Xep:FloggerLogVarargs:OFF -Xep:FloggerPerWithoutRateLimit:OFF -Xep:FloggerSplitLogStatement:OFF -Xep:FloggerStringConcatenation:OFF -Xep:ForOverride:OFF -Xep:FormatStringAnnotation:OFF -Xep:FragmentInjection:OFF -Xep:FragmentNotInstantiable:OFF -Xep:FutureTransformAsync:OFF -Xep:FuturesGetCheckedIllegalExceptionType:OFF -Xep:FuzzyEqualsShouldNotBeUsedInEqualsMethod:OFF -Xep:GuiceAssistedInjectScoping:OFF -Xep:GuiceAssistedParameters:OFF -Xep:GuiceInjectOnFinalField:OFF -Xep:GuiceNestedCombine:OFF -Xep:IncompatibleArgumentType:OFF -Xep:InjectOnBugCheckers:OFF -Xep:InlineMeInliner:OFF -Xep:InlineMeValidator:OFF -Xep:IsLoggableTagLength:OFF -Xep:JUnit4ClassAnnotationNonStatic:OFF -Xep:JUnit4ClassUsedInJUnit3:OFF -Xep:JUnit4EmptyMethods:OFF -Xep:JUnit4SetUpNotRun:OFF -Xep:JUnit4TearDownNotRun:OFF -Xep:JUnit4TestNotRun:OFF -Xep:JUnit4TestsNotRunWithinEnclosed:OFF -Xep:JUnitParameterMethodNotFound:OFF -Xep:JodaConstructors:OFF -Xep:JodaDateTimeConstants:OFF -Xep:JodaDurationWithMillis:OFF -Xep:JodaInstantWithMillis:OFF -Xep:JodaNewPeriod:OFF -Xep:JodaPlusMinusLong:OFF -Xep:JodaTimeConverterManager:OFF -Xep:JodaToSelf:OFF -Xep:JodaWithDurationAddedLong:OFF -Xep:LenientFormatStringValidation:OFF -Xep:LiteByteStringUtf8:OFF -Xep:LiteEnumValueOf:OFF -Xep:LiteProtoToString:OFF -Xep:MemoizeConstantVisitorStateLookups:OFF -Xep:MisformattedTestData:OFF -Xep:MislabeledAndroidString:OFF -Xep:MissingRefasterAnnotation:OFF -Xep:MissingTestCall:OFF -Xep:MixedDescriptors:OFF -Xep:MockIllegalThrows:OFF -Xep:MockNotUsedInProduction:OFF -Xep:MockitoUsage:OFF -Xep:MultimapKeys:OFF -Xep:NonFinalCompileTimeConstant:OFF -Xep:OverridesGuiceInjectableMethod:OFF -Xep:ParametersButNotParameterized:OFF -Xep:ParcelableCreator:OFF -Xep:PreconditionsInvalidPlaceholder:OFF -Xep:PreferInstanceofOverGetKind:OFF -Xep:PrivateSecurityContractProtoAccess:OFF -Xep:ProtoBuilderReturnValueIgnored:OFF -Xep:ProtoDurationGetSecondsGetNano:OFF -Xep:ProtoStringFieldReferenceEquality:OFF -Xep:ProtoTimestampGetSecondsGetNano:OFF -Xep:ProtoTruthMixedDescriptors:OFF -Xep:ProtocolBufferOrdinal:OFF -Xep:ProvidesMethodOutsideOfModule:OFF -Xep:RectIntersectReturnValueIgnored:OFF -Xep:RestrictedApi:OFF -Xep:RobolectricShadowDirectlyOn:OFF -Xep:RuleNotRun:OFF -Xep:RxReturnValueIgnored:OFF -Xep:SetUnrecognized:OFF -Xep:ShouldHaveEvenArgs:OFF -Xep:StaticMockMember:OFF -Xep:SwigMemoryLeak:OFF -Xep:TestParametersNotInitialized:OFF -Xep:TheoryButNoTheories:OFF -Xep:ThrowIfUncheckedKnownChecked:OFF -Xep:ThrowIfUncheckedKnownUnchecked:OFF -Xep:TreeToString:OFF -Xep:TruthAssertExpected:OFF -Xep:TruthConstantAsserts:OFF -Xep:TruthGetOrDefault:OFF -Xep:TruthIncompatibleType:OFF -Xep:TypeEquals:OFF -Xep:UnnecessaryCopy:OFF -Xep:UnnecessaryMethodInvocationMatcher:OFF -Xep:UseBinds:OFF -Xep:WakelockReleasedDangerously:OFF -Xep:WithSignatureDiscouraged:OFF -Xep:WrongOneof:OFF</errorprone.inapplicable>
     <nullaway.options>-XepOpt:NullAway:ExcludedFieldAnnotations=jakarta.inject.Inject,jakarta.annotation.Resource,jakarta.ejb.EJB,jakarta.persistence.PersistenceContext,org.jboss.arquillian.test.api.ArquillianResource -XepOpt:NullAway:CustomInitializerAnnotations=jakarta.annotation.PostConstruct -XepOpt:NullAway:HandleTestAssertionLibraries=true</nullaway.options>
 
+    <!-- The quick tier. The profiles slow, all and release select other tags. -->
+    <unit.tags>!slow &amp; !external &amp; !release</unit.tags>
+    <server.tags>smoke</server.tags>
+    <tier.left>
+      Left to .ci/run: format and lint, the tests tagged slow or external, the rest of the contract suite, adapters and faults on servers, coverage.
+      ${release.left}
+    </tier.left>
+    <release.left>Left to .ci/run release: zip, Javadoc, tutorial, chart, the contract suite of 0.3.0.</release.left>
+    <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
+    <!-- A named test is in one module of many. BuildReport fails if it is in none. -->
+    <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
+    <failsafe.failIfNoSpecifiedTests>false</failsafe.failIfNoSpecifiedTests>
+    <jacoco.skip>true</jacoco.skip>
+
     <!-- Memory of every JVM that the build forks -->
     <test.argLine>-Xmx512m</test.argLine>
     <!-- For JVMs that end before the optimising compiler pays. A full collection leaves no garbage, because tests measure the heap. Only Linux knows the last option. -->
@@ -387,6 +401,7 @@
           <version>3.5.4</version>
           <configuration>
             <argLine>${test.argLine} ${short-lived.argLine}</argLine>
+            <groups>${unit.tags}</groups>
           </configuration>
         </plugin>
         <plugin>
@@ -395,6 +410,7 @@
           <version>3.5.4</version>
           <configuration>
             <argLine>${test.argLine} ${short-lived.argLine}</argLine>
+            <groups>${server.tags}</groups>
           </configuration>
         </plugin>
         <plugin>
@@ -554,31 +570,13 @@
           </execution>
         </executions>
       </plugin>
-      <plugin>
-        <groupId>com.diffplug.spotless</groupId>
-        <artifactId>spotless-maven-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>format-check</id>
-            <phase>process-sources</phase>
-            <goals>
-              <goal>check</goal>
-            </goals>
-          </execution>
-        </executions>
-      </plugin>
     </plugins>
   </build>
 
   <profiles>
-    <!-- Error Prone on all code, NullAway on main code; a warning fails the build. -->
+    <!-- The format, Error Prone on all code, NullAway on main code; a warning fails the build. -->
     <profile>
       <id>lint</id>
-      <activation>
-        <property>
-          <name>!skipTests</name>
-        </property>
-      </activation>
       <build>
         <pluginManagement>
           <plugins>
@@ -626,16 +624,166 @@
             </plugin>
           </plugins>
         </pluginManagement>
+        <plugins>
+          <!-- The lint runs in the compiler, which would pass over classes that an earlier build has made. -->
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-clean-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>unlinted-classes</id>
+                <phase>initialize</phase>
+                <goals><goal>clean</goal></goals>
+                <configuration>
+                  <excludeDefaultDirectories>true</excludeDefaultDirectories>
+                  <filesets>
+                    <fileset>
+                      <directory>${project.build.directory}</directory>
+                      <includes>
+                        <include>classes/**/*.class</include>
+                        <include>test-classes/**/*.class</include>
+                      </includes>
+                    </fileset>
+                  </filesets>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>com.diffplug.spotless</groupId>
+            <artifactId>spotless-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>format-check</id>
+                <phase>process-sources</phase>
+                <goals>
+                  <goal>check</goal>
+                </goals>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
       </build>
     </profile>
-    <!-- Makes mpreg-ear/release/target/mpreg-VERSION.zip. -->
+    <!-- The tests that the quick tier leaves to .ci/run. -->
+    <profile>
+      <id>slow</id>
+      <properties>
+        <unit.tags>slow | external</unit.tags>
+        <server.tags>!smoke</server.tags>
+        <tier.left>${release.left}</tier.left>
+      </properties>
+    </profile>
+    <!-- The quick and the slow tests in one run. -->
+    <profile>
+      <id>all</id>
+      <properties>
+        <unit.tags>!release</unit.tags>
+        <server.tags>any() | none()</server.tags>
+        <tier.left>${release.left}</tier.left>
+      </properties>
+    </profile>
+    <!-- Records which lines of the engine the tests run. it/coverage reports them. -->
+    <profile>
+      <id>coverage</id>
+      <properties>
+        <jacoco.skip>false</jacoco.skip>
+      </properties>
+    </profile>
+    <!-- Makes mpreg-ear/release/target/mpreg-VERSION.zip, and tests the chart and the tutorial. -->
     <profile>
       <id>release</id>
+      <properties>
+        <unit.tags>release</unit.tags>
+        <skipITs>true</skipITs>
+        <tier.left/>
+      </properties>
       <modules>
         <module>mpreg-ear/release</module>
       </modules>
       <build>
         <defaultGoal>package</defaultGoal>
+      </build>
+    </profile>
+    <!-- A test that is named runs whatever its tags are. -->
+    <profile>
+      <id>named-test</id>
+      <activation>
+        <property><name>test</name></property>
+      </activation>
+      <properties>
+        <unit.tags>any() | none()</unit.tags>
+      </properties>
+    </profile>
+    <!-- Likewise on a server. -->
+    <profile>
+      <id>named-server-test</id>
+      <activation>
+        <property><name>it.test</name></property>
+      </activation>
+      <properties>
+        <server.tags>any() | none()</server.tags>
+      </properties>
+    </profile>
+    <!-- With -pl MODULE -am: builds the modules that it needs, without running their tests. -->
+    <profile>
+      <id>only</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>build-helper-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>only</id>
+                <goals><goal>bsh-property</goal></goals>
+                <configuration>
+                  <source>skipTests = !session.getProjectDependencyGraph().getDownstreamProjects(project, false).isEmpty();</source>
+                  <properties><property>skipTests</property></properties>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <!-- Short output, by it/report. With -Dlong-output, Maven prints its own. -->
+    <profile>
+      <id>short-output</id>
+      <activation>
+        <property><name>!long-output</name></property>
+      </activation>
+      <build>
+        <plugins>
+          <!-- Maven takes extensions only from a repository, so this compiles and loads the listener. -->
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>build-helper-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>report</id>
+                <inherited>false</inherited>
+                <phase>validate</phase>
+                <goals><goal>bsh-property</goal></goals>
+                <configuration>
+                  <source>
+                    sources = new File(project.getBasedir(), "it/report/src/main/java");
+                    classes = new File(project.getBuild().getDirectory(), "report");
+                    maven = session.getClass().getClassLoader();
+                    libraries = "";
+                    for (jar : maven.getURLs()) libraries += new File(jar.toURI()) + File.pathSeparator;
+                    status = com.sun.tools.javac.Main.compile(new String[] {"-proc:none", "-nowarn", "-cp", libraries, "-d", "" + classes,
+                        sources + "/io/mpreg/it/report/BuildReport.java", sources + "/io/mpreg/it/report/TestResults.java"});
+                    if (status == 0) {
+                      report = new URLClassLoader(new URL[] {classes.toURI().toURL()}, maven).loadClass("io.mpreg.it.report.BuildReport");
+                      report.getMethod("install", new Class[] {session.getClass()}).invoke(null, new Object[] {session});
+                    }
+                  </source>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
       </build>
     </profile>
     <!-- An IDE compiles by itself and packs no parts, so it must see them as dependencies. -->

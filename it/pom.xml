@@ -15,6 +15,7 @@
     <module>history</module>
     <module>engine</module>
     <module>rules</module>
+    <module>report</module>
     <module>container</module>
     <module>sample</module>
     <module>orders</module>
@@ -29,11 +30,6 @@
   <profiles>
     <profile>
       <id>coverage</id>
-      <activation>
-        <property>
-          <name>!skipTests</name>
-        </property>
-      </activation>
       <modules>
         <module>coverage</module>
       </modules>

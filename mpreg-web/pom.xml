@@ -120,23 +120,6 @@
               </target>
             </configuration>
           </execution>
-          <!-- Lints the scripts and fetches the browser's driver, where npm is installed. -->
-          <execution>
-            <id>lint-scripts</id>
-            <phase>test</phase>
-            <goals><goal>run</goal></goals>
-            <configuration>
-              <skip>${skipTests}</skip>
-              <target>
-                <exec executable="npm" failonerror="true" failifexecutionfails="false">
-                  <arg line="ci --prefer-offline --ignore-scripts --no-audit --no-fund"/>
-                </exec>
-                <exec executable="npm" failonerror="true" failifexecutionfails="false">
-                  <arg line="run lint"/>
-                </exec>
-              </target>
-            </configuration>
-          </execution>
         </executions>
       </plugin>
     </plugins>

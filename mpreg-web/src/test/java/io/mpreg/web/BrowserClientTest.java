@@ -1,7 +1,6 @@
 package io.mpreg.web;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.File;
 import java.io.IOException;
@@ -12,6 +11,7 @@ import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -19,15 +19,14 @@ import org.junit.jupiter.api.io.TempDir;
  * Runs the JavaScript tests of the browser client and the console. Without Node.js it is skipped,
  * or fails if the variable CI is set.
  */
+@Tag("external")
 class BrowserClientTest {
 
     private static final long PATIENCE_S = 60;
 
     @Test
     void speaksTheProtocolToAScriptedNode(@TempDir Path folder) throws Exception {
-        boolean hasNode = hasNode();
-        assumeTrue(hasNode || System.getenv("CI") != null, "Node.js 20 or newer is missing");
-        assertThat(hasNode).as("CI needs Node.js 20 or newer on the PATH").isTrue();
+        assertThat(hasNode()).as("Node.js 20 or newer is on the PATH").isTrue();
         copy(Path.of("src/main/webapp/mpreg.js"), folder.resolve("mpreg.mjs"));
         copy(Path.of("src/main/webapp/console/position.js"), folder.resolve("position.mjs"));
         copy(Path.of("src/main/webapp/console/settings.js"), folder.resolve("settings.mjs"));

@@ -18,7 +18,7 @@ record ReferencePage(Path file, boolean rewrite) {
     static final Path ROOT = Path.of("../..");
 
     private static final String COMMAND =
-            "mvn test -pl mpreg-ejb/cli -am -Dtest=ReferenceTest -Dsurefire.failIfNoSpecifiedTests=false -Dreference.rewrite=true";
+            "mvn test -pl mpreg-ejb/cli -am -Dtest=ReferenceTest -Dreference.rewrite=true";
     private static final Pattern REGION =
             Pattern.compile("(?s)(<!-- reference: ([^>]+) -->).*?(<!-- end of \\2 -->)");
 

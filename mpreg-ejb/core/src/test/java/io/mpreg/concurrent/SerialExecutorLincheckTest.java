@@ -5,6 +5,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.jetbrains.lincheck.datastructures.ModelCheckingOptions;
 import org.jetbrains.lincheck.datastructures.Operation;
 import org.jetbrains.lincheck.datastructures.Validate;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -12,6 +13,7 @@ import org.junit.jupiter.api.Test;
  * and a pause follows the last one. The executor runs work on the calling thread and refuses every
  * second submission.
  */
+@Tag("slow")
 public class SerialExecutorLincheckTest {
 
     private final AtomicInteger offered = new AtomicInteger();

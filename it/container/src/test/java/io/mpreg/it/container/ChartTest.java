@@ -30,12 +30,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The chart as Helm renders it. The script {@code check} starts servers with the result. */
+@Tag("release")
 class ChartTest {
 
     private static final String CHART = Outcome.SHIPPED.resolve("helm/mpreg").toString();

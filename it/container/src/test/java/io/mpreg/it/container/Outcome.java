@@ -1,7 +1,6 @@
 package io.mpreg.it.container;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.File;
 import java.io.IOException;
@@ -16,13 +15,12 @@ record Outcome(int exit, String out, String err) {
     /** The files that the release ships. */
     static final Path SHIPPED = Path.of("../../liberty-config/src/main").toAbsolutePath();
 
-    /** Skips the test without a program, or fails it if the variable CI is set. */
+    /** Fails the test if a program is missing. */
     static void need(String program) {
         boolean found =
                 Stream.of(System.getenv().getOrDefault("PATH", "").split(File.pathSeparator))
                         .anyMatch(folder -> new File(folder, program).canExecute());
-        assumeTrue(found || System.getenv("CI") != null, program + " is missing");
-        assertThat(found).as("CI needs %s on the PATH", program).isTrue();
+        assertThat(found).as("%s is on the PATH", program).isTrue();
     }
 
     static Outcome of(ProcessBuilder program, Path folder)

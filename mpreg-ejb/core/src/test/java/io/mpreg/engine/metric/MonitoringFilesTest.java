@@ -1,11 +1,9 @@
 package io.mpreg.engine.metric;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.mpreg.wire.Fields;
 import io.mpreg.wire.json.Json;
-import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,6 +13,7 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -47,12 +46,8 @@ class MonitoringFilesTest {
     }
 
     @Test
+    @Tag("external")
     void theRulesFireWhenTheyShould(@TempDir Path folder) throws Exception {
-        assumeTrue(
-                System.getenv("CI") != null
-                        || Stream.of(System.getenv("PATH").split(File.pathSeparator, -1))
-                                .anyMatch(path -> new File(path, "promtool").canExecute()),
-                "promtool is not installed");
         Path output = folder.resolve("output.txt");
         Process promtool =
                 new ProcessBuilder(

@@ -12,9 +12,11 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Under real threads: a change is seen by every route that is asked for after it. */
+@Tag("slow")
 class RouterStressTest {
 
     private static final int WRITERS = 3;

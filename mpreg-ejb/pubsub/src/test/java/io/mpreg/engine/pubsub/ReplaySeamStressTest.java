@@ -22,9 +22,11 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The long form of this is the benchmark command {@code replay-seam}. */
+@Tag("slow")
 class ReplaySeamStressTest {
 
     private static final int PUBLISHERS = 4;

@@ -47,10 +47,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Real threads on a real journal: nothing is lost, nothing that was acknowledged comes again. */
+@Tag("slow")
 class QueueStressTest {
 
     private static final int MESSAGES = 20_000;

@@ -2,7 +2,6 @@ package io.mpreg.network.fabric.seed;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.lang.reflect.Proxy;
@@ -15,13 +14,14 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The table of members on real database servers. */
+@Tag("external")
 class TableSeedsTest {
     private static final String PASSWORD = "only-for-tests";
-    private static final int NOT_INSTALLED = 3;
     private static final URI A = Seed.parse("a:9080");
     private static final URI B = Seed.parse("b:9080");
 
@@ -93,12 +93,7 @@ class TableSeedsTest {
                         .redirectError(ProcessBuilder.Redirect.INHERIT)
                         .start();
         url = server.inputReader().readLine();
-        assumeTrue(
-                url != null
-                        || server.onExit().join().exitValue() != NOT_INSTALLED
-                        || System.getenv("CI") != null,
-                product + " is not installed");
-        assertThat(url).as("the URL of %s", product).isNotNull();
+        assertThat(url).as("%s is installed and has started", product).isNotNull();
     }
 
     private void run(String command) throws IOException {

@@ -1,6 +1,5 @@
 package io.mpreg.api.cdi.fake;
 
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -20,7 +19,6 @@ public final class DatabaseServer {
     private static final Map<String, DatabaseServer> STARTED = new ConcurrentHashMap<>();
     private static final String USER = "tester";
     private static final String PASSWORD = "only-for-tests";
-    private static final int NOT_INSTALLED = 3;
 
     private final Process script;
     private final String url;
@@ -33,10 +31,6 @@ public final class DatabaseServer {
                             .start();
             url = script.inputReader().readLine();
             if (url == null) {
-                assumeTrue(
-                        script.onExit().join().exitValue() != NOT_INSTALLED
-                                || System.getenv("CI") != null,
-                        product + " is not installed");
                 throw new IOException(
                         product
                                 + " is not installed or did not start: "
@@ -50,8 +44,8 @@ public final class DatabaseServer {
     }
 
     /**
-     * Returns the server {@code postgresql} or {@code mariadb}. If it is not installed, the test is
-     * skipped, or fails in continuous integration.
+     * Returns the server {@code postgresql} or {@code mariadb}. Its tests have the tag {@code
+     * external}.
      */
     public static DatabaseServer of(String product) {
         return STARTED.computeIfAbsent(product, DatabaseServer::new);

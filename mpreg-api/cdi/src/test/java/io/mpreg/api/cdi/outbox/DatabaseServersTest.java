@@ -17,9 +17,11 @@ import java.sql.Statement;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The behaviour of outbox and inbox that only a real server and its driver show. */
+@Tag("external")
 class DatabaseServersTest {
 
     /** The rules for both servers. */

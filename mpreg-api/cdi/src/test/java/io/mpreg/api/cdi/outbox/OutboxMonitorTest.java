@@ -8,6 +8,7 @@ import io.mpreg.wire.monitor.OutboxState.Origin;
 import java.sql.Statement;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -15,6 +16,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The figures of an outbox and an operator's retries, on each database. */
 @ParameterizedClass
 @ValueSource(strings = {"h2", "derby", "postgresql", "mariadb"})
+@Tag("external")
 class OutboxMonitorTest extends OutboxFixture {
     private final OutboxMonitor monitor = new OutboxMonitor(database, table);
 

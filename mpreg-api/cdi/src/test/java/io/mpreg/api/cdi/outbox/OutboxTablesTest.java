@@ -21,6 +21,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -28,6 +29,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Relay and inbox, step by step, on each database. */
 @ParameterizedClass
 @ValueSource(strings = {"h2", "derby", "postgresql", "mariadb"})
+@Tag("external")
 class OutboxTablesTest extends OutboxFixture {
 
     OutboxTablesTest(String product) {

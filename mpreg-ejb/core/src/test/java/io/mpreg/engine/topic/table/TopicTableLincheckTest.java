@@ -7,6 +7,7 @@ import org.jetbrains.lincheck.datastructures.IntGen;
 import org.jetbrains.lincheck.datastructures.Operation;
 import org.jetbrains.lincheck.datastructures.Param;
 import org.jetbrains.lincheck.datastructures.StressOptions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -14,6 +15,7 @@ import org.junit.jupiter.api.Test;
  * and back meanwhile.
  */
 @Param(name = "pattern", gen = IntGen.class, conf = "0:5")
+@Tag("slow")
 public class TopicTableLincheckTest {
 
     private static final String[] TEXTS = {"a", "a.b", "a.b.c", "a.b.d", "a.b.c.e.f", "g"};

@@ -15,12 +15,14 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * A registered pattern is found exactly once while other patterns change concurrently. {@code
  * -Dmpreg.topic.rounds=} lengthens the run.
  */
+@Tag("slow")
 class TopicTableStressTest {
 
     private static final String[] WORDS = {"a", "b", "c", "d", "long-segment-of-a-name"};

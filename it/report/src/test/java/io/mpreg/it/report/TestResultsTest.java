@@ -1,0 +1,70 @@
+package io.mpreg.it.report;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.time.Instant;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The end of a build counts the tests of this build, and names those that did not pass. */
+class TestResultsTest {
+
+    private static final Instant START = Instant.ofEpochSecond(1000);
+    private static final String PASSED = "<testcase classname='a.ATest' name='passes'/>";
+    private static final String FAILED =
+            "<testcase classname='a.ATest' name='fails'><failure>expected: 1\n but was: 2\n\tat a.ATest</failure></testcase>";
+
+    @TempDir Path target;
+
+    @Test
+    void everyOutcomeOfBothPluginsCounts() throws IOException {
+        Path unit = report("surefire", PASSED + PASSED + FAILED);
+        report(
+                "failsafe",
+                """
+                <testcase classname='a.AIT' name='breaks'><error>java.io.EOFException</error></testcase>
+                <testcase classname='a.AIT' name='waits'><skipped message='only on Linux'/></testcase>
+                """);
+
+        TestResults results = TestResults.read(target, START);
+
+        assertThat(results.summary()).isEqualTo("2 passed, 2 failed, 1 skipped");
+        assertThat(results.skipped()).containsExactly("AIT.waits: only on Linux");
+        assertThat(results.failures())
+                .contains("ATest.fails: expected: 1 but was: 2\n    " + unit)
+                .contains("AIT.breaks: java.io.EOFException");
+    }
+
+    @Test
+    void aReportOfAnEarlierBuildDoesNotCount() throws IOException {
+        Files.setLastModifiedTime(report("surefire", FAILED), FileTime.from(Instant.EPOCH));
+
+        assertThat(TestResults.read(target, START)).isEqualTo(TestResults.NONE);
+    }
+
+    @Test
+    void aReportThatIsCutOffIsAFailure() throws IOException {
+        Path cut = report("surefire", "<testcase na");
+
+        assertThat(TestResults.read(target, START).failures()).contains(cut + " cannot be read");
+    }
+
+    @Test
+    void manyLongFailuresStayShort() throws IOException {
+        report("surefire", FAILED.replace("expected", "x".repeat(10_000)).repeat(100));
+
+        assertThat(TestResults.read(target, START).failures())
+                .hasSizeLessThan(10_000)
+                .endsWith("and 90 more");
+    }
+
+    private Path report(String plugin, String tests) throws IOException {
+        Path folder = Files.createDirectories(target.resolve(plugin + "-reports"));
+        return Files.writeString(
+                folder.resolve("TEST-a.xml"), "<testsuite>" + tests + "</testsuite>");
+    }
+}
