@@ -21,6 +21,7 @@
     <module>orders</module>
     <module>billing</module>
     <module>tutorial</module>
+    <module>servers</module>
     <module>bench</module>
     <module>contract</module>
     <module>liberty</module>

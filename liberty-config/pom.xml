@@ -13,6 +13,12 @@
   <name>MPREG :: Server configuration</name>
   <description>Open Liberty and WildFly, unpacked and prepared for MPREG</description>
 
+  <properties>
+    <!-- it/run leaves out the server that it does not start. -->
+    <servers.skip-liberty>false</servers.skip-liberty>
+    <servers.skip-wildfly>false</servers.skip-wildfly>
+  </properties>
+
   <build>
     <plugins>
       <plugin>
@@ -20,12 +26,13 @@
         <artifactId>maven-dependency-plugin</artifactId>
         <executions>
           <execution>
-            <id>unpack-servers</id>
+            <id>unpack-liberty</id>
             <phase>generate-resources</phase>
             <goals>
               <goal>unpack</goal>
             </goals>
             <configuration>
+              <skip>${servers.skip-liberty}</skip>
               <markersDirectory>${project.basedir}/${servers.folder}/markers</markersDirectory>
               <artifactItems>
                 <artifactItem>
@@ -35,6 +42,19 @@
                   <type>zip</type>
                   <outputDirectory>${project.basedir}/${servers.folder}</outputDirectory>
                 </artifactItem>
+              </artifactItems>
+            </configuration>
+          </execution>
+          <execution>
+            <id>unpack-wildfly</id>
+            <phase>generate-resources</phase>
+            <goals>
+              <goal>unpack</goal>
+            </goals>
+            <configuration>
+              <skip>${servers.skip-wildfly}</skip>
+              <markersDirectory>${project.basedir}/${servers.folder}/markers</markersDirectory>
+              <artifactItems>
                 <artifactItem>
                   <groupId>org.wildfly</groupId>
                   <artifactId>wildfly-dist</artifactId>
@@ -59,18 +79,29 @@
               <goal>run</goal>
             </goals>
             <configuration>
+              <skip>${servers.skip-wildfly}</skip>
               <target>
                 <property name="wildfly" location="${project.basedir}/${servers.folder}/wildfly-${wildfly.version}"/>
                 <property name="script" location="src/main/wildfly/mpreg.cli"/>
                 <property name="made" location="${wildfly}/standalone/configuration/standalone-mpreg.xml"/>
+                <property name="log" location="${servers.folder}/jboss-cli.out"/>
                 <uptodate property="prepared" srcfile="${script}" targetfile="${made}"/>
                 <sequential xmlns:if="ant:if" xmlns:unless="ant:unless" unless:set="prepared">
                   <copy file="${wildfly}/standalone/configuration/standalone.xml" tofile="${made}" overwrite="true"/>
                   <chmod dir="${wildfly}/bin" includes="*.sh" perm="755"/>
-                  <exec executable="${wildfly}/bin/jboss-cli.sh" failonerror="true">
+                  <exec executable="${wildfly}/bin/jboss-cli.sh" output="${log}" resultproperty="status">
                     <env key="JAVA_OPTS" value="-Xmx256m ${short-lived.argLine}"/>
                     <arg value="--file=${script}"/>
                   </exec>
+                  <condition property="succeeded">
+                    <equals arg1="${status}" arg2="0"/>
+                  </condition>
+                  <sequential unless:set="succeeded">
+                    <!-- The next build would take the file for up to date. -->
+                    <delete file="${made}"/>
+                    <loadfile property="output" srcfile="${log}"/>
+                    <fail message="${script} failed:${line.separator}${output}"/>
+                  </sequential>
                   <touch file="${made}"/>
                 </sequential>
               </target>

@@ -9,7 +9,7 @@
     <version>0.4.0</version>
   </parent>
   <artifactId>mpreg-bench</artifactId>
-  <name>MPREG :: Benchmarks and test servers</name>
+  <name>MPREG :: Benchmarks</name>
 
   <dependencies>
     <dependency>
@@ -25,6 +25,11 @@
       <groupId>io.mpreg</groupId>
       <artifactId>mpreg-ejb</artifactId>
       <type>ejb</type>
+    </dependency>
+    <dependency>
+      <groupId>io.mpreg</groupId>
+      <artifactId>mpreg-servers</artifactId>
+      <version>${project.version}</version>
     </dependency>
     <dependency>
       <groupId>io.mpreg</groupId>

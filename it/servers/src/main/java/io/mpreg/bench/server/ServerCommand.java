@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** {@code it/bench/server start|stop}. */
+/** {@code it/run [start|stop]}. */
 public final class ServerCommand {
 
     private static final int FIRST_PORT = 9080;
@@ -37,20 +37,17 @@ public final class ServerCommand {
                             Set.of("--secure", SESSIONS));
             Servers servers = new Servers(root);
             switch (String.join(" ", options.words())) {
-                case "start" -> start(servers, options, deployments(args));
+                case "", "start" -> start(servers, options, deployments(args));
                 case "stop" -> stop(servers, options);
                 default -> throw new UsageException("either start or stop is needed");
             }
             return 0;
         } catch (UsageException e) {
-            System.err.println("server: " + e.getMessage());
-            System.err.println(
-                    "usage: it/bench/server start [--on liberty|wildfly|mixed] [--nodes n] [--clusters"
-                            + " a,b,c] [--secure] [--sessions] [--deploy APP.war [--configure OPTION ...] ...] [--set key=value ...]");
-            System.err.println("       it/bench/server stop");
+            System.err.println("it/run: " + e.getMessage());
+            System.err.println("usage: see it/run --help");
             return 2;
         } catch (IOException e) {
-            System.err.println("server: " + e.getMessage());
+            System.err.println("it/run: " + e.getMessage());
             return 1;
         }
     }
@@ -173,7 +170,7 @@ public final class ServerCommand {
             System.err.println("the order desk: " + specs.get(0).http() + "/orders/");
         }
         System.err.println("the console: " + specs.get(0).http() + "/mpreg/");
-        System.err.println("stop with: it/bench/server stop");
+        System.err.println("stop with: it/run stop");
     }
 
     private static void printApplications(NodeSpec spec) throws IOException {

@@ -172,7 +172,7 @@ public final class Servers {
             } catch (IOException e) {
                 throw new IOException(
                         e.getMessage()
-                                + "\n'server start' passes on options such as: --deploy APP.war --configure --queue=JNDI",
+                                + "\nit/run passes on options such as: --deploy APP.war --configure --queue=JNDI",
                         e);
             }
             Files.readAllLines(log).stream()
