@@ -14,6 +14,7 @@
   <modules>
     <module>history</module>
     <module>engine</module>
+    <module>compatibility</module>
     <module>rules</module>
     <module>report</module>
     <module>container</module>

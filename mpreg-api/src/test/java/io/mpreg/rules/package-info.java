@@ -1,4 +1,4 @@
-/** Architecture and compatibility rules of the API jar. */
+/** Architecture rules of the API jar. */
 @NullMarked
 package io.mpreg.rules;
 

@@ -1,6 +1,5 @@
-package io.mpreg.rules;
+package io.mpreg.it.compatibility;
 
-import java.io.File;
 import java.io.IOException;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.Constructor;
@@ -9,45 +8,58 @@ import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.Type;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The signatures of the public API as text, one line for each fact that a program can rely on. */
+/** The signatures of a published jar as text, one line for each fact that a program can rely on. */
 final class Signatures {
 
     /** Marks a method that an implementation, or a use of an annotation, has to provide. */
     static final String REQUIRES = " requires ";
 
-    private static final String API =
-            "io\\.mpreg\\.(api\\.(?!cdi\\.[a-z])([a-z]+\\.)*|client\\.)[A-Z][\\w$]*";
-
     private Signatures() {}
 
-    /** Prints the signature file of a folder of classes, which must be on the class path. */
+    /** Prints the signatures that no release has recorded yet, for a jar such as {@code JMS}. */
     public static void main(String[] args) throws Exception {
-        of(Path.of(args[0])).forEach(System.out::println);
+        PublishedJar jar = PublishedJar.valueOf(args[0]);
+        SortedSet<String> added = of(jar);
+        added.removeAll(jar.released());
+        added.forEach(System.out::println);
     }
 
-    static SortedSet<String> of(Path classes) throws IOException, ReflectiveOperationException {
+    static SortedSet<String> of(PublishedJar jar) throws Exception {
         SortedSet<String> lines = new TreeSet<>();
-        try (Stream<Path> files = Files.walk(classes)) {
-            for (Path file : files.toList()) {
-                String name =
-                        classes.relativize(file)
-                                .toString()
-                                .replace(File.separatorChar, '.')
-                                .replaceFirst("\\.class$", "");
-                if (name.matches(API) && isExported(Class.forName(name))) {
-                    facts(Class.forName(name)).forEach(fact -> lines.add(name + fact));
-                }
+        for (String name : classNames(jar.location())) {
+            if (jar.exports(name) && isExported(Class.forName(name))) {
+                facts(Class.forName(name)).stream()
+                        .filter(fact -> !jar.isProgram() || fact.startsWith(" method main("))
+                        .forEach(fact -> lines.add(name + fact));
             }
         }
         return lines;
+    }
+
+    private static List<String> classNames(Path location) throws IOException {
+        if (!Files.isDirectory(location)) {
+            try (FileSystem jar = FileSystems.newFileSystem(location)) {
+                return classNames(jar.getPath("/"));
+            }
+        }
+        String separator = location.getFileSystem().getSeparator();
+        try (Stream<Path> files = Files.walk(location)) {
+            return files.map(file -> location.relativize(file).toString())
+                    .filter(file -> file.endsWith(".class"))
+                    .map(file -> file.replaceFirst("\\.class$", "").replace(separator, "."))
+                    .toList();
+        }
     }
 
     private static boolean isExported(Class<?> type) {

@@ -1,29 +1,27 @@
-package io.mpreg.rules;
+package io.mpreg.it.compatibility;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.EnumSource;
 
-/** Programs written against the released API still compile and link. */
+/** Programs written against the released jars still compile and link. */
+@ParameterizedClass
+@EnumSource(PublishedJar.class)
 class SignatureTest {
 
-    private final List<String> released = new ArrayList<>();
+    private final Set<String> released;
     private final Set<String> current;
 
-    SignatureTest() throws Exception {
-        for (String release : List.of("0.1.0", "0.2.0-added")) {
-            released.addAll(
-                    Files.readAllLines(
-                            Path.of("src/test/resources/mpreg-api-" + release + ".sig")));
-        }
+    SignatureTest(PublishedJar jar) throws Exception {
+        released = jar.released();
+        assertThat(released).hasSizeGreaterThan(jar == PublishedJar.API ? 1000 : 0);
         // True of every class, also of one that has got a superclass.
         released.removeIf(line -> line.endsWith(" extends java.lang.Object"));
-        current = Signatures.of(Path.of("target/classes"));
+        current = Signatures.of(jar);
         // A class that is no longer final still serves every program.
         for (String line : List.copyOf(current)) {
             current.add(line.replace(" is public class", " is public final class"));
@@ -32,7 +30,6 @@ class SignatureTest {
 
     @Test
     void everyReleasedSignatureIsStillThere() {
-        assertThat(released).hasSizeGreaterThan(1000);
         assertThat(
                         released.stream()
                                 .filter(

@@ -1,0 +1,1 @@
+io.mpreg.cli.Main method main(java.lang.String[]) public static void
