@@ -20,7 +20,6 @@ import io.mpreg.engine.time.Clock;
 import io.mpreg.engine.time.Platform;
 import io.mpreg.engine.time.ThreadTimers;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -30,8 +29,6 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.stream.IntStream;
-import java.util.zip.ZipEntry;
-import java.util.zip.ZipInputStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -53,16 +50,7 @@ class ReleasedDataTest {
 
     @BeforeEach
     void unpackAndStart() throws IOException {
-        try (ZipInputStream zip =
-                new ZipInputStream(getClass().getResourceAsStream("/data-0.1.0.zip"))) {
-            for (ZipEntry entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
-                if (entry.isDirectory()) {
-                    Files.createDirectories(data.resolve(entry.getName()));
-                } else {
-                    Files.copy(zip, data.resolve(entry.getName()));
-                }
-            }
-        }
+        Archives.unpack("/data-0.1.0.zip", List.of("pubsub", "queues"), data);
         start(Duration.ofMinutes(2));
     }
 
