@@ -54,8 +54,11 @@ public final class BuildReport extends AbstractExecutionListener {
         for (String logger : VERBOSE_LOGGERS) {
             System.getProperties().putIfAbsent(LEVEL + logger, "warn");
         }
-        // It warns of the empty jar of each module that has only tests.
-        System.getProperties().putIfAbsent(LEVEL + "org.apache.maven.plugins.jar", "error");
+        // These report skipped and failed tests at length, and warn of modules that have only
+        // tests.
+        for (String logger : List.of("plugins.jar", "plugin.surefire", "plugin.failsafe")) {
+            System.getProperties().putIfAbsent(LEVEL + "org.apache.maven." + logger, "off");
+        }
         request.setExecutionListener(new BuildReport(session));
     }
 
@@ -94,7 +97,7 @@ public final class BuildReport extends AbstractExecutionListener {
     public synchronized void sessionEnded(ExecutionEvent event) {
         MavenExecutionResult result = session.getResult();
         if (total.count() > 0) {
-            total.skipped().forEach(test -> System.out.println("skipped: " + test));
+            total.skips().forEach(System.out::println);
             System.out.println(total.summary());
         }
         if (!total.failed().isEmpty()) {

@@ -1,6 +1,8 @@
 package io.mpreg.it.report;
 
+import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.joining;
+import static java.util.stream.Collectors.toList;
 
 import java.io.File;
 import java.io.IOException;
@@ -9,6 +11,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import javax.xml.parsers.DocumentBuilderFactory;
 import javax.xml.parsers.ParserConfigurationException;
@@ -27,7 +30,8 @@ record TestResults(int passed, List<String> failed, List<String> skipped) {
     static final TestResults NONE = new TestResults(0, List.of(), List.of());
 
     private static final int MOST_FAILURES = 10;
-    private static final int LONGEST_MESSAGE = 500;
+    private static final int MOST_CAUSES = 4;
+    private static final int LONGEST_MESSAGE = 800;
 
     /** Reads the reports in a module's build folder, without those of earlier builds. */
     static TestResults read(Path target, Instant since) {
@@ -75,12 +79,31 @@ record TestResults(int passed, List<String> failed, List<String> skipped) {
                 .map(outcome -> (Element) test.getElementsByTagName(outcome).item(0))
                 .filter(Objects::nonNull)
                 .limit(1)
-                .map(outcome -> oneLine(name + ": " + message(outcome)));
+                .map(outcome -> oneLine(name + ": " + message(outcome)) + origin(outcome));
     }
 
     private static String message(Element outcome) {
         String trace = outcome.getTextContent();
         return trace.isBlank() ? outcome.getAttribute("message") : trace.split("\n\tat ", 2)[0];
+    }
+
+    /** Returns the causes of a failure, and the first frames in MPREG's code of each. */
+    private static String origin(Element outcome) {
+        if (outcome.getTagName().equals("skipped")) {
+            return "";
+        }
+        return Stream.of(outcome.getTextContent().split("(?m)^(?=Caused by)"))
+                .limit(MOST_CAUSES)
+                .flatMap(
+                        cause ->
+                                cause.lines()
+                                        .filter(
+                                                line ->
+                                                        line.matches(
+                                                                "(Caused by|\tat .*io\\.mpreg\\.).*"))
+                                        .limit(3))
+                .map(line -> "\n    " + oneLine(line))
+                .collect(joining());
     }
 
     private static String oneLine(String text) {
@@ -101,6 +124,15 @@ record TestResults(int passed, List<String> failed, List<String> skipped) {
 
     String summary() {
         return passed + " passed, " + failed.size() + " failed, " + skipped.size() + " skipped";
+    }
+
+    /** Returns a line for each class with skipped tests. */
+    Stream<String> skips() {
+        return skipped.stream()
+                .collect(groupingBy(test -> test.split("\\.", 2)[0], TreeMap::new, toList()))
+                .values()
+                .stream()
+                .map(tests -> tests.size() + " skipped, such as " + tests.get(0));
     }
 
     /** Lists the first failed tests, and counts the others. */

@@ -16,7 +16,7 @@ class TestResultsTest {
     private static final Instant START = Instant.ofEpochSecond(1000);
     private static final String PASSED = "<testcase classname='a.ATest' name='passes'/>";
     private static final String FAILED =
-            "<testcase classname='a.ATest' name='fails'><failure>expected: 1\n but was: 2\n\tat a.ATest</failure></testcase>";
+            "<testcase classname='a.ATest' name='fails'><failure>expected: 1\n but was: 2\n\tat org.junit.A\n\tat io.mpreg.ATest\nCaused by: B</failure></testcase>";
 
     @TempDir Path target;
 
@@ -33,9 +33,11 @@ class TestResultsTest {
         TestResults results = TestResults.read(target, START);
 
         assertThat(results.summary()).isEqualTo("2 passed, 2 failed, 1 skipped");
-        assertThat(results.skipped()).containsExactly("AIT.waits: only on Linux");
+        assertThat(results.skips()).containsExactly("1 skipped, such as AIT.waits: only on Linux");
         assertThat(results.failures())
-                .contains("ATest.fails: expected: 1 but was: 2\n    " + unit)
+                .contains(
+                        "ATest.fails: expected: 1 but was: 2\n    at io.mpreg.ATest\n    Caused by: B\n    "
+                                + unit)
                 .contains("AIT.breaks: java.io.EOFException");
     }
 
@@ -58,7 +60,7 @@ class TestResultsTest {
         report("surefire", FAILED.replace("expected", "x".repeat(10_000)).repeat(100));
 
         assertThat(TestResults.read(target, START).failures())
-                .hasSizeLessThan(10_000)
+                .hasSizeLessThan(15_000)
                 .endsWith("and 90 more");
     }
 
