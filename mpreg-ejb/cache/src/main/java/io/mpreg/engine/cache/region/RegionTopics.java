@@ -9,12 +9,16 @@ import io.mpreg.wire.name.SegmentEscape;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
 
 /** The topics that a region publishes on. */
 public final class RegionTopics {
 
     private final String segment;
     private final Map<CacheEvent, CacheTopic> events = new EnumMap<>(CacheEvent.class);
+
+    /** One topic for each of the fixed metrics, which are offered in every interval. */
+    private final Map<String, TopicName> analytics = new ConcurrentHashMap<>();
 
     private final String name;
     private final CacheTopic writes;
@@ -57,7 +61,7 @@ public final class RegionTopics {
     }
 
     public TopicName analytics(String metric) {
-        return Taxonomy.CACHE_ANALYTICS.topic(metric, name);
+        return analytics.computeIfAbsent(metric, key -> Taxonomy.CACHE_ANALYTICS.topic(key, name));
     }
 
     public TopicName invalidation(String key) {
