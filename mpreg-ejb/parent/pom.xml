@@ -112,7 +112,8 @@
                 <goals><goal>test</goal></goals>
                 <configuration>
                   <includes><include>*StressTest,*LincheckTest</include></includes>
-                  <argLine>${test.argLine} @{coverage.agent}</argLine>
+                  <!-- Without coverage: its probes make all threads write to the same cache lines. -->
+                  <argLine>${test.argLine} -XX:+UseParallelGC</argLine>
                   <forkCount>1</forkCount>
                 </configuration>
               </execution>

@@ -165,7 +165,12 @@ class JournalStressTest {
     }
 
     private void moved(long from, long to) {
-        positions.replaceAll((id, position) -> position == from ? to : position);
+        positions.forEach(
+                (id, position) -> {
+                    if (position == from) {
+                        positions.replace(id, from, to);
+                    }
+                });
     }
 
     private static long id(Optional<JournalRecord> entry) {

@@ -61,6 +61,8 @@ class KeyStoresTest {
                         List.of(
                                 Path.of(System.getProperty("java.home"), "bin", "keytool")
                                         .toString(),
+                                "-J-XX:TieredStopAtLevel=1",
+                                "-J-XX:+UseSerialGC",
                                 command,
                                 "-alias",
                                 "node",

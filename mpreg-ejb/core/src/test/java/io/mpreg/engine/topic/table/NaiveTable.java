@@ -14,6 +14,7 @@ import java.util.function.Consumer;
 class NaiveTable<V> implements PairTable<V> {
 
     private final Map<TopicPattern, Set<V>> stored = new HashMap<>();
+    private final Map<String, List<String>> split = new HashMap<>();
 
     @Override
     public boolean add(TopicPattern pattern, V value) {
@@ -37,10 +38,11 @@ class NaiveTable<V> implements PairTable<V> {
 
     @Override
     public void match(TopicName topic, BiConsumer<? super TopicPattern, ? super V> sink) {
-        forEach(
-                (pattern, value) -> {
-                    if (matches(segments(pattern.value()), segments(topic.value()))) {
-                        sink.accept(pattern, value);
+        List<String> words = segments(topic.value());
+        stored.forEach(
+                (pattern, values) -> {
+                    if (matches(segments(pattern.value()), words)) {
+                        values.forEach(value -> sink.accept(pattern, value));
                     }
                 });
     }
@@ -60,8 +62,8 @@ class NaiveTable<V> implements PairTable<V> {
                 && matches(rest, topic.subList(1, topic.size()));
     }
 
-    private static List<String> segments(String text) {
-        return List.of(text.split("\\."));
+    private List<String> segments(String text) {
+        return split.computeIfAbsent(text, key -> List.of(key.split("\\.")));
     }
 
     @Override

@@ -6,7 +6,7 @@ import io.mpreg.engine.journal.SimDisk;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Random;
+import java.util.SplittableRandom;
 import java.util.stream.LongStream;
 
 /** Records whose content follows from their offset, and reads that verify it. */
@@ -40,7 +40,7 @@ final class TestRecords {
 
     static byte[] bytes(long seed, int size) {
         byte[] bytes = new byte[size];
-        new Random(seed).nextBytes(bytes);
+        new SplittableRandom(seed).nextBytes(bytes);
         return bytes;
     }
 
