@@ -102,7 +102,7 @@ class BrowsingLongMessagesTest {
 
     @Test
     void whatGroupsShareIsShownOnce() {
-        try (QueueNode node = new QueueNode()) {
+        try (QueueFixture node = QueueFixture.inOrder()) {
             node.client.create(QueueSpec.builder("q").type(QueueType.FIFO).build());
             for (String group : List.of("a", "b")) {
                 node.client

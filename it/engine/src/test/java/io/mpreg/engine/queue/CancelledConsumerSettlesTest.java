@@ -8,7 +8,7 @@ import io.mpreg.api.queue.ConsumerSpec;
 import io.mpreg.api.queue.Delivery;
 import io.mpreg.api.queue.QueueMessage;
 import io.mpreg.api.queue.QueueSpec;
-import io.mpreg.engine.queue.QueueNode.Inbox;
+import io.mpreg.engine.queue.QueueFixture.Deliveries;
 import io.mpreg.engine.session.SessionNode;
 import io.mpreg.engine.session.WireClient;
 import java.time.Duration;
@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 /** A cancelled consumer could not settle its deliveries, so another consumer repeated the work. */
 class CancelledConsumerSettlesTest {
 
-    private final QueueNode node = new QueueNode();
+    private final QueueFixture node = QueueFixture.inOrder();
 
     @AfterEach
     void stop() {
@@ -30,12 +30,12 @@ class CancelledConsumerSettlesTest {
     @Test
     void nobodyElseGetsWhatAClosedConsumerWorksOn() {
         node.client.send("q", "m");
-        Inbox closed = node.consume("q");
+        Deliveries closed = node.consume("q");
         closed.consumer.close();
-        Inbox other = node.consume("q");
+        Deliveries other = node.consume("q");
         assertThat(other.got).isEmpty();
         assertThat(closed.last().ack().toCompletableFuture()).isCompletedWithValue(true);
-        node.settle();
+        node.runAll();
         assertThat(node.stats("q").inFlight()).isZero();
         assertThat(node.stats("q").acknowledged()).isEqualTo(1);
     }
@@ -50,8 +50,8 @@ class CancelledConsumerSettlesTest {
                         .build());
         node.client.send("q", "m");
         node.consume("q").consumer.close();
-        Inbox other = node.consume("q");
-        node.pass(Duration.ofSeconds(5));
+        Deliveries other = node.consume("q");
+        node.advance(Duration.ofSeconds(5));
         assertThat(other.last().attempt()).isEqualTo(1);
     }
 
@@ -70,32 +70,32 @@ class CancelledConsumerSettlesTest {
                             got.add(delivery);
                             made[0].close();
                         });
-        node.settle();
+        node.runAll();
         assertThat(got).hasSize(1);
-        Inbox other = node.consume("q");
+        Deliveries other = node.consume("q");
         assertThat(other.texts()).containsExactly("1", "2");
         assertThat(other.got).allMatch(delivery -> delivery.attempt() == 1);
     }
 
     @Test
     void aBroadcastInHandCountsToo() {
-        Inbox one = node.consume(ConsumerSpec.of("q").id("one"));
-        Inbox two = node.consume(ConsumerSpec.of("q").id("two"));
+        Deliveries one = node.consume(ConsumerSpec.of("q").id("one"));
+        Deliveries two = node.consume(ConsumerSpec.of("q").id("two"));
         node.client.send("q", QueueMessage.of("m").guarantee(Guarantee.BROADCAST));
-        node.settle();
+        node.runAll();
         one.consumer.close();
         two.last().ack();
-        node.settle();
+        node.runAll();
         assertThat(node.stats("q").inFlight()).isEqualTo(1);
         one.last().ack();
-        node.settle();
+        node.runAll();
         assertThat(node.stats("q").inFlight()).isZero();
 
         node.client.send("q", QueueMessage.of("n").guarantee(Guarantee.BROADCAST));
-        node.settle();
+        node.runAll();
         two.consumer.close();
         two.last().nack("no");
-        node.pass(Duration.ofMinutes(1));
+        node.advance(Duration.ofMinutes(1));
         assertThat(node.stats("q").inFlight()).isZero();
     }
 

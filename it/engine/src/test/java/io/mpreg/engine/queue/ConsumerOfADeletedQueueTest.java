@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.mpreg.api.queue.Consumer;
 import io.mpreg.api.queue.QueueSpec;
 import io.mpreg.engine.node.BridgedNode;
-import io.mpreg.engine.queue.QueueNode.Inbox;
+import io.mpreg.engine.queue.QueueFixture.Deliveries;
 import io.mpreg.engine.session.SessionNode;
 import io.mpreg.engine.session.WireClient;
 import java.nio.file.Path;
@@ -20,12 +20,12 @@ class ConsumerOfADeletedQueueTest {
 
     @Test
     void itsEndSaysWhy() {
-        try (QueueNode node = new QueueNode()) {
-            Inbox inbox = node.consume("q");
-            Inbox closed = node.consume("q");
+        try (QueueFixture node = QueueFixture.inOrder()) {
+            Deliveries inbox = node.consume("q");
+            Deliveries closed = node.consume("q");
             closed.consumer.close();
             node.client.delete("q");
-            node.settle();
+            node.runAll();
             assertThat(closed.consumer.ended()).isCompleted();
             CompletableFuture<Void> ended = inbox.consumer.ended().toCompletableFuture();
             assertThat(ended).isCompletedExceptionally();

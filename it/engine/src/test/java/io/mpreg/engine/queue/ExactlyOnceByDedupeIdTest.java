@@ -9,7 +9,7 @@ import io.mpreg.api.queue.RedriveSpec;
 import io.mpreg.api.queue.Refusal;
 import io.mpreg.api.queue.SendReceipt;
 import io.mpreg.engine.journal.SimJournal;
-import io.mpreg.engine.queue.QueueNode.Inbox;
+import io.mpreg.engine.queue.QueueFixture.Deliveries;
 import io.mpreg.engine.session.SessionNode;
 import io.mpreg.engine.session.WireClient;
 import java.time.Duration;
@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 /** EXACTLY_ONCE with a dedupe id was delivered twice by a queue without deduplication. */
 class ExactlyOnceByDedupeIdTest {
 
-    private final QueueNode node = new QueueNode();
+    private final QueueFixture node = QueueFixture.inOrder();
 
     @AfterEach
     void stop() {
@@ -34,7 +34,7 @@ class ExactlyOnceByDedupeIdTest {
     @Test
     void aSecondSendIsADuplicateAsLongAsTheMessageWaits() {
         SendReceipt first = send();
-        node.pass(Duration.ofHours(1));
+        node.advance(Duration.ofHours(1));
         SendReceipt second = send();
         assertThat(second.duplicate()).isTrue();
         assertThat(second.messageId()).isEqualTo(first.messageId());
@@ -48,28 +48,28 @@ class ExactlyOnceByDedupeIdTest {
         node.client.create(
                 QueueSpec.builder("q").dedupeWindow(Duration.ofMinutes(1)).maxRetries(0).build());
         send();
-        node.pass(Duration.ofMinutes(2));
+        node.advance(Duration.ofMinutes(2));
         node.consume("q").last().ack();
-        node.settle();
+        node.runAll();
         node.engine.close();
         node.start(journal.store());
         assertThat(send().duplicate()).isTrue();
-        node.pass(Duration.ofMinutes(2));
+        node.advance(Duration.ofMinutes(2));
         assertThat(send().duplicate()).isFalse();
     }
 
     @Test
     void whatIsGivenUpIsForgottenAndKnownAgainWhenItIsRedriven() {
         send();
-        Inbox inbox = node.consume("q");
+        Deliveries inbox = node.consume("q");
         inbox.last().nack(Refusal.deadLetter("no"));
-        node.settle();
+        node.runAll();
         assertThat(node.client.redrive("q", RedriveSpec.all())).isEqualTo(1);
         assertThat(send().duplicate()).isTrue();
         node.client.purge("q");
-        node.settle();
+        node.runAll();
         inbox.last().nack(Refusal.deadLetter("no"));
-        node.settle();
+        node.runAll();
         assertThat(send().duplicate()).isFalse();
     }
 

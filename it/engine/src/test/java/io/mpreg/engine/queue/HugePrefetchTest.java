@@ -24,7 +24,7 @@ class HugePrefetchTest {
 
     @Test
     void theNodeHoldsToIt() {
-        try (QueueNode node = new QueueNode()) {
+        try (QueueFixture node = QueueFixture.inOrder()) {
             for (int i = 0; i <= ConsumerSpec.MAX_PREFETCH; i++) {
                 node.client.send("q", i);
             }

@@ -51,7 +51,7 @@ class QueueThatIsOtherwiseTest {
 
     @Test
     void aSpecificationKnowsWhatDiffers() {
-        try (QueueNode node = new QueueNode()) {
+        try (QueueFixture node = QueueFixture.inOrder()) {
             node.client.create(QueueSpec.builder("q").type(QueueType.PRIORITY).build());
             QueueSettings has = node.client.info("q").orElseThrow().settings();
             assertThat(QueueSpec.named("q").differences(has)).isEmpty();

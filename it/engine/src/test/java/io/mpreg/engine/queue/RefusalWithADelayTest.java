@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.mpreg.api.queue.Refusal;
-import io.mpreg.engine.queue.QueueNode.Inbox;
+import io.mpreg.engine.queue.QueueFixture.Deliveries;
 import io.mpreg.engine.session.SessionNode;
 import io.mpreg.engine.session.WireClient;
 import java.time.Duration;
@@ -16,7 +16,7 @@ class RefusalWithADelayTest {
 
     private static final Duration THREE = Duration.ofSeconds(3);
 
-    private final QueueNode node = new QueueNode();
+    private final QueueFixture node = QueueFixture.inOrder();
 
     @AfterEach
     void stop() {
@@ -26,18 +26,18 @@ class RefusalWithADelayTest {
     @Test
     void aRequeuedMessageWaitsAsLongAsWasSaid() {
         node.client.send("q", "m");
-        Inbox inbox = node.consume("q");
+        Deliveries inbox = node.consume("q");
         inbox.last().nack(new Refusal(Refusal.Action.REQUEUE, THREE, "later"));
-        node.pass(THREE.minusMillis(1));
+        node.advance(THREE.minusMillis(1));
         assertThat(inbox.got).hasSize(1);
-        node.pass(Duration.ofMillis(1));
+        node.advance(Duration.ofMillis(1));
         assertThat(inbox.got).hasSize(2);
     }
 
     @Test
     void aDeadLetterCannotWait() {
         node.client.send("q", "m");
-        Inbox inbox = node.consume("q");
+        Deliveries inbox = node.consume("q");
         Refusal wrong = new Refusal(Refusal.Action.DEAD_LETTER, THREE, "");
         assertThatThrownBy(() -> inbox.last().nack(wrong)).hasMessageContaining("delayMs");
         assertThat(inbox.last().ack().toCompletableFuture()).isCompletedWithValue(true);

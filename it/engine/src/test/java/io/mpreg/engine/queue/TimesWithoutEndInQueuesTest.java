@@ -10,7 +10,7 @@ import io.mpreg.api.queue.QueueMessage;
 import io.mpreg.api.queue.QueueSpec;
 import io.mpreg.api.queue.RedriveSpec;
 import io.mpreg.engine.node.BridgedNode;
-import io.mpreg.engine.queue.QueueNode.Inbox;
+import io.mpreg.engine.queue.QueueFixture.Deliveries;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -26,7 +26,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** "For ever" wrapped around to the past: messages were lost, and others waited for a day. */
 class TimesWithoutEndInQueuesTest {
 
-    private final QueueNode node = new QueueNode();
+    private final QueueFixture node = QueueFixture.inOrder();
 
     static List<Duration> forEver() {
         return List.of(Duration.ofMillis(Long.MAX_VALUE), ChronoUnit.FOREVER.getDuration());
@@ -42,7 +42,7 @@ class TimesWithoutEndInQueuesTest {
     void aMessageThatLivesForEverStays(Duration forEver) {
         node.client.send("q", QueueMessage.of("stays").timeToLive(forEver));
         node.client.send("q", QueueMessage.of("late").delay(Duration.ofSeconds(1)));
-        node.pass(Duration.ofSeconds(2));
+        node.advance(Duration.ofSeconds(2));
         assertThat(node.consume("q").texts()).containsExactly("\"stays\"", "\"late\"");
     }
 
@@ -52,9 +52,9 @@ class TimesWithoutEndInQueuesTest {
         node.client.send("q", QueueMessage.of("never").delay(forEver));
         node.client.send("q", QueueMessage.of("never").deliverAt(Instant.MAX));
         node.client.send("q", QueueMessage.of("late").delay(Duration.ofSeconds(1)));
-        Inbox inbox = node.consume("q");
+        Deliveries inbox = node.consume("q");
         assertThat(inbox.got).isEmpty();
-        node.pass(Duration.ofSeconds(1));
+        node.advance(Duration.ofSeconds(1));
         assertThat(inbox.texts()).containsExactly("\"late\"");
         assertThat(node.stats("q").depth()).isEqualTo(2);
     }
@@ -71,16 +71,16 @@ class TimesWithoutEndInQueuesTest {
                         .maxRetries(0)
                         .build());
         node.client.send("q", QueueMessage.of("m").dedupeId("d"));
-        Inbox inbox = node.consume(ConsumerSpec.of("q").prefetch(1));
-        node.pass(Duration.ofMinutes(10));
+        Deliveries inbox = node.consume(ConsumerSpec.of("q").prefetch(1));
+        node.advance(Duration.ofMinutes(10));
         assertThat(node.client.send("q", QueueMessage.of("m").dedupeId("d")).duplicate()).isTrue();
         assertThat(node.stats("q").inFlight()).isEqualTo(1);
         inbox.last().extend(forEver);
-        node.pass(Duration.ofMinutes(10));
+        node.advance(Duration.ofMinutes(10));
         inbox.last().nack("refused");
-        node.settle();
+        node.runAll();
         assertThat(node.client.redrive("q", RedriveSpec.all())).isEqualTo(1);
-        node.settle();
+        node.runAll();
         assertThat(inbox.texts()).containsExactly("\"m\"", "\"m\"");
     }
 
@@ -106,21 +106,21 @@ class TimesWithoutEndInQueuesTest {
         node.client.create(QueueSpec.builder("q").delay(forEver).backoff(forEver).build());
         node.client.send("q", QueueMessage.of("never"));
         node.client.send("q", QueueMessage.of("late").delay(Duration.ofSeconds(1)));
-        Inbox inbox = node.consume("q");
-        node.pass(Duration.ofSeconds(1));
+        Deliveries inbox = node.consume("q");
+        node.advance(Duration.ofSeconds(1));
         assertThat(inbox.texts()).containsExactly("\"late\"");
         inbox.last().nack("not yet");
-        node.pass(Duration.ofMinutes(10));
+        node.advance(Duration.ofMinutes(10));
         assertThat(inbox.got).hasSize(1);
     }
 
     @ParameterizedTest
     @MethodSource("forEver")
     void aBroadcastThatLivesForEverWaitsForThoseWhoAreAway(Duration forEver) {
-        Inbox inbox = node.consume(ConsumerSpec.of("q").id("a"));
+        Deliveries inbox = node.consume(ConsumerSpec.of("q").id("a"));
         node.client.send(
                 "q", QueueMessage.of("all").guarantee(Guarantee.BROADCAST).timeToLive(forEver));
-        node.settle();
+        node.runAll();
         assertThat(inbox.texts()).containsExactly("\"all\"");
     }
 }

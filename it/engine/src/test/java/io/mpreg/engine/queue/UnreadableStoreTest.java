@@ -16,8 +16,8 @@ import org.junit.jupiter.api.Test;
 class UnreadableStoreTest {
 
     private final RefusingStore store = new RefusingStore();
-    private final QueueNode node =
-            new QueueNode(
+    private final QueueFixture node =
+            QueueFixture.inOrder(
                     NodeConfiguration.read(
                                     key ->
                                             Optional.of("0")
@@ -44,10 +44,10 @@ class UnreadableStoreTest {
     @Test
     void aFailedReadCostsNoAttempt() {
         store.refuse("read", ErrorCode.STORAGE);
-        QueueNode.Inbox inbox = node.consume("q");
-        node.pass(Duration.ofMinutes(1));
+        QueueFixture.Deliveries inbox = node.consume("q");
+        node.advance(Duration.ofMinutes(1));
         store.recover();
-        node.pass(Duration.ofSeconds(10));
+        node.advance(Duration.ofSeconds(10));
 
         assertThat(inbox.got).map(Delivery::attempt).containsExactly(1);
     }

@@ -9,7 +9,7 @@ import io.mpreg.api.queue.Delivery;
 import io.mpreg.api.queue.QueueMessage;
 import io.mpreg.api.queue.QueueSpec;
 import io.mpreg.engine.journal.SimJournal;
-import io.mpreg.engine.queue.QueueNode.Inbox;
+import io.mpreg.engine.queue.QueueFixture.Deliveries;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -20,19 +20,19 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(value = 30, unit = TimeUnit.SECONDS)
 class BroadcastToManyTest {
 
-    private static void broadcast(QueueNode node, int consumers) {
+    private static void broadcast(QueueFixture node, int consumers) {
         node.client.create(QueueSpec.named("q"));
-        List<Inbox> all = new ArrayList<>();
+        List<Deliveries> all = new ArrayList<>();
         for (int i = 0; i < consumers; i++) {
-            Inbox inbox = new Inbox();
+            Deliveries inbox = new Deliveries();
             inbox.consumer =
                     node.client.<Payload>consume(
                             ConsumerSpec.of("q").id("c" + i), Payload.class, inbox.got::add);
             all.add(inbox);
         }
         node.client.send("q", QueueMessage.of("m").guarantee(Guarantee.BROADCAST));
-        node.settle();
-        for (Inbox inbox : all) {
+        node.runAll();
+        for (Deliveries inbox : all) {
             Delivery<?> delivery = inbox.last();
             delivery.ack();
         }
@@ -41,7 +41,7 @@ class BroadcastToManyTest {
 
     @Test
     void anAcknowledgementCostsTheSameHoweverManyThereAre() {
-        try (QueueNode node = new QueueNode()) {
+        try (QueueFixture node = QueueFixture.inOrder()) {
             broadcast(node, 10_000);
             assertThat(node.stats("q").inFlight()).isZero();
         }
@@ -49,12 +49,12 @@ class BroadcastToManyTest {
 
     @Test
     void thoseThatComeTogetherAreStoredTogether() {
-        try (QueueNode node = new QueueNode()) {
+        try (QueueFixture node = QueueFixture.inOrder()) {
             SimJournal journal = new SimJournal(node.platform);
             node.start(journal.store());
             broadcast(node, 1_000);
             journal.work();
-            node.settle();
+            node.runAll();
             assertThat(node.stats("q").inFlight()).isZero();
             assertThat(journal.status().liveRecords()).isEqualTo(1);
             assertThat(journal.status().bytes()).isLessThan(1 << 20);

@@ -7,7 +7,7 @@ import io.mpreg.api.queue.ConsumerSpec;
 import io.mpreg.api.queue.QueueMessage;
 import io.mpreg.api.queue.QueueSpec;
 import io.mpreg.engine.journal.SimJournal;
-import io.mpreg.engine.queue.QueueNode.Inbox;
+import io.mpreg.engine.queue.QueueFixture.Deliveries;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -17,7 +17,7 @@ class ClockSetWhileQueuesWorkTest {
 
     private static final Duration HOUR = Duration.ofHours(1);
 
-    private final QueueNode node = new QueueNode();
+    private final QueueFixture node = QueueFixture.inOrder();
 
     @AfterEach
     void stop() {
@@ -30,25 +30,25 @@ class ClockSetWhileQueuesWorkTest {
 
     @Test
     void theLatencyOfQueuesIsTimeThatPassed() {
-        Inbox inbox = node.consume("q");
+        Deliveries inbox = node.consume("q");
         node.client.send("q", "m");
         node.setClock(HOUR);
-        node.pass(Duration.ofMillis(3));
+        node.advance(Duration.ofMillis(3));
         assertThat(inbox.got).hasSize(1);
         assertThat(p95()).isLessThan(10);
     }
 
     @Test
     void theTimeOfAConsumerIsNotThatOfTheQueue() {
-        Inbox inbox = node.consume(ConsumerSpec.of("q").prefetch(1));
+        Deliveries inbox = node.consume(ConsumerSpec.of("q").prefetch(1));
         for (int i = 0; i < 10; i++) {
             node.client.send("q", "m" + i);
         }
-        node.settle();
+        node.runAll();
         for (int i = 0; i < 10; i++) {
-            node.pass(Duration.ofSeconds(10));
+            node.advance(Duration.ofSeconds(10));
             inbox.last().ack();
-            node.settle();
+            node.runAll();
         }
         assertThat(inbox.got).hasSize(10);
         assertThat(p95()).isLessThan(10);
@@ -64,7 +64,7 @@ class ClockSetWhileQueuesWorkTest {
 
         node.client.send("r", QueueMessage.of("m").timeToLive(Duration.ofMinutes(30)));
         node.setClock(HOUR.negated());
-        node.pass(Duration.ofMinutes(31));
+        node.advance(Duration.ofMinutes(31));
         assertThat(node.consume("r").got).isEmpty();
     }
 
@@ -77,8 +77,8 @@ class ClockSetWhileQueuesWorkTest {
         node.engine.close();
         node.setClock(HOUR.negated());
         node.start(journal.store());
-        Inbox inbox = node.consume("q");
-        node.pass(Duration.ofSeconds(20));
+        Deliveries inbox = node.consume("q");
+        node.advance(Duration.ofSeconds(20));
         assertThat(inbox.got).hasSize(1);
     }
 }

@@ -8,7 +8,7 @@ import io.mpreg.api.MpregStorageException;
 import io.mpreg.api.queue.ConsumerSpec;
 import io.mpreg.api.queue.Delivery;
 import io.mpreg.engine.journal.SimJournal;
-import io.mpreg.engine.queue.QueueNode.Inbox;
+import io.mpreg.engine.queue.QueueFixture.Deliveries;
 import java.time.Duration;
 import java.util.concurrent.CompletionStage;
 import org.junit.jupiter.api.AfterEach;
@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** A full disk says "consume", and refused the first consumer. */
 class ConsumingOnAFullDiskTest {
 
-    private final QueueNode node = new QueueNode();
+    private final QueueFixture node = QueueFixture.inOrder();
     private final SimJournal journal = new SimJournal(node.platform);
 
     @AfterEach
@@ -29,10 +29,10 @@ class ConsumingOnAFullDiskTest {
 
     private void work() {
         for (int i = 0; i < 4; i++) {
-            node.settle();
+            node.runAll();
             journal.work();
         }
-        node.settle();
+        node.runAll();
     }
 
     private void settles(CompletionStage<Boolean> settling) {
@@ -66,14 +66,14 @@ class ConsumingOnAFullDiskTest {
         for (int round = 0; round < 3; round++) {
             int sent = fill("q");
             assertThat(sent).isGreaterThan(8);
-            Inbox inbox = node.consume(ConsumerSpec.of("q").prefetch(1_000));
+            Deliveries inbox = node.consume(ConsumerSpec.of("q").prefetch(1_000));
             work();
             assertThat(inbox.got).hasSize(sent);
             for (Delivery<?> delivery : inbox.got) {
                 settles(delivery.ack());
             }
             inbox.consumer.close();
-            node.pass(Duration.ofSeconds(1));
+            node.advance(Duration.ofSeconds(1));
             work();
         }
     }
@@ -85,15 +85,15 @@ class ConsumingOnAFullDiskTest {
         node.client.pause("q");
         int sent = 1 + fill("q");
         node.client.resume("q");
-        Inbox one = node.consume(ConsumerSpec.of("q").prefetch(1_000));
-        Inbox other = node.consume(ConsumerSpec.of("q").group("other"));
+        Deliveries one = node.consume(ConsumerSpec.of("q").prefetch(1_000));
+        Deliveries other = node.consume(ConsumerSpec.of("q").group("other"));
         work();
         assertThat(one.got).hasSize(sent);
         assertThatThrownBy(() -> node.client.send("q", "more"))
                 .isInstanceOf(MpregStorageException.class);
         one.got.forEach(Delivery::ack);
         work();
-        node.pass(Duration.ofSeconds(1));
+        node.advance(Duration.ofSeconds(1));
         work();
         node.client.send("q", "for both");
         work();
@@ -108,8 +108,8 @@ class ConsumingOnAFullDiskTest {
     void everyGroupMayAcknowledgeAndRefuse() {
         start(6);
         node.client.send("q", "first");
-        Inbox one = node.consume(ConsumerSpec.of("q").prefetch(1_000));
-        Inbox other = node.consume(ConsumerSpec.of("q").group("other").prefetch(1_000));
+        Deliveries one = node.consume(ConsumerSpec.of("q").prefetch(1_000));
+        Deliveries other = node.consume(ConsumerSpec.of("q").group("other").prefetch(1_000));
         fill("q");
         work();
         for (Delivery<?> delivery : one.got) {

@@ -27,7 +27,7 @@ class DuplicateOfARefusedSendTest {
     void aConcurrentDuplicateFailsWithTheFirstSend() {
         QueueMessage message = QueueMessage.of("m").guarantee(Guarantee.EXACTLY_ONCE).dedupeId("d");
         List<CompletableFuture<SendReceipt>> duplicates = new ArrayList<>();
-        try (QueueNode node = new QueueNode()) {
+        try (QueueFixture node = QueueFixture.inOrder()) {
             node.start(
                     (QueueStore)
                             Proxy.newProxyInstance(
@@ -45,7 +45,7 @@ class DuplicateOfARefusedSendTest {
                                     }));
             assertThatThrownBy(() -> node.client.send("q", message))
                     .hasMessageContaining("no space");
-            node.settle();
+            node.runAll();
             assertThat(duplicates.get(0)).isCompletedExceptionally();
         }
     }
@@ -57,7 +57,7 @@ class DuplicateOfARefusedSendTest {
                 QueueMessage.of("m".repeat(300_000))
                         .guarantee(Guarantee.FIRE_AND_FORGET)
                         .dedupeId("d");
-        try (QueueNode node = new QueueNode(QueueEngineSettings.defaults(), memory)) {
+        try (QueueFixture node = QueueFixture.inOrder(QueueEngineSettings.defaults(), memory)) {
             node.client.create(QueueSpec.builder("q").dedupe(Dedupe.ID).build());
             MemoryAccount others = memory.account("others");
             others.add(4 << 20);

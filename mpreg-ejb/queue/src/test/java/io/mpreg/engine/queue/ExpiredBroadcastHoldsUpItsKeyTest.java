@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.mpreg.api.Guarantee;
 import io.mpreg.api.Ulid;
 import io.mpreg.api.queue.QueueMessage;
-import io.mpreg.engine.queue.QueueNode.Inbox;
+import io.mpreg.engine.queue.QueueFixture.Deliveries;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
@@ -15,15 +15,15 @@ import org.junit.jupiter.api.Test;
 class ExpiredBroadcastHoldsUpItsKeyTest {
     @Test
     void theNextMessageOfTheKeyIsDelivered() {
-        try (QueueNode node = new QueueNode()) {
-            Inbox inbox = node.consume("q");
+        try (QueueFixture node = QueueFixture.inOrder()) {
+            Deliveries inbox = node.consume("q");
             QueueMessage message =
                     QueueMessage.of("m").guarantee(Guarantee.BROADCAST).orderingKey("k");
             node.client.send("q", message.timeToLive(Duration.ofMillis(500)));
             Ulid second = node.client.send("q", message).messageId();
-            node.settle();
+            node.runAll();
             inbox.last().nack("later");
-            node.pass(Duration.ofMillis(600));
+            node.advance(Duration.ofMillis(600));
             assertThat(inbox.last().messageId()).isEqualTo(second);
         }
     }

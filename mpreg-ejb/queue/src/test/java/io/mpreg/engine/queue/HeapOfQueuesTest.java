@@ -12,7 +12,7 @@ import io.mpreg.api.queue.Delivery;
 import io.mpreg.api.queue.QueueMessage;
 import io.mpreg.api.queue.QueueSpec;
 import io.mpreg.engine.memory.MemoryBudget;
-import io.mpreg.engine.queue.QueueNode.Inbox;
+import io.mpreg.engine.queue.QueueFixture.Deliveries;
 import io.mpreg.engine.queue.spi.QueueEngineSettings;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -23,7 +23,7 @@ class HeapOfQueuesTest {
     private static final String LONG = "m".repeat(100_000);
 
     private final MemoryBudget memory = new MemoryBudget(4 << 20, Runnable::run);
-    private final QueueNode node = new QueueNode(QueueEngineSettings.defaults(), memory);
+    private final QueueFixture node = QueueFixture.inOrder(QueueEngineSettings.defaults(), memory);
 
     @AfterEach
     void stop() {
@@ -48,9 +48,9 @@ class HeapOfQueuesTest {
         int sent = sendUntilRefused(QueueMessage.of("m"));
         assertThat(sent).isBetween(10_000, 30_000);
         assertThat(memory.usedByAccount().get("queues")).isBetween(3L << 20, 4L << 20);
-        Inbox inbox = node.consume(ConsumerSpec.of("q").prefetch(50_000));
+        Deliveries inbox = node.consume(ConsumerSpec.of("q").prefetch(50_000));
         inbox.got.forEach(Delivery::ack);
-        node.settle();
+        node.runAll();
         assertThat(memory.used()).isLessThan(1 << 20);
         node.client.send("q", "again");
     }
@@ -87,14 +87,14 @@ class HeapOfQueuesTest {
                             }
                         })
                 .hasMessageContaining("mpreg.node.memory");
-        node.settle();
+        node.runAll();
         assertThat(memory.used()).isLessThan(1 << 20);
     }
 
     @Test
     void aLateAcknowledgementDoesNotReserveMemoryForADeletedQueue() {
         sendUntilRefused(QueueMessage.of("m"));
-        Inbox inbox = node.consume("q");
+        Deliveries inbox = node.consume("q");
         inbox.consumer.close();
         node.client.delete("q");
         long used = memory.used();

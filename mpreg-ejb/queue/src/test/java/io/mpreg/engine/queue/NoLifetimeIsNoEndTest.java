@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 /** A time to live of 0 meant no expiry in the configuration but was an error elsewhere. */
 class NoLifetimeIsNoEndTest {
 
-    private final QueueNode node = new QueueNode();
+    private final QueueFixture node = QueueFixture.inOrder();
 
     @AfterEach
     void stop() {
@@ -24,7 +24,7 @@ class NoLifetimeIsNoEndTest {
         node.client.create(QueueSpec.builder("q").timeToLive(Duration.ofSeconds(5)).build());
         node.client.send("q", QueueMessage.of("stays").timeToLive(Duration.ZERO));
         node.client.send("q", "goes");
-        node.pass(Duration.ofSeconds(6));
+        node.advance(Duration.ofSeconds(6));
         assertThat(node.consume("q").texts()).containsExactly("\"stays\"");
     }
 

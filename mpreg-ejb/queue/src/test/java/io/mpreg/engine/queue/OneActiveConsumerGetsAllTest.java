@@ -5,14 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.mpreg.api.Guarantee;
 import io.mpreg.api.queue.QueueMessage;
 import io.mpreg.api.queue.QueueSpec;
-import io.mpreg.engine.queue.QueueNode.Inbox;
+import io.mpreg.engine.queue.QueueFixture.Deliveries;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** A single-active queue spread FIRE_AND_FORGET messages over all its consumers. */
 class OneActiveConsumerGetsAllTest {
 
-    private final QueueNode node = new QueueNode();
+    private final QueueFixture node = QueueFixture.inOrder();
 
     @AfterEach
     void stop() {
@@ -22,15 +22,15 @@ class OneActiveConsumerGetsAllTest {
     private void send(int from, int to) {
         for (int i = from; i < to; i++) {
             node.client.send("q", QueueMessage.of(i).guarantee(Guarantee.FIRE_AND_FORGET));
-            node.settle();
+            node.runAll();
         }
     }
 
     @Test
     void theFirstOneGetsWhatIsForThoseWhoAreThere() {
         node.client.create(QueueSpec.builder("q").singleActive(true).build());
-        Inbox first = node.consume("q");
-        Inbox second = node.consume("q");
+        Deliveries first = node.consume("q");
+        Deliveries second = node.consume("q");
         send(0, 10);
         assertThat(first.got).hasSize(10);
         assertThat(second.got).isEmpty();

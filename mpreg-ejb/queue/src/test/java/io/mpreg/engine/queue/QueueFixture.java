@@ -1,13 +1,17 @@
 package io.mpreg.engine.queue;
 
+import static org.awaitility.Awaitility.await;
+
 import io.mpreg.api.NodeInfo;
 import io.mpreg.api.Payload;
+import io.mpreg.api.codec.Codecs;
 import io.mpreg.api.codec.ValueCodec;
 import io.mpreg.api.queue.Consumer;
 import io.mpreg.api.queue.ConsumerSpec;
 import io.mpreg.api.queue.Delivery;
 import io.mpreg.api.queue.DeliveryListener;
 import io.mpreg.api.queue.QueueClient;
+import io.mpreg.api.queue.QueueSpec;
 import io.mpreg.api.queue.QueueStats;
 import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.gate.ClientContext;
@@ -20,6 +24,7 @@ import io.mpreg.engine.queue.spi.QueueEngineSettings;
 import io.mpreg.engine.queue.spi.QueueStore;
 import io.mpreg.engine.queue.state.QueueValidator;
 import io.mpreg.engine.route.UnifiedRouter;
+import io.mpreg.engine.time.Clock;
 import io.mpreg.engine.time.Platform;
 import io.mpreg.engine.time.UlidSource;
 import io.mpreg.engine.time.VirtualTime;
@@ -27,36 +32,53 @@ import io.mpreg.wire.json.Json;
 import java.lang.reflect.Type;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.Executor;
+import java.util.function.BooleanSupplier;
 
-/** One node's queues on virtual time. The seed decides the order of their tasks. */
-final class QueueFixture {
+/** One node's queues on virtual time. Tasks run on demand, in order or as a seed decides. */
+public class QueueFixture implements AutoCloseable {
 
     static final NodeInfo NODE = new NodeInfo("n1", "c1", "test");
 
-    final VirtualTime time = new VirtualTime();
+    public final VirtualTime time = new VirtualTime();
     final Random random;
-    final List<Runnable> tasks = new ArrayList<>();
+    final List<Runnable> tasks = Collections.synchronizedList(new ArrayList<>());
     final UnifiedRouter router = new UnifiedRouter(NODE);
-    final Platform platform = new Platform(time, time, tasks::add, Thread::new);
+    public final Platform platform = new Platform(new SetClock(), time, tasks::add, Thread::new);
     final UlidSource ulids;
     final NodeMonitor monitor;
     final QueueEngineSettings settings;
-    MemoryBudget budget = MemoryBudget.unlimited();
-    QueueEngine engine;
-    QueueClient client;
-    private QueueStore store;
+    MemoryBudget budget;
+    public QueueEngine engine;
+    public QueueClient client;
+    private final boolean inOrder;
+    private final ValueCodec codec;
+    private long clockError;
+    private QueueStore current;
     private final List<Throwable> listenerFailures = new ArrayList<>();
 
-    QueueFixture(QueueEngineSettings settings, long seed, QueueStore store) {
+    private QueueFixture(
+            QueueEngineSettings settings,
+            long seed,
+            QueueStore store,
+            MemoryBudget budget,
+            boolean inOrder) {
         this.settings = settings;
+        this.budget = budget;
+        this.inOrder = inOrder;
+        codec = inOrder ? Codecs.plain() : new Texts();
         random = new Random(seed);
-        ulids = new UlidSource(time, new Random(seed + 1));
+        ulids = new UlidSource(platform.clock(), new Random(seed + 1));
         monitor = new NodeMonitor(MonitorSettings.defaults(), NODE, platform, ulids);
         start(store);
+    }
+
+    QueueFixture(QueueEngineSettings settings, long seed, QueueStore store) {
+        this(settings, seed, store, MemoryBudget.unlimited(), false);
     }
 
     QueueFixture() {
@@ -67,9 +89,24 @@ final class QueueFixture {
         this(settings, 1, new MemoryStore());
     }
 
+    public static QueueFixture inOrder() {
+        return inOrder(QueueEngineSettings.defaults());
+    }
+
+    public static QueueFixture inOrder(QueueEngineSettings settings) {
+        return inOrder(settings, MemoryBudget.unlimited());
+    }
+
+    /**
+     * Creates queues whose tasks run first in, first out, and whose clients have the plain codec.
+     */
+    public static QueueFixture inOrder(QueueEngineSettings settings, MemoryBudget budget) {
+        return new QueueFixture(settings, 0, new MemoryStore(), budget, true);
+    }
+
     /** Starts an engine on a store. */
-    void start(QueueStore store) {
-        this.store = store;
+    public final void start(QueueStore store) {
+        current = store;
         engine =
                 new QueueEngine(
                         settings,
@@ -85,22 +122,16 @@ final class QueueFixture {
     }
 
     QueueClient client(Executor callbacks) {
-        return engine.client(
-                new ClientContext(
-                        Caller.local("test"),
-                        new Texts(),
-                        new Gate(GateSettings.defaults()),
-                        callbacks));
+        return engine.client(context(callbacks));
+    }
+
+    private ClientContext context(Executor callbacks) {
+        return new ClientContext(
+                Caller.local("test"), codec, new Gate(GateSettings.defaults()), callbacks);
     }
 
     MessageAdministration messages() {
-        return engine.administration(
-                        new ClientContext(
-                                Caller.local("test"),
-                                new Texts(),
-                                new Gate(GateSettings.defaults()),
-                                tasks::add))
-                .messages();
+        return engine.administration(context(tasks::add)).messages();
     }
 
     /** Wraps a listener so that its failures fail the test; the queue would only redeliver. */
@@ -128,7 +159,7 @@ final class QueueFixture {
     }
 
     MemoryStore store() {
-        return (MemoryStore) store;
+        return (MemoryStore) current;
     }
 
     QueueStats stats(String queue) {
@@ -140,7 +171,7 @@ final class QueueFixture {
         if (tasks.isEmpty()) {
             return false;
         }
-        tasks.remove(random.nextInt(tasks.size())).run();
+        tasks.remove(inOrder ? 0 : random.nextInt(tasks.size())).run();
         rethrowFailures();
         return true;
     }
@@ -165,6 +196,73 @@ final class QueueFixture {
 
     void passMillis(long millis) {
         pass(Duration.ofMillis(millis));
+    }
+
+    /** Sets the clock of the machine. */
+    void setClock(Duration forward) {
+        clockError += forward.toMillis();
+    }
+
+    /** Runs tasks until a condition holds, for a store whose own thread adds some of them. */
+    public void runUntil(BooleanSupplier condition) {
+        await().pollInSameThread()
+                .until(
+                        () -> {
+                            runAll();
+                            return condition.getAsBoolean();
+                        });
+    }
+
+    /** Advances the time without validating the queues, so sends may be in flight. */
+    public void advance(Duration some) {
+        runAll();
+        time.advance(some);
+        runAll();
+    }
+
+    /** Consumes without settling, from a queue that is made if need be. */
+    public Deliveries consume(ConsumerSpec spec) {
+        client.create(QueueSpec.named(spec.queue()));
+        Deliveries inbox = new Deliveries();
+        inbox.consumer = client.<Payload>consume(spec, Payload.class, inbox.got::add);
+        runAll();
+        return inbox;
+    }
+
+    public Deliveries consume(String queue) {
+        return consume(ConsumerSpec.of(queue));
+    }
+
+    @Override
+    public void close() {
+        engine.close();
+        monitor.close();
+    }
+
+    /** The deliveries of one consumer. */
+    public static final class Deliveries {
+        public final List<Delivery<Payload>> got = new ArrayList<>();
+        public Consumer consumer;
+
+        public List<String> texts() {
+            return got.stream().map(one -> one.payload().text()).toList();
+        }
+
+        public Delivery<Payload> last() {
+            return got.get(got.size() - 1);
+        }
+    }
+
+    private final class SetClock implements Clock {
+        @Override
+        public long nanos() {
+            return time.nanos();
+        }
+
+        @Override
+        public long millis() {
+            return time.millis() + clockError;
+        }
     }
 
     /** Records deliveries and leaves settling to the test. */
@@ -204,7 +302,7 @@ final class QueueFixture {
     }
 
     /** Strings, numbers and payloads only. */
-    static final class Texts implements ValueCodec {
+    public static final class Texts implements ValueCodec {
         @Override
         public Payload encode(Object value) {
             return value instanceof Payload payload ? payload : Payload.json(Json.write(value));

@@ -361,11 +361,11 @@ class SingleMessagesTest {
 
     @Test
     void aStreamWhoseWindowIsFullIsNamed() {
-        StreamFixture node = new StreamFixture();
+        StreamSteps node = new StreamSteps();
         node.create();
         node.send(GroupFeed.WINDOW + 1, i -> QueueMessage.of("m").delay(Duration.ofHours(1)));
-        node.acking(StreamFixture.fromFirst("a"));
-        assertThat(node.world.messages().why("s").reason()).isEqualTo(Reason.STREAM_WINDOW);
+        node.acking(StreamSteps.fromFirst("a"));
+        assertThat(node.messages().why("s").reason()).isEqualTo(Reason.STREAM_WINDOW);
     }
 
     private void mend(Ulid id) {

@@ -1,8 +1,8 @@
 package io.mpreg.engine.queue;
 
-import static io.mpreg.engine.queue.StreamFixture.fromFirst;
-import static io.mpreg.engine.queue.StreamFixture.group;
-import static io.mpreg.engine.queue.StreamFixture.offsets;
+import static io.mpreg.engine.queue.StreamSteps.fromFirst;
+import static io.mpreg.engine.queue.StreamSteps.group;
+import static io.mpreg.engine.queue.StreamSteps.offsets;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The creation, the seeks and the deletion of a stream's groups, and their stored cursors. */
 class StreamGroupTest {
 
-    private final StreamFixture node = new StreamFixture();
+    private final StreamSteps node = new StreamSteps();
 
     StreamGroupTest() {
         node.create(spec -> spec.backoff(Duration.ZERO));
@@ -79,10 +79,10 @@ class StreamGroupTest {
         Inbox inbox = node.holding(fromFirst("a"));
         var stored = inbox.all.get(1).ack().toCompletableFuture();
         var lost = inbox.all.get(3).ack().toCompletableFuture();
-        node.world.runAll();
+        node.runAll();
         assertThat(stored).isNotDone();
         node.store.step();
-        node.world.runAll();
+        node.runAll();
         assertThat(stored).isCompletedWithValue(true);
         assertThat(lost).isNotDone();
         node.crash();
@@ -124,7 +124,7 @@ class StreamGroupTest {
         Inbox inbox = node.holding(fromFirst("a").prefetch(2));
         Delivery<String> earlier = inbox.all.get(0);
         node.queue().run(state -> state.streamGroups().seek("a", 0));
-        node.world.runAll();
+        node.runAll();
         assertThat(inbox.all).hasSize(2);
         node.settle();
         var revoked = earlier.ack().toCompletableFuture();
@@ -180,7 +180,7 @@ class StreamGroupTest {
         node.stream().seek("a", StreamPosition.FIRST);
         node.holding(group("b"));
         node.consumer.close();
-        node.pass(node.world.settings.groupTime().plusMinutes(1));
+        node.pass(node.settings.groupTime().plusMinutes(1));
         assertThat(node.info().groups()).hasSize(2);
     }
 
@@ -193,7 +193,7 @@ class StreamGroupTest {
         node.stream().deleteGroup("gone");
         node.settle();
 
-        StreamFixture other = new StreamFixture();
+        StreamSteps other = new StreamSteps();
         other.create();
         other.send(5);
         other.stream().importCursors(node.stream().exportCursors());

@@ -1,8 +1,8 @@
 package io.mpreg.engine.queue;
 
-import static io.mpreg.engine.queue.StreamFixture.fromFirst;
-import static io.mpreg.engine.queue.StreamFixture.group;
-import static io.mpreg.engine.queue.StreamFixture.offset;
+import static io.mpreg.engine.queue.StreamSteps.fromFirst;
+import static io.mpreg.engine.queue.StreamSteps.group;
+import static io.mpreg.engine.queue.StreamSteps.offset;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.mpreg.api.queue.Consumer;
@@ -62,7 +62,7 @@ class StreamModelTest {
         private static final List<String> GROUPS = List.of("a", "b", "c");
 
         private final Random random;
-        private final StreamFixture node;
+        private final StreamSteps node;
         private final boolean trims;
         private final boolean keyed;
         private final Map<String, Epoch> epochs = new HashMap<>();
@@ -75,7 +75,7 @@ class StreamModelTest {
             trims = seed % 2 == 0;
             keyed = seed % 3 == 0;
             node =
-                    new StreamFixture(
+                    new StreamSteps(
                             seed % 5 == 0
                                     ? QueueTestSettings.cache(0)
                                     : QueueEngineSettings.defaults(),
@@ -122,11 +122,11 @@ class StreamModelTest {
             } else if (dice < 60) {
                 node.store.step();
             } else if (dice < 78) {
-                node.world.step();
+                node.step();
             } else if (dice < 83) {
                 node.settle();
             } else if (dice < 89) {
-                node.world.time.advance(Duration.ofMillis(random.nextInt(900)));
+                node.time.advance(Duration.ofMillis(random.nextInt(900)));
             } else if (dice < 94) {
                 attach(group);
             } else if (dice < 97 && !consumers.isEmpty()) {
@@ -144,12 +144,9 @@ class StreamModelTest {
             for (int i = 0; i < count; i++) {
                 QueueMessage message = QueueMessage.of("m");
                 var unused =
-                        node.client()
-                                .sendAsync(
-                                        "s",
-                                        keyed
-                                                ? message.orderingKey("k" + random.nextInt(3))
-                                                : message);
+                        node.client.sendAsync(
+                                "s",
+                                keyed ? message.orderingKey("k" + random.nextInt(3)) : message);
             }
         }
 
@@ -169,12 +166,11 @@ class StreamModelTest {
         private void attach(String group) {
             ConsumerSpec spec = fromFirst(group).prefetch(1 + random.nextInt(40));
             consumers.add(
-                    node.client()
-                            .consume(
-                                    spec,
-                                    String.class,
-                                    node.world.<String>checked(
-                                            delivery -> receive(epochs.get(group), delivery))));
+                    node.client.consume(
+                            spec,
+                            String.class,
+                            node.<String>checked(
+                                    delivery -> receive(epochs.get(group), delivery))));
         }
 
         private void receive(Epoch epoch, Delivery<String> delivery) {
@@ -216,8 +212,7 @@ class StreamModelTest {
                             .ack()
                             .thenAccept(
                                     done -> {
-                                        node.world.expect(
-                                                current || !done, "a seek revokes a delivery");
+                                        node.expect(current || !done, "a seek revokes a delivery");
                                         if (done) {
                                             one.epoch.confirmed.add(offset(one.delivery));
                                         }

@@ -1,8 +1,8 @@
 package io.mpreg.engine.queue;
 
-import static io.mpreg.engine.queue.StreamFixture.fromFirst;
-import static io.mpreg.engine.queue.StreamFixture.group;
-import static io.mpreg.engine.queue.StreamFixture.offsets;
+import static io.mpreg.engine.queue.StreamSteps.fromFirst;
+import static io.mpreg.engine.queue.StreamSteps.group;
+import static io.mpreg.engine.queue.StreamSteps.offsets;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.mpreg.api.queue.ConsumerSpec;
@@ -27,10 +27,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The messages that leave a stream, and those that outlive it as dead letters. */
 class StreamRetentionTest {
 
-    private final StreamFixture node = new StreamFixture();
+    private final StreamSteps node = new StreamSteps();
 
     private List<DeadLetter> letters() {
-        return node.client().deadLetters("s", 100);
+        return node.client.deadLetters("s", 100);
     }
 
     @Test
@@ -64,7 +64,7 @@ class StreamRetentionTest {
     }
 
     private Map<String, Long> missedHere() {
-        return node.world.engine.gauges().get("s").stream().orElseThrow().missedHere();
+        return node.engine.gauges().get("s").stream().orElseThrow().missedHere();
     }
 
     @Test
@@ -85,7 +85,7 @@ class StreamRetentionTest {
 
     @Test
     void aDeliveryWhoseContentIsTrimmedBeforeItsReadIsMissed() {
-        StreamFixture poor = new StreamFixture(QueueTestSettings.cache(0), 1);
+        StreamSteps poor = new StreamSteps(QueueTestSettings.cache(0), 1);
         poor.create();
         poor.send(3);
         poor.store.duringRead =
@@ -95,7 +95,7 @@ class StreamRetentionTest {
                 };
         assertThat(offsets(poor.acking(fromFirst("a")))).containsExactly(2L);
         assertThat(poor.info().groups()).containsExactly(new StreamInfo.Group("a", 3, 0, 2));
-        assertThat(poor.world.stats("s").failed()).isZero();
+        assertThat(poor.stats("s").failed()).isZero();
     }
 
     @Test
@@ -115,7 +115,7 @@ class StreamRetentionTest {
         node.create();
         node.send(5);
         Inbox inbox = node.holding(fromFirst("a").prefetch(1));
-        assertThat(node.client().purge("s")).isEqualTo(5);
+        assertThat(node.client.purge("s")).isEqualTo(5);
         node.send(1);
         assertThat(offsets(inbox)).containsExactly(0L, 5L);
         node.crash();
@@ -133,7 +133,7 @@ class StreamRetentionTest {
                     node.store.trim(280, Progress.IGNORED);
                     node.store.drive();
                 };
-        StreamPage page = node.client().read("s", StreamPosition.offset(0), 500, pattern);
+        StreamPage page = node.client.read("s", StreamPosition.offset(0), 500, pattern);
         assertThat(page.next()).isEqualTo(page.messages().isEmpty() ? 300 : 256);
         assertThat(page.adjusted()).isEqualTo(page.messages().isEmpty());
     }
@@ -152,7 +152,7 @@ class StreamRetentionTest {
         assertThat(letters()).extracting(DeadLetter::reason).containsExactly("bad");
         Inbox other = node.acking(group("other"));
         inbox = node.acking(group("a"));
-        assertThat(node.client().redrive("s", RedriveSpec.all())).isEqualTo(1);
+        assertThat(node.client.redrive("s", RedriveSpec.all())).isEqualTo(1);
         node.settle();
         assertThat(inbox.bodies()).containsExactly("m0");
         assertThat(inbox.last().offset()).isEmpty();
@@ -170,12 +170,12 @@ class StreamRetentionTest {
             String epoch = Long.toString(inbox.last().epoch());
             inbox.last().nack(Refusal.deadLetter("bad"));
             node.settle();
-            node.client().seek("s", "a", StreamPosition.NEXT);
-            node.client().redrive("s", RedriveSpec.all());
+            node.client.seek("s", "a", StreamPosition.NEXT);
+            node.client.redrive("s", RedriveSpec.all());
             node.settle();
             assertThat(inbox.last().headers().get("mpreg.epoch")).contains(epoch);
             inbox.last().ack();
-            node.client().seek("s", "a", StreamPosition.FIRST);
+            node.client.seek("s", "a", StreamPosition.FIRST);
             node.settle();
         }
     }
@@ -248,9 +248,9 @@ class StreamRetentionTest {
     @Test
     void aDeadLetterOfAnotherQueueIsAppended() {
         node.create();
-        node.client().send("q", "x");
+        node.client.send("q", "x");
         node.holding(ConsumerSpec.of("q")).last().nack(Refusal.deadLetter("bad"));
-        node.client().redrive("q", RedriveSpec.all().to("s"));
+        node.client.redrive("q", RedriveSpec.all().to("s"));
         assertThat(offsets(node.acking(fromFirst("a")))).containsExactly(0L);
         assertThat(node.store.ordinaryMessages()).isZero();
     }
@@ -261,7 +261,7 @@ class StreamRetentionTest {
         node.send(5);
         node.holding(fromFirst("a").prefetch(1)).last().nack(Refusal.deadLetter("bad"));
         node.settle();
-        assertThat(node.client().delete("s")).isTrue();
+        assertThat(node.client.delete("s")).isTrue();
         node.tick();
         assertThat(node.store.ordinaryMessages()).isZero();
     }

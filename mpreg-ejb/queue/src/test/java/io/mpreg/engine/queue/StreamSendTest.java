@@ -1,8 +1,8 @@
 package io.mpreg.engine.queue;
 
-import static io.mpreg.engine.queue.StreamFixture.fromFirst;
-import static io.mpreg.engine.queue.StreamFixture.group;
-import static io.mpreg.engine.queue.StreamFixture.offsets;
+import static io.mpreg.engine.queue.StreamSteps.fromFirst;
+import static io.mpreg.engine.queue.StreamSteps.group;
+import static io.mpreg.engine.queue.StreamSteps.offsets;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Test;
 /** The settings of a stream, its sends, and its pages. */
 class StreamSendTest {
 
-    private final StreamFixture node = new StreamFixture();
+    private final StreamSteps node = new StreamSteps();
 
     private static void refused(String field, Runnable request) {
         assertThatThrownBy(request::run)
@@ -50,20 +50,19 @@ class StreamSendTest {
         node.create();
         refused(
                 "maxDepth",
-                () -> node.client().configure(QueueSpec.builder("s").maxDepth(5).build()));
+                () -> node.client.configure(QueueSpec.builder("s").maxDepth(5).build()));
         refused(
                 "retainMs",
                 () ->
-                        node.client()
-                                .configure(
-                                        QueueSpec.builder("s").retainTime(Duration.ZERO).build()));
+                        node.client.configure(
+                                QueueSpec.builder("s").retainTime(Duration.ZERO).build()));
     }
 
     @Test
     void aChangeOfOtherSettingsKeepsTheRetention() {
         node.create();
-        node.client().configure(QueueSpec.builder("s").maxRetries(1).build());
-        node.client().configure(QueueSpec.builder("s").retainBytes(9).build());
+        node.client.configure(QueueSpec.builder("s").maxRetries(1).build());
+        node.client.configure(QueueSpec.builder("s").retainBytes(9).build());
         node.crash();
         assertThat(node.queue().settings().retainTime()).contains(Duration.ofDays(7));
         assertThat(node.queue().settings().retainBytes()).hasValue(9);
@@ -71,20 +70,20 @@ class StreamSendTest {
 
     @Test
     void anOrdinaryQueueRefusesAStartOtherThanNext() {
-        node.client().create(QueueSpec.named("s"));
+        node.client.create(QueueSpec.named("s"));
         refused("from", () -> node.holding(fromFirst("a")));
         node.holding(group("a").from(StreamPosition.NEXT));
         assertThat(node.consumer.start()).isEmpty();
-        assertThat(node.client().send("s", "x").offset()).isEmpty();
+        assertThat(node.client.send("s", "x").offset()).isEmpty();
     }
 
     @Test
     void broadcastAndQuorumAreRefusedAndFireAndForgetIsKept() {
         node.create();
         QueueMessage message = QueueMessage.of("x");
-        refused("guarantee", () -> node.client().send("s", message.guarantee(Guarantee.BROADCAST)));
-        refused("guarantee", () -> node.client().send("s", message.guarantee(Guarantee.QUORUM)));
-        assertThat(node.client().send("s", message.guarantee(Guarantee.FIRE_AND_FORGET)).offset())
+        refused("guarantee", () -> node.client.send("s", message.guarantee(Guarantee.BROADCAST)));
+        refused("guarantee", () -> node.client.send("s", message.guarantee(Guarantee.QUORUM)));
+        assertThat(node.client.send("s", message.guarantee(Guarantee.FIRE_AND_FORGET)).offset())
                 .hasValue(0);
         assertThat(node.acking(fromFirst("a")).bodies()).containsExactly("x");
     }
@@ -92,9 +91,9 @@ class StreamSendTest {
     @Test
     void aBroadcastOrQuorumWithATopicIsKeptForEachGroup() {
         node.create();
-        DeferredSends deferred = node.world.engine.deferred();
+        DeferredSends deferred = node.engine.deferred();
 
-        node.client().send("s", QueueMessage.of("a").topic("t.a").guarantee(Guarantee.BROADCAST));
+        node.client.send("s", QueueMessage.of("a").topic("t.a").guarantee(Guarantee.BROADCAST));
         deferred.send(
                 List.of(
                         deferred.reserveCopy(
@@ -109,14 +108,14 @@ class StreamSendTest {
 
     @Test
     void noLimitOfDepthOrBytesAppliesAndAStoredMessageHoldsNoCapacity() {
-        StreamFixture small = new StreamFixture(QueueTestSettings.limits(10, 500, 10), 1);
-        small.client().create(QueueSpec.builder("s").maxDepth(2).build());
-        small.client().configure(QueueSpec.builder("s").retainBytes(1_000).build());
-        small.client().configure(QueueSpec.builder("s").maxRetries(1).build());
+        StreamSteps small = new StreamSteps(QueueTestSettings.limits(10, 500, 10), 1);
+        small.client.create(QueueSpec.builder("s").maxDepth(2).build());
+        small.client.configure(QueueSpec.builder("s").retainBytes(1_000).build());
+        small.client.configure(QueueSpec.builder("s").maxRetries(1).build());
         small.send(50);
         assertThat(small.info().nextOffset()).isEqualTo(50);
         assertThat(small.queue().load()).isZero();
-        assertThat(small.world.stats("s").sent()).isEqualTo(50);
+        assertThat(small.stats("s").sent()).isEqualTo(50);
     }
 
     @Test
@@ -124,9 +123,9 @@ class StreamSendTest {
         node.create(spec -> spec.dedupe(Dedupe.ID));
         QueueMessage message = QueueMessage.of("x").dedupeId("k");
         node.store.full = true;
-        assertThatThrownBy(() -> node.client().send("s", message)).hasMessageContaining("full");
+        assertThatThrownBy(() -> node.client.send("s", message)).hasMessageContaining("full");
         node.store.full = false;
-        SendReceipt receipt = node.client().send("s", message);
+        SendReceipt receipt = node.client.send("s", message);
         assertThat(receipt.duplicate()).isFalse();
         assertThat(receipt.offset()).hasValue(0);
     }
@@ -137,21 +136,21 @@ class StreamSendTest {
         node.holding(group("a"));
         node.send(1);
         QueueMessage message = QueueMessage.of("x").guarantee(Guarantee.EXACTLY_ONCE).dedupeId("k");
-        node.client().send("s", message);
-        SendReceipt again = node.client().send("s", message);
+        node.client.send("s", message);
+        SendReceipt again = node.client.send("s", message);
         assertThat(again.duplicate()).isTrue();
         assertThat(again.offset()).hasValue(1);
         node.pass(Duration.ofSeconds(61));
-        assertThat(node.client().send("s", message).offset()).as("not pinned").hasValue(2);
+        assertThat(node.client.send("s", message).offset()).as("not pinned").hasValue(2);
         node.crash();
-        assertThat(node.client().send("s", message).duplicate()).isTrue();
+        assertThat(node.client.send("s", message).duplicate()).isTrue();
     }
 
     @Test
     void aTransactionAppendsInOrderBesideItsOrdinaryMessages() {
         node.create();
-        node.client().create(QueueSpec.named("q"));
-        DeferredSends deferred = node.world.engine.deferred();
+        node.client.create(QueueSpec.named("q"));
+        DeferredSends deferred = node.engine.deferred();
         deferred.send(
                 List.of(
                         deferred.reserveCopy("s", encoded("a")),
@@ -169,16 +168,16 @@ class StreamSendTest {
     }
 
     private QueueMessage encoded(String body) {
-        return QueueMessage.of(Payload.json('"' + body + '"')).messageId(node.world.ulids.next());
+        return QueueMessage.of(Payload.json('"' + body + '"')).messageId(node.ulids.next());
     }
 
     @Test
     void aQueueThatBecomesAStreamDeliversEachMessageOnceAndInOrder() {
-        node.client().create(QueueSpec.named("s"));
-        node.client().send("s", "waiting");
-        var racing = node.client().sendAsync("s", QueueMessage.of("racing"));
-        node.client().configure(QueueSpec.builder("s").retainBytes(100).build());
-        node.client().send("s", "appended");
+        node.client.create(QueueSpec.named("s"));
+        node.client.send("s", "waiting");
+        var racing = node.client.sendAsync("s", QueueMessage.of("racing"));
+        node.client.configure(QueueSpec.builder("s").retainBytes(100).build());
+        node.client.send("s", "appended");
         node.settle();
         assertThat(racing.toCompletableFuture().join().offset()).isEmpty();
         node.crash();
@@ -189,9 +188,9 @@ class StreamSendTest {
 
     @Test
     void theGroupsOfAQueueBeginAtZeroEvenIfACrashLosesTheirCursors() {
-        node.client().create(QueueSpec.named("s"));
+        node.client.create(QueueSpec.named("s"));
         node.holding(group("a"));
-        node.client().configure(QueueSpec.builder("s").retainBytes(100).build());
+        node.client.configure(QueueSpec.builder("s").retainBytes(100).build());
         node.crash();
         node.send(2);
         assertThat(offsets(node.acking(group("a")))).containsExactly(0L, 1L);
@@ -200,7 +199,7 @@ class StreamSendTest {
     @Test
     void aPositionOutsideTheRetainedMessagesBecomesTheNearestOne() {
         node.create(spec -> spec.retainBytes(3));
-        long start = node.world.time.millis();
+        long start = node.time.millis();
         for (int i = 0; i < 5; i++) {
             node.send(1);
             node.tick();
@@ -246,22 +245,22 @@ class StreamSendTest {
 
     @Test
     void depthAgeAndBrowsingFollowTheSlowestGroup() {
-        node.client().create(QueueSpec.named("s"));
-        node.client().send("s", "old");
-        node.client().configure(QueueSpec.builder("s").retainBytes(100).build());
+        node.client.create(QueueSpec.named("s"));
+        node.client.send("s", "old");
+        node.client.configure(QueueSpec.builder("s").retainBytes(100).build());
         node.send(5);
         node.stream().seek("slow", StreamPosition.offset(2));
         node.stream().seek("fast", StreamPosition.offset(4));
-        assertThat(node.world.stats("s").depth()).isEqualTo(1 + 3);
-        assertThat(node.world.engine.gauges().get("s").ready()).isEqualTo(1 + 3 + 1);
-        assertThat(node.client().browse("s", 3))
+        assertThat(node.stats("s").depth()).isEqualTo(1 + 3);
+        assertThat(node.engine.gauges().get("s").ready()).isEqualTo(1 + 3 + 1);
+        assertThat(node.client.browse("s", 3))
                 .extracting(one -> one.payload().text())
                 .containsExactly("\"old\"", "\"m2\"", "\"m3\"");
 
-        node.client().purge("s");
+        node.client.purge("s");
         node.send(1);
         node.pass(Duration.ofSeconds(5));
-        assertThat(node.world.stats("s").oldestAgeMs()).isEqualTo(5_000);
-        assertThat(node.world.engine.gauges().get("s").oldestMs()).isEqualTo(5_000);
+        assertThat(node.stats("s").oldestAgeMs()).isEqualTo(5_000);
+        assertThat(node.engine.gauges().get("s").oldestMs()).isEqualTo(5_000);
     }
 }

@@ -1,9 +1,9 @@
 package io.mpreg.engine.queue;
 
-import static io.mpreg.engine.queue.StreamFixture.fromFirst;
-import static io.mpreg.engine.queue.StreamFixture.group;
-import static io.mpreg.engine.queue.StreamFixture.offset;
-import static io.mpreg.engine.queue.StreamFixture.offsets;
+import static io.mpreg.engine.queue.StreamSteps.fromFirst;
+import static io.mpreg.engine.queue.StreamSteps.group;
+import static io.mpreg.engine.queue.StreamSteps.offset;
+import static io.mpreg.engine.queue.StreamSteps.offsets;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.mpreg.api.queue.Consumer;
@@ -19,10 +19,10 @@ import org.junit.jupiter.api.Test;
 /** The loading of a group's messages: its bounds, and the wake-ups that it needs. */
 class StreamWindowTest {
 
-    private final StreamFixture node = new StreamFixture();
+    private final StreamSteps node = new StreamSteps();
 
     private long fullWindows() {
-        return node.world.engine.gauges().get("s").stream().orElseThrow().fullWindows();
+        return node.engine.gauges().get("s").stream().orElseThrow().fullWindows();
     }
 
     @Test
@@ -36,7 +36,7 @@ class StreamWindowTest {
 
     @Test
     void contentThatTheCacheCannotHoldIsReadByTheBatch() {
-        StreamFixture poor = new StreamFixture(QueueTestSettings.cache(0), 1);
+        StreamSteps poor = new StreamSteps(QueueTestSettings.cache(0), 1);
         poor.create();
         poor.send(64);
         assertThat(poor.acking(fromFirst("a").prefetch(64)).bodies()).hasSize(64).endsWith("m63");
@@ -77,13 +77,12 @@ class StreamWindowTest {
     void aGroupWaitsBeforeItsFailuresOutgrowTheCursor() {
         node.create();
         node.send(4_000);
-        node.client()
-                .<String>consume(
-                        fromFirst("a").prefetch(10),
-                        String.class,
-                        delivery -> delivery.nack(Refusal.delay(Duration.ofHours(1), "down")));
+        node.client.<String>consume(
+                fromFirst("a").prefetch(10),
+                String.class,
+                delivery -> delivery.nack(Refusal.delay(Duration.ofHours(1), "down")));
         node.settle();
-        int failed = (int) node.world.stats("s").failed();
+        int failed = (int) node.stats("s").failed();
         assertThat(failed).isBetween(1_000, 3_999);
         node.crash();
         node.pass(Duration.ofHours(1));
@@ -131,10 +130,10 @@ class StreamWindowTest {
         node.settle();
         assertThat(offsets(inbox)).containsExactly(0L, 1L);
         node.consumer.request(1);
-        node.client().pause("s");
+        node.client.pause("s");
         node.send(1);
         assertThat(inbox.all).hasSize(2);
-        node.client().resume("s");
+        node.client.resume("s");
         node.settle();
         assertThat(inbox.all).hasSize(3);
     }

@@ -8,7 +8,7 @@ import io.mpreg.api.queue.QueueMessage;
 import io.mpreg.api.queue.Refusal;
 import io.mpreg.engine.journal.spi.JournalSettings;
 import io.mpreg.engine.queue.FrontEnd;
-import io.mpreg.engine.queue.QueueNode;
+import io.mpreg.engine.queue.QueueFixture;
 import io.mpreg.engine.queue.cluster.MovingQueue.Holder;
 import io.mpreg.engine.queue.cluster.MovingQueue.Move;
 import io.mpreg.engine.queue.store.JournalStore;
@@ -67,7 +67,7 @@ class PauseOfARejectionTest {
     @ParameterizedTest
     @EnumSource(names = {"AT_LEAST_ONCE", "BROADCAST"})
     void aPauseOutlastsTheRestartOfASingleNode(Guarantee guarantee, @TempDir Path data) {
-        try (QueueNode node = new QueueNode()) {
+        try (QueueFixture node = QueueFixture.inOrder()) {
             Runnable restart =
                     () -> {
                         node.engine.close();
@@ -80,16 +80,16 @@ class PauseOfARejectionTest {
                                         new UlidSource(node.time, new Random(1))));
                     };
             restart.run();
-            QueueNode.Inbox before = node.consume(SPEC.id("k"));
+            QueueFixture.Deliveries before = node.consume(SPEC.id("k"));
             node.client.send("q", QueueMessage.of(0).guarantee(guarantee));
-            node.settleUntil(() -> !before.got.isEmpty());
+            node.runUntil(() -> !before.got.isEmpty());
             before.last().nack(LATER);
-            node.pass(Duration.ofSeconds(5));
+            node.advance(Duration.ofSeconds(5));
             restart.run();
-            QueueNode.Inbox after = node.consume(SPEC.id("k"));
-            node.pass(Duration.ofSeconds(14));
+            QueueFixture.Deliveries after = node.consume(SPEC.id("k"));
+            node.advance(Duration.ofSeconds(14));
             assertThat(after.got).isEmpty();
-            node.pass(Duration.ofSeconds(1));
+            node.advance(Duration.ofSeconds(1));
             assertThat(after.last().attempt()).isEqualTo(2);
         }
     }

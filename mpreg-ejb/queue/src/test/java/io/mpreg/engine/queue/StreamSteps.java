@@ -3,7 +3,6 @@ package io.mpreg.engine.queue;
 import io.mpreg.api.queue.Consumer;
 import io.mpreg.api.queue.ConsumerSpec;
 import io.mpreg.api.queue.Delivery;
-import io.mpreg.api.queue.QueueClient;
 import io.mpreg.api.queue.QueueMessage;
 import io.mpreg.api.queue.QueueSpec;
 import io.mpreg.api.stream.StreamInfo;
@@ -17,20 +16,24 @@ import java.util.List;
 import java.util.function.IntFunction;
 import java.util.function.UnaryOperator;
 
-/** A node with the stream "s" on a {@link ScriptedStore}. */
-final class StreamFixture {
+/** Steps on the stream "s", which is in a {@link ScriptedStore}. */
+final class StreamSteps extends QueueFixture {
 
-    final QueueFixture world;
-    ScriptedStore store = new ScriptedStore();
+    ScriptedStore store;
 
     /** The consumer that was attached last. */
     Consumer consumer;
 
-    StreamFixture(QueueEngineSettings settings, long seed) {
-        world = new QueueFixture(settings, seed, store);
+    StreamSteps(QueueEngineSettings settings, long seed) {
+        this(settings, seed, new ScriptedStore());
     }
 
-    StreamFixture() {
+    private StreamSteps(QueueEngineSettings settings, long seed, ScriptedStore store) {
+        super(settings, seed, store);
+        this.store = store;
+    }
+
+    StreamSteps() {
         this(QueueEngineSettings.defaults(), 1);
     }
 
@@ -43,19 +46,15 @@ final class StreamFixture {
     }
 
     static List<Long> offsets(Inbox inbox) {
-        return inbox.all.stream().map(StreamFixture::offset).toList();
+        return inbox.all.stream().map(StreamSteps::offset).toList();
     }
 
     static long offset(Delivery<?> delivery) {
         return delivery.offset().orElse(-1);
     }
 
-    QueueClient client() {
-        return world.client;
-    }
-
     LiveQueue queue() {
-        return world.engine.served().get("s");
+        return engine.served().get("s");
     }
 
     LiveStream stream() {
@@ -63,7 +62,7 @@ final class StreamFixture {
     }
 
     StreamInfo info() {
-        return client().info("s").orElseThrow().stream().orElseThrow();
+        return client.info("s").orElseThrow().stream().orElseThrow();
     }
 
     void create() {
@@ -71,7 +70,7 @@ final class StreamFixture {
     }
 
     void create(UnaryOperator<QueueSpec.Builder> more) {
-        client().create(more.apply(QueueSpec.builder("s").retainTime(Duration.ofDays(7))).build());
+        client.create(more.apply(QueueSpec.builder("s").retainTime(Duration.ofDays(7))).build());
     }
 
     /** Sends messages whose bodies are "m" and their index. */
@@ -81,7 +80,7 @@ final class StreamFixture {
 
     void send(int count, IntFunction<QueueMessage> message) {
         for (int i = 0; i < count; i++) {
-            var unused = client().sendAsync("s", message.apply(i));
+            var unused = client.sendAsync("s", message.apply(i));
         }
         settle();
     }
@@ -95,23 +94,19 @@ final class StreamFixture {
     }
 
     private Inbox consume(Inbox inbox, ConsumerSpec spec) {
-        consumer = inbox.on(client(), spec);
+        consumer = inbox.on(client, spec);
         settle();
         return inbox;
     }
 
     /** Runs all writes and tasks, and validates the queues. */
+    @Override
     void settle() {
         do {
             store.drive();
-            world.runAll();
+            runAll();
         } while (store.step());
-        world.settle();
-    }
-
-    void pass(Duration time) {
-        world.time.advance(time);
-        settle();
+        super.settle();
     }
 
     void tick() {
@@ -125,13 +120,13 @@ final class StreamFixture {
     }
 
     void stopAndStart() {
-        world.engine.close();
+        engine.close();
         crash();
     }
 
     private void restart() {
-        world.engine.close();
-        world.tasks.clear();
-        world.start(store);
+        engine.close();
+        tasks.clear();
+        start(store);
     }
 }
