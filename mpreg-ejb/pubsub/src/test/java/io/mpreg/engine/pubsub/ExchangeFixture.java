@@ -2,10 +2,10 @@ package io.mpreg.engine.pubsub;
 
 import io.mpreg.api.Message;
 import io.mpreg.api.NodeInfo;
-import io.mpreg.api.Payload;
-import io.mpreg.api.codec.ValueCodec;
 import io.mpreg.api.queue.QueueClient;
 import io.mpreg.api.topic.MessageListener;
+import io.mpreg.api.topic.Publication;
+import io.mpreg.api.topic.PublishReceipt;
 import io.mpreg.api.topic.Subscription;
 import io.mpreg.api.topic.SubscriptionSpec;
 import io.mpreg.api.topic.TopicClient;
@@ -13,11 +13,13 @@ import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.gate.Gate;
 import io.mpreg.engine.gate.GateSettings;
+import io.mpreg.engine.journal.SimJournal;
 import io.mpreg.engine.memory.MemoryBudget;
 import io.mpreg.engine.monitor.MonitorSettings;
 import io.mpreg.engine.monitor.NodeMonitor;
 import io.mpreg.engine.pubsub.spi.PubSubSettings;
 import io.mpreg.engine.queue.QueueEngine;
+import io.mpreg.engine.queue.QueueFixture.Texts;
 import io.mpreg.engine.queue.QueueTestSettings;
 import io.mpreg.engine.queue.cluster.HeapQueueDisk;
 import io.mpreg.engine.queue.spi.QueueStore;
@@ -26,14 +28,14 @@ import io.mpreg.engine.route.UnifiedRouter;
 import io.mpreg.engine.time.Platform;
 import io.mpreg.engine.time.UlidSource;
 import io.mpreg.engine.time.VirtualTime;
-import io.mpreg.wire.json.Json;
-import java.lang.reflect.Type;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Random;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.UnaryOperator;
 
@@ -45,14 +47,24 @@ public final class ExchangeFixture {
     /** The limit of ordinary queues, which persistent names pass. */
     static final int MAX_QUEUES = 2;
 
-    final VirtualTime time;
-    final Random random;
-    final List<Runnable> tasks = Collections.synchronizedList(new ArrayList<>());
-    final UnifiedRouter router = new UnifiedRouter(NODE);
-    final NodeMonitor monitor;
-    public final Exchange exchange;
-    private final Optional<QueueEngine> queues;
-    private final ClientContext self;
+    /** The clock that goes on between the starts. */
+    private final VirtualTime clock = new VirtualTime();
+
+    // These apply to the next start.
+    PubSubSettings settings;
+    MemoryBudget memory;
+    SimJournal journal;
+    private long seed;
+
+    // Each start replaces these.
+    VirtualTime time;
+    Random random;
+    List<Runnable> tasks;
+    UnifiedRouter router;
+    NodeMonitor monitor;
+    public Exchange exchange;
+    private Optional<QueueEngine> queues;
+    private ClientContext self;
 
     ExchangeFixture(PubSubSettings settings, long seed) {
         this(settings, seed, MemoryBudget.unlimited());
@@ -84,6 +96,41 @@ public final class ExchangeFixture {
             MemoryBudget memory,
             VirtualTime time,
             UnaryOperator<SubscriptionQueues> wrapper) {
+        this.settings = settings;
+        this.seed = seed;
+        this.memory = memory;
+        start(store, time, wrapper);
+    }
+
+    private ExchangeFixture(long seed) {
+        this.seed = seed << 16;
+        memory = MemoryBudget.unlimited();
+        journal = new SimJournal(new Platform(clock, clock, Runnable::run, Thread::new));
+    }
+
+    /** Prepares an exchange whose persistent names are in a journal; {@link #start()} starts it. */
+    static ExchangeFixture onJournal(PubSubSettings settings, long seed) {
+        ExchangeFixture fixture = new ExchangeFixture(seed);
+        fixture.settings = settings;
+        return fixture;
+    }
+
+    /** Starts on the journal, without the tasks and timers of an earlier start. */
+    ExchangeFixture start() {
+        seed += 2;
+        start(
+                Optional.of(journal.store()),
+                new VirtualTime(clock.millis()),
+                UnaryOperator.identity());
+        return this;
+    }
+
+    private void start(
+            Optional<QueueStore> store,
+            VirtualTime time,
+            UnaryOperator<SubscriptionQueues> wrapper) {
+        tasks = Collections.synchronizedList(new ArrayList<>());
+        router = new UnifiedRouter(NODE);
         this.time = time;
         random = new Random(seed);
         Platform platform = new Platform(time, time, tasks::add, Thread::new);
@@ -119,6 +166,27 @@ public final class ExchangeFixture {
                                 Optional.empty(),
                                 queues.map(engine -> engine.subscriptions(self)).map(wrapper),
                                 Optional.empty()));
+    }
+
+    void restart() {
+        close();
+        start();
+    }
+
+    /** Lets time pass while the node is down. */
+    void stayDown(Duration time) {
+        clock.advance(time);
+    }
+
+    void advance(Duration time) {
+        clock.advance(time);
+        this.time.advance(time);
+        settle();
+    }
+
+    /** Publishes without doing the work of the journal. */
+    CompletableFuture<PublishReceipt> publish(Publication publication) {
+        return client().publishAsync(publication).toCompletableFuture();
     }
 
     /** Stops the exchange and its queues in order. */
@@ -167,9 +235,14 @@ public final class ExchangeFixture {
     }
 
     public void settle() {
-        while (!tasks.isEmpty()) {
-            step();
-        }
+        do {
+            while (!tasks.isEmpty()) {
+                step();
+            }
+            if (journal != null) {
+                journal.work();
+            }
+        } while (!tasks.isEmpty());
     }
 
     /** A listener that records its messages. */
@@ -187,23 +260,6 @@ public final class ExchangeFixture {
 
         Subscription on(TopicClient client, SubscriptionSpec spec) {
             return client.subscribe(spec, String.class, this);
-        }
-    }
-
-    /** Strings, numbers and payloads only. */
-    static final class Texts implements ValueCodec {
-        @Override
-        public Payload encode(Object value) {
-            return value instanceof Payload payload ? payload : Payload.json(Json.write(value));
-        }
-
-        @Override
-        @SuppressWarnings({"unchecked", "TypeParameterUnusedInFormals"}) // as in ValueCodec
-        public <T> T decode(Payload payload, Type type) {
-            if (type == Integer.class) {
-                return (T) Integer.valueOf(payload.text());
-            }
-            return (T) String.valueOf(Json.parse(payload.bytes()));
         }
     }
 }

@@ -126,15 +126,15 @@ class MigrationCrashTest {
                 .isInstanceOfSatisfying(
                         MpregException.class,
                         e -> assertThat(e.code()).isEqualTo(ErrorCode.STORAGE_FULL));
-        assertThat(run.node.fixture.queueNames()).as("the copy had begun").isNotEmpty();
-        run.node.fixture.close();
+        assertThat(run.node.queueNames()).as("the copy had begun").isNotEmpty();
+        run.node.close();
         run.journal.files(1000);
         run.finish();
     }
 
     private static final class Run {
         final Random random;
-        final JournalNode node;
+        final ExchangeFixture node;
         final SimJournal journal;
         final Map<SubscriptionSpec, List<UnifiedMessage>> stored = new HashMap<>();
         Journal old;
@@ -142,7 +142,9 @@ class MigrationCrashTest {
 
         Run(long seed) {
             random = new Random(seed);
-            node = new JournalNode(PubSubTestSettings.durable(LIMIT, Duration.ofDays(1)), seed);
+            node =
+                    ExchangeFixture.onJournal(
+                            PubSubTestSettings.durable(LIMIT, Duration.ofDays(1)), seed);
             journal = node.journal;
             try {
                 journal.disk().createFolder(ReleasedNames.FOLDER);
@@ -230,7 +232,7 @@ class MigrationCrashTest {
                     new RetiredJournal(journal.disk(), ReleasedNames.FOLDER),
                     (replay, moved) -> old = journal.open(ReleasedNames.FOLDER, replay, moved),
                     (name, spec, messages) ->
-                            node.fixture.exchange.restore(
+                            node.exchange.restore(
                                     name,
                                     spec,
                                     StreamSupport.stream(
@@ -282,11 +284,11 @@ class MigrationCrashTest {
             journal.losePower(random);
             start();
             assertThat(journal.disk().folders()).isEmpty();
-            assertThat(node.fixture.queueNames()).hasSize(3);
+            assertThat(node.queueNames()).hasSize(3);
             for (SubscriptionSpec spec : List.of(EMPTY, MANY, MIXED)) {
                 check(spec, stored.getOrDefault(spec, List.of()));
             }
-            node.fixture.close();
+            node.close();
             journal.losePower(random);
             start();
             for (SubscriptionSpec spec : List.of(EMPTY, MANY, MIXED)) {
@@ -298,15 +300,14 @@ class MigrationCrashTest {
             node.advance(Duration.ofMillis(1));
             String name = spec.durable().orElseThrow();
             String queue = "mpreg.durable.app-test." + name.replace(" ", "%20").replace(".", "%2E");
-            QueueSubscription terms = node.fixture.subscriptionQueues().find(queue).orElseThrow();
+            QueueSubscription terms = node.subscriptionQueues().find(queue).orElseThrow();
             assertThat(terms.patterns()).containsExactlyInAnyOrderElementsOf(spec.patterns());
             assertThat(terms.filter()).isEqualTo(spec.filter());
             assertThat(terms.onSlow()).isEqualTo(spec.onSlow());
             assertThat(terms.keyHeader()).isEqualTo(spec.keyHeader());
 
             List<String> guarantees = new ArrayList<>();
-            node.fixture
-                    .subscriptionQueues()
+            node.subscriptionQueues()
                     .browse(
                             queue,
                             waiting ->
@@ -317,7 +318,7 @@ class MigrationCrashTest {
             assertThat(guarantees).isEqualTo(expected.stream().map(Run::header).toList());
 
             ExchangeFixture.Inbox inbox = new ExchangeFixture.Inbox();
-            inbox.on(node.fixture.client(), spec);
+            inbox.on(node.client(), spec);
             node.settle();
             assertThat(inbox.messages.stream().map(message -> message.withBody("")).toList())
                     .isEqualTo(expected.stream().map(Run::replayed).toList());

@@ -56,7 +56,7 @@ class PersistentNameModelTest {
     private static final class Run {
         final Random random;
         final SlowConsumerPolicy policy;
-        final JournalNode node;
+        final ExchangeFixture node;
         final List<String> log = new ArrayList<>();
         final List<Sent> waiting = new ArrayList<>();
         final Map<Integer, Sent> latest = new HashMap<>();
@@ -78,7 +78,7 @@ class PersistentNameModelTest {
         Run(int seed) {
             random = new Random(seed);
             policy = SlowConsumerPolicy.values()[seed % SlowConsumerPolicy.values().length];
-            node = new JournalNode(settings(), seed).start();
+            node = ExchangeFixture.onJournal(settings(), seed).start();
         }
 
         private PubSubSettings settings() {
@@ -124,7 +124,7 @@ class PersistentNameModelTest {
             log.add("attach");
             SubscriptionSpec spec =
                     SubscriptionSpec.of("a.#").durable("d").persistent(true).credit(0);
-            attached = inbox.on(node.fixture.client(), spec.onSlow(policy).keyHeader("key"));
+            attached = inbox.on(node.client(), spec.onSlow(policy).keyHeader("key"));
             assertThat(attached.replayed()).isEqualTo(waiting.size());
             backlog = waiting.size();
             replays = waiting.size();
@@ -243,7 +243,7 @@ class PersistentNameModelTest {
         }
 
         private void checkDrops() {
-            Exchange exchange = node.fixture.exchange;
+            Exchange exchange = node.exchange;
             assertThat(exchange.drops().stream().map(d -> d.messageId().low() + " " + d.reason()))
                     .containsExactlyInAnyOrderElementsOf(drops);
             counts.forEach(

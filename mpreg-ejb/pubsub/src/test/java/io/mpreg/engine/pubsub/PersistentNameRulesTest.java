@@ -44,7 +44,7 @@ class PersistentNameRulesTest {
                     .build();
 
     private final Inbox inbox = new Inbox();
-    private JournalNode node = new JournalNode(PubSubSettings.defaults(), 1);
+    private ExchangeFixture node = ExchangeFixture.onJournal(PubSubSettings.defaults(), 1);
 
     private static SubscriptionSpec name(String name, String... patterns) {
         return SubscriptionSpec.of(patterns).durable(name).persistent(true);
@@ -60,7 +60,7 @@ class PersistentNameRulesTest {
     }
 
     private Subscription subscribe(SubscriptionSpec spec) {
-        Subscription subscription = inbox.on(node.fixture.client(), spec);
+        Subscription subscription = inbox.on(node.client(), spec);
         node.settle();
         return subscription;
     }
@@ -94,7 +94,7 @@ class PersistentNameRulesTest {
     @Test
     void aConfirmedMessageSurvivesALossOfPowerWithThoseBeforeIt() {
         for (int seed = 0; seed < 8; seed++) {
-            node = new JournalNode(PubSubSettings.defaults(), seed).start();
+            node = ExchangeFixture.onJournal(PubSubSettings.defaults(), seed).start();
             subscribe(SPEC).close();
             publish(text("1")).join();
             publish(text("2").guarantee(Guarantee.BROADCAST)).join();
@@ -152,7 +152,7 @@ class PersistentNameRulesTest {
             }
         }
         node.settle();
-        long dropped = node.fixture.exchange.statistics().dropped().get(DropReason.MEMORY);
+        long dropped = node.exchange.statistics().dropped().get(DropReason.MEMORY);
         assertThat(dropped).isPositive();
         assertThat(subscribe(SPEC).replayed()).isEqualTo(300 - dropped);
     }
@@ -210,8 +210,7 @@ class PersistentNameRulesTest {
         subscribe(SPEC);
         publish(text("1").header("mpreg.publication", "nonsense").header("h", "v")).join();
         assertThat(inbox.messages.get(0).headers().values()).isEqualTo(Map.of("h", "v"));
-        assertThat(inbox.messages.get(0).timestamp().toEpochMilli())
-                .isEqualTo(node.fixture.time.millis());
+        assertThat(inbox.messages.get(0).timestamp().toEpochMilli()).isEqualTo(node.time.millis());
     }
 
     @Test
@@ -279,10 +278,9 @@ class PersistentNameRulesTest {
     @Test
     void aNameOnTheNodesEventsDoesNotFeedOnItself() {
         start(TIGHT);
-        ExchangeFixture fixture = node.fixture;
-        Subscription events = inbox.on(fixture.client(), name("events", "mpreg.#").credit(0));
+        Subscription events = inbox.on(node.client(), name("events", "mpreg.#").credit(0));
         for (int i = 0; i < 5; i++) {
-            new Inbox().on(fixture.client(), SubscriptionSpec.of("a")).close();
+            new Inbox().on(node.client(), SubscriptionSpec.of("a")).close();
         }
         node.advance(Duration.ofSeconds(2));
         events.request(1000);
@@ -298,18 +296,18 @@ class PersistentNameRulesTest {
     @Test
     void aFullNameOnTheNodesEventsComesToRest() {
         start(TIGHT);
-        inbox.on(node.fixture.client(), name("events", "mpreg.#")).close();
+        inbox.on(node.client(), name("events", "mpreg.#")).close();
         for (int i = 0; i < 5; i++) {
-            new Inbox().on(node.fixture.client(), SubscriptionSpec.of("a")).close();
+            new Inbox().on(node.client(), SubscriptionSpec.of("a")).close();
             node.advance(Duration.ofSeconds(2));
         }
         for (int i = 0; i < 5; i++) {
             node.advance(Duration.ofSeconds(2));
         }
-        List<Drop> drops = node.fixture.exchange.drops();
+        List<Drop> drops = node.exchange.drops();
         assertThat(drops).isNotEmpty();
         node.advance(Duration.ofSeconds(2));
-        assertThat(node.fixture.exchange.drops()).isEqualTo(drops);
+        assertThat(node.exchange.drops()).isEqualTo(drops);
     }
 
     @Test
@@ -319,9 +317,9 @@ class PersistentNameRulesTest {
         passSeconds(120);
         attached.close();
         passSeconds(50);
-        assertThat(node.fixture.queueNames()).hasSize(1);
+        assertThat(node.queueNames()).hasSize(1);
         passSeconds(20);
-        assertThat(node.fixture.queueNames()).isEmpty();
+        assertThat(node.queueNames()).isEmpty();
         node.restart();
         assertThat(publish(text("1")).join().matched()).isZero();
     }
@@ -342,9 +340,9 @@ class PersistentNameRulesTest {
         }
         subscribe(name("1", "a"));
         for (int i = 0; i < ExchangeFixture.MAX_QUEUES; i++) {
-            node.fixture.queueClient().create(QueueSpec.named("q" + i));
+            node.queueClient().create(QueueSpec.named("q" + i));
         }
-        assertThatThrownBy(() -> node.fixture.queueClient().create(QueueSpec.named("more")))
+        assertThatThrownBy(() -> node.queueClient().create(QueueSpec.named("more")))
                 .isInstanceOf(MpregLimitException.class);
     }
 }
