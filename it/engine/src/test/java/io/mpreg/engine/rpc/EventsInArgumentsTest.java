@@ -160,8 +160,9 @@ class EventsInArgumentsTest {
 
     @Test
     void explainNamesTheWaitingCommand() {
-        CallNode node = new CallNode(new MemoryStore(), true);
-        node.rpc.executeAsync(RpcRequest.of(Command.of("a", "mpreg.echo", Ref.event("orders.*"))));
+        RpcFixture node = RpcFixture.withTopics(new MemoryStore(), true);
+        node.client.executeAsync(
+                RpcRequest.of(Command.of("a", "mpreg.echo", Ref.event("orders.*"))));
         assertThat(
                         Routes.explain(node.router, TopicName.of("orders.x"), Optional.empty())
                                 .receivers())

@@ -170,8 +170,8 @@ class ResultThatCannotBeStoredTest {
         }
     }
 
-    private static void pass(CallNode node, Duration time) {
-        node.settle();
+    private static void pass(RpcFixture node, Duration time) {
+        node.drain();
         for (long i = time.toSeconds(); i > 0; i--) {
             node.advance(Duration.ofSeconds(1));
         }
@@ -181,31 +181,31 @@ class ResultThatCannotBeStoredTest {
     @EnumSource(names = {"STORAGE_FULL", "STORAGE", "LIMIT_REACHED", "UNAVAILABLE"})
     void aResultWaitsForItsStore(ErrorCode trouble) {
         RefusingStore store = new RefusingStore();
-        CallNode node = new CallNode(store.store(), true);
-        provide(node.rpc);
-        node.rpc.submitAsync(request("early", 1));
-        node.settle();
-        node.rpc.submitAsync(request("late", 1));
+        RpcFixture node = RpcFixture.withTopics(store.store(), true);
+        provide(node.client);
+        node.client.submitAsync(request("early", 1));
+        node.drain();
+        node.client.submitAsync(request("late", 1));
         store.refuse("putInOrder", trouble);
         pass(node, LONG);
-        assertThat(node.rpc.result("late")).isEmpty();
+        assertThat(node.client.result("late")).isEmpty();
 
         store.recover();
         pass(node, LONG);
         assertThat(runs).containsExactly("early", "late");
-        assertThat(runs).allMatch(id -> node.rpc.result(id).orElseThrow().successRate() == 100);
+        assertThat(runs).allMatch(id -> node.client.result(id).orElseThrow().successRate() == 100);
     }
 
     @Test
     void noRequestStartsWhileTooManyBytesOfResultsWait() {
         RefusingStore store = new RefusingStore();
-        CallNode node = new CallNode(store.store(), true);
-        provide(node.rpc);
-        IntStream.range(0, 20).forEach(i -> node.rpc.submitAsync(request("r" + i, 1 << 20)));
-        node.rpc.submitAsync(RpcRequest.of(Command.of("one", "later")).requestId("later"));
+        RpcFixture node = RpcFixture.withTopics(store.store(), true);
+        provide(node.client);
+        IntStream.range(0, 20).forEach(i -> node.client.submitAsync(request("r" + i, 1 << 20)));
+        node.client.submitAsync(RpcRequest.of(Command.of("one", "later")).requestId("later"));
         store.refuse("putInOrder", ErrorCode.STORAGE_FULL);
-        node.settle();
-        node.rpc.register(FunctionSpec.named("later"), call -> runs.add("later"));
+        node.drain();
+        node.client.register(FunctionSpec.named("later"), call -> runs.add("later"));
         pass(node, Duration.ofSeconds(20));
         assertThat(runs).doesNotContain("later");
 
@@ -216,18 +216,18 @@ class ResultThatCannotBeStoredTest {
 
     @Test
     void aValueWaitsForItsPublicationAndHoldsUpNoOtherRequest() {
-        CallNode node = new CallNode(new MemoryStore(), true);
+        RpcFixture node = RpcFixture.withTopics(new MemoryStore(), true);
         node.queues.create(QueueSpec.builder("out").maxDepth(1).build());
         node.queues.bind(QueueBinding.of("out", "done"));
         node.queues.send("out", "blocker");
-        node.rpc.register(
+        node.client.register(
                 FunctionSpec.named("charge").topics("due").publishTo("done"),
                 call -> runs.add("charge"));
         node.publish(Publication.on("due").payload(1).guarantee(Guarantee.AT_LEAST_ONCE));
-        provide(node.rpc);
-        node.rpc.submitAsync(request("other", 1));
+        provide(node.client);
+        node.client.submitAsync(request("other", 1));
         pass(node, LONG);
-        assertThat(node.rpc.result("other")).isPresent();
+        assertThat(node.client.result("other")).isPresent();
 
         node.queues.purge("out");
         pass(node, LONG);
@@ -239,50 +239,50 @@ class ResultThatCannotBeStoredTest {
 
     @Test
     void aCallThatItsApplicationGivesUpAsLostIsTriedAgain() {
-        CallNode node = new CallNode(new MemoryStore(), true);
+        RpcFixture node = RpcFixture.withTopics(new MemoryStore(), true);
         Registration old =
-                node.rpc.register(
+                node.client.register(
                         FunctionSpec.named("work"),
                         call -> {
                             throw MpregException.of(
                                     ErrorCode.PROVIDER_UNREACHABLE,
                                     "its application ended during the call");
                         });
-        node.rpc.submitAsync(request("r", 1));
-        node.settle();
+        node.client.submitAsync(request("r", 1));
+        node.drain();
         old.close();
-        assertThat(node.rpc.result("r")).isEmpty();
+        assertThat(node.client.result("r")).isEmpty();
 
-        provide(node.rpc);
+        provide(node.client);
         pass(node, Duration.ofSeconds(2));
-        assertThat(node.rpc.result("r").orElseThrow().successRate()).isEqualTo(100);
+        assertThat(node.client.result("r").orElseThrow().successRate()).isEqualTo(100);
     }
 
     @Test
     void theTimeThatALostProviderHasUsedMakesNoFinalTimeOut() {
-        CallNode node = new CallNode(new MemoryStore(), true);
+        RpcFixture node = RpcFixture.withTopics(new MemoryStore(), true);
         List<CompletableFuture<Object>> runs = new ArrayList<>();
         for (int i = 0; i < 2; i++) {
-            node.rpc.register(
+            node.client.register(
                     FunctionSpec.named("work").idempotent(true).version("1." + i),
                     call -> {
                         runs.add(new CompletableFuture<>());
                         return runs.get(runs.size() - 1);
                     });
         }
-        node.rpc.submitAsync(request("r", 1));
+        node.client.submitAsync(request("r", 1));
         pass(node, Duration.ofSeconds(20));
         runs.get(0)
                 .completeExceptionally(MpregException.of(ErrorCode.PROVIDER_UNREACHABLE, "gone"));
         pass(node, Duration.ofSeconds(15));
-        assertThat(node.rpc.result("r")).isEmpty();
+        assertThat(node.client.result("r")).isEmpty();
 
         runs.forEach(run -> run.complete(1));
         pass(node, Duration.ofSeconds(2));
-        assertThat(node.rpc.result("r").orElseThrow().successRate()).isEqualTo(100);
+        assertThat(node.client.result("r").orElseThrow().successRate()).isEqualTo(100);
     }
 
-    private static QueueClient ownQueues(CallNode node) {
+    private static QueueClient ownQueues(RpcFixture node) {
         return node.queueing.client(
                 new ClientContext(
                         Caller.NODE,
@@ -294,12 +294,12 @@ class ResultThatCannotBeStoredTest {
     @Test
     void aChangedLimitAppliesToTheQueueThatExists() {
         SurvivingStore store = new SurvivingStore();
-        CallNode before = new CallNode(store, true);
-        before.rpc.submitAsync(request("r", 1));
-        before.settle();
+        RpcFixture before = RpcFixture.withTopics(store, true);
+        before.client.submitAsync(request("r", 1));
+        before.drain();
         ownQueues(before).configure(QueueSpec.builder("mpreg.rpc.calls").maxDepth(5).build());
 
-        CallNode after = new CallNode(store.crash(), true);
+        RpcFixture after = RpcFixture.withTopics(store.crash(), true);
         assertThat(after.queues.info("mpreg.rpc.calls").orElseThrow().settings().maxDepth())
                 .isEqualTo(DurableSettings.defaults().maxCalls());
     }
@@ -307,14 +307,15 @@ class ResultThatCannotBeStoredTest {
     @Test
     void aNodeStartsWhenTheResultsOfAReleaseFindNoRoomForTheirCopies() {
         SurvivingStore disk = new SurvivingStore();
-        CallNode before = new CallNode(disk, true);
-        before.rpc.submitAsync(
+        RpcFixture before = RpcFixture.withTopics(disk, true);
+        before.client.submitAsync(
                 RpcRequest.of(Command.of("one", "mpreg.echo", 7)).requestId("model"));
-        before.rpc.submitAsync(request("waiting", 1));
-        before.settle();
+        before.client.submitAsync(request("waiting", 1));
+        before.drain();
         ownQueues(before).create(QueueSpec.named("mpreg.rpc.results"));
         Payload result =
-                Payload.json(Json.write(ResultForm.of(before.rpc.result("model").orElseThrow())));
+                Payload.json(
+                        Json.write(ResultForm.of(before.client.result("model").orElseThrow())));
         ownQueues(before)
                 .send(
                         "mpreg.rpc.results",
@@ -322,15 +323,15 @@ class ResultThatCannotBeStoredTest {
         RefusingStore full = new RefusingStore(disk.crash());
         full.refuse("putInOrder", ErrorCode.STORAGE_FULL);
 
-        CallNode node = new CallNode(full.store(), true);
-        provide(node.rpc);
+        RpcFixture node = RpcFixture.withTopics(full.store(), true);
+        provide(node.client);
         pass(node, Duration.ofSeconds(20));
-        assertThatThrownBy(() -> node.rpc.result("released"))
+        assertThatThrownBy(() -> node.client.result("released"))
                 .isInstanceOf(MpregUnavailableException.class);
 
         full.recover();
         pass(node, Duration.ofSeconds(20));
-        assertThat(node.rpc.result("released").orElseThrow().result("one")).hasToString("7");
+        assertThat(node.client.result("released").orElseThrow().result("one")).hasToString("7");
         assertThat(runs).containsExactly("waiting");
     }
 }

@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Test;
 
 class DurableRequestTest {
 
-    private final DurableRpcFixture fixture = DurableRpcFixture.simple(11);
+    private final RpcFixture fixture = RpcFixture.durable(11);
     private final List<String> ran = new ArrayList<>();
 
     private static RpcRequest request(String id) {
@@ -229,7 +229,7 @@ class DurableRequestTest {
 
     @Test
     void nobodyElseSendsToTheNodesQueuesOrConsumesFromThem() {
-        QueueClient queues = fixture.queues.client(fixture.context(Caller.local("app")));
+        QueueClient queues = fixture.queueing.client(fixture.context(Caller.local("app")));
         submit(RpcRequest.of(Command.of("a", "not.there")).requestId("r1"));
         for (ThrowingCallable forbidden :
                 List.<ThrowingCallable>of(
@@ -259,18 +259,18 @@ class DurableRequestTest {
     @Test
     void randomCrashesLoseNoRequest() {
         for (long seed = 0; seed < 200; seed++) {
-            simulate(seed, DurableRpcFixture.simple(seed));
+            simulate(seed, RpcFixture.durable(seed));
         }
     }
 
     @Test
     void powerLossesLoseNoRequest() {
         for (long seed = 0; seed < 100; seed++) {
-            simulate(seed, DurableRpcFixture.journal(seed));
+            simulate(seed, RpcFixture.onJournal(seed));
         }
     }
 
-    private static void simulate(long seed, DurableRpcFixture node) {
+    private static void simulate(long seed, RpcFixture node) {
         Random random = new Random(seed);
         Map<String, Integer> runs = new HashMap<>();
         List<String> kept = new ArrayList<>();
@@ -318,10 +318,10 @@ class DurableRequestTest {
             assertThat(result.successRate()).as("seed %s, %s", seed, id).isEqualTo(100);
             assertThat(runs.get(id + ":b")).as("seed %s, %s", seed, id).isPositive();
         }
-        assertThat(RpcProbe.openRequests(node.rpc)).as("seed %s", seed).isZero();
+        assertThat(RpcProbe.openRequests(node.engine)).as("seed %s", seed).isZero();
     }
 
-    private static void provide(DurableRpcFixture node, Random random, Map<String, Integer> runs) {
+    private static void provide(RpcFixture node, Random random, Map<String, Integer> runs) {
         node.client.register(
                 FunctionSpec.named("work"),
                 call -> {

@@ -17,8 +17,8 @@ class OneTimelineTest {
 
     @Test
     void showsWhatOneMessageCausedInAllSystems() {
-        CallNode node = new CallNode(new MemoryStore(), true);
-        node.rpc.register(
+        RpcFixture node = RpcFixture.withTopics(new MemoryStore(), true);
+        node.client.register(
                 FunctionSpec.named("check"),
                 call -> {
                     node.topics.publish("orders.checked", call.arg(0, String.class));
@@ -29,7 +29,7 @@ class OneTimelineTest {
                 ConsumerSpec.of("orders"),
                 String.class,
                 delivery -> {
-                    node.rpc.callAsync("check", delivery.payload());
+                    node.client.callAsync("check", delivery.payload());
                     delivery.ack();
                 });
         node.topics.<String>subscribe(
@@ -37,7 +37,7 @@ class OneTimelineTest {
                 String.class,
                 message -> node.queues.sendAsync("shipping", QueueMessage.of(message.payload())));
         node.queues.sendAsync("orders", QueueMessage.of("order").correlationId("order-17"));
-        node.settle();
+        node.drain();
         List<String> types =
                 node.monitor.client().timelineOfCorrelation("order-17").stream()
                         .map(MonitorEvent::type)

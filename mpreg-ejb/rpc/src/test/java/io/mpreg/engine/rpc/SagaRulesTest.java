@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Test;
 /** The rules of sagas, one case each, on a node that crashes and restarts. */
 class SagaRulesTest {
 
-    private final DurableRpcFixture fixture = DurableRpcFixture.journal(5);
+    private final RpcFixture fixture = RpcFixture.onJournal(5);
     private final Map<String, FunctionHandler> functions = new LinkedHashMap<>();
     private final List<String> ran = new ArrayList<>();
 
@@ -250,28 +250,28 @@ class SagaRulesTest {
                         step("other", "do"),
                         Command.of("b", "fail", Ref.to("a"), Ref.to("other"))));
         pass(14);
-        assertThat(fixture.rpc.stuckRequests()).isEmpty();
+        assertThat(fixture.engine.stuckRequests()).isEmpty();
         assertThat(ran).as("it is independent").containsOnlyOnce("other.undo");
         pass(1);
-        assertThat(fixture.rpc.stuckRequests()).containsExactly("r");
+        assertThat(fixture.engine.stuckRequests()).containsExactly("r");
         crash();
-        assertThat(fixture.rpc.stuckRequests()).containsExactly("r");
+        assertThat(fixture.engine.stuckRequests()).containsExactly("r");
 
         broken.set(false);
         pass(16);
 
         assertThat(result().state()).isEqualTo(WorkflowState.COMPENSATED);
         assertThat(ran).containsOnlyOnce("other.undo");
-        assertThat(fixture.rpc.stuckRequests()).isEmpty();
+        assertThat(fixture.engine.stuckRequests()).isEmpty();
     }
 
     @Test
     void aFunctionThatIsGoneIsStuckAfterAMinuteAndFailsAfterTheDurableTime() {
         submit(RpcRequest.inOrder(step("a", "do"), step("b", "gone")));
         pass(59);
-        assertThat(fixture.rpc.stuckRequests()).isEmpty();
+        assertThat(fixture.engine.stuckRequests()).isEmpty();
         pass(5);
-        assertThat(fixture.rpc.stuckRequests()).containsExactly("r");
+        assertThat(fixture.engine.stuckRequests()).containsExactly("r");
 
         fixture.advance(Duration.ofDays(1));
 
@@ -367,7 +367,7 @@ class SagaRulesTest {
     void aCompensationRunsWhereTheResourcesOfItsCommandAre() {
         for (String store : List.of("east", "west", "north")) {
             for (String function : List.of("reserve", "release")) {
-                fixture.rpc
+                fixture.engine
                         .client(fixture.context(Caller.local(store)))
                         .register(
                                 FunctionSpec.named(function).resources(store),

@@ -15,6 +15,11 @@ final class SeededScheduler implements Executor {
         random = new SplittableRandom(seed);
     }
 
+    /** Creates a scheduler that runs its tasks first in, first out. */
+    SeededScheduler() {
+        random = null;
+    }
+
     @Override
     public void execute(Runnable task) {
         tasks.add(task);
@@ -24,6 +29,10 @@ final class SeededScheduler implements Executor {
     boolean step() {
         if (tasks.isEmpty()) {
             return false;
+        }
+        if (random == null) {
+            tasks.remove(0).run();
+            return true;
         }
         int at = random.nextInt(tasks.size());
         Runnable task = tasks.get(at);

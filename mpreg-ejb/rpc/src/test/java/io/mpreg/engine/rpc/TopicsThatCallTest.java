@@ -33,7 +33,7 @@ class TopicsThatCallTest {
                     .topics("orders.*.placed", "orders.eu.#")
                     .publishTo("taxes.computed");
 
-    private final CallNode node = new CallNode(new MemoryStore(), true);
+    private final RpcFixture node = RpcFixture.withTopics(new MemoryStore(), true);
     private final List<Object> calls = new ArrayList<>();
     private final FunctionHandler half =
             call -> {
@@ -55,7 +55,7 @@ class TopicsThatCallTest {
     void eachMessageIsOneCallWhoseResultIsPublished(Guarantee guarantee) {
         List<String> heard = node.heard("taxes.computed");
         RpcClient other = node.engine.client(node.context("other"));
-        node.rpc.register(TAXES, half);
+        node.client.register(TAXES, half);
         other.register(TAXES, half);
         for (long amount = 0; amount < 20; amount += 2) {
             node.publish(order(amount, guarantee));
@@ -70,7 +70,7 @@ class TopicsThatCallTest {
     @Test
     void ordinaryCallsWaitForTheProvider() {
         List<CompletableFuture<Object>> ends = new ArrayList<>();
-        node.rpc.register(
+        node.client.register(
                 TAXES.concurrency(2),
                 call -> {
                     CompletableFuture<Object> end = new CompletableFuture<>();
@@ -83,18 +83,18 @@ class TopicsThatCallTest {
         assertThat(ends).hasSize(2);
         for (int i = 0; i < 100; i++) {
             ends.get(i).complete(1);
-            node.settle();
+            node.drain();
         }
         assertThat(ends).hasSize(100);
     }
 
     @Test
     void aMessageWithAGuaranteeIsCalledWhenTheProviderComesBack() {
-        Registration first = node.rpc.register(TAXES, half);
+        Registration first = node.client.register(TAXES, half);
         first.close();
         node.publish(order(2, Guarantee.FIRE_AND_FORGET));
         node.publish(order(4, Guarantee.AT_LEAST_ONCE));
-        node.rpc.register(TAXES, half);
+        node.client.register(TAXES, half);
         node.publish(order(6, Guarantee.AT_LEAST_ONCE));
         node.advance(Duration.ofMinutes(1));
         assertThat(calls).containsExactlyInAnyOrder(4L, 6L);
@@ -103,12 +103,12 @@ class TopicsThatCallTest {
     @Test
     void aDurableCallAndItsPublicationSurviveACrash() {
         SurvivingStore store = new SurvivingStore();
-        CallNode before = new CallNode(store, true);
-        before.rpc.register(TAXES, call -> new CompletableFuture<>());
+        RpcFixture before = RpcFixture.withTopics(store, true);
+        before.client.register(TAXES, call -> new CompletableFuture<>());
         before.publish(order(2, Guarantee.AT_LEAST_ONCE));
-        CallNode after = new CallNode(store.crash(), true);
+        RpcFixture after = RpcFixture.withTopics(store.crash(), true);
         List<String> heard = after.heard("taxes.computed");
-        after.rpc.register(TAXES, half);
+        after.client.register(TAXES, half);
         after.advance(Duration.ofMinutes(1));
         assertThat(calls).containsExactly(2L);
         assertThat(heard).containsExactly("1 order-2");
@@ -117,7 +117,7 @@ class TopicsThatCallTest {
     @Test
     void exactlyOnceIsOneCallHoweverOftenItIsPublished() {
         List<String> heard = node.heard("taxes.computed");
-        node.rpc.register(TAXES, half);
+        node.client.register(TAXES, half);
         Ulid id = node.ulids.next();
         for (int i = 0; i < 3; i++) {
             node.publish(order(8, Guarantee.EXACTLY_ONCE).messageId(id));
@@ -130,7 +130,7 @@ class TopicsThatCallTest {
     @Test
     void explainNamesTheFunctionAndTheKeySwitchesItOff() {
         TopicName topic = TopicName.of("orders.eu.placed");
-        node.rpc.register(TAXES, half);
+        node.client.register(TAXES, half);
         assertThat(Routes.explain(node.router, topic, Optional.empty()).receivers())
                 .singleElement()
                 .satisfies(
@@ -139,8 +139,8 @@ class TopicsThatCallTest {
                             assertThat(receiver.system()).isEqualTo(MpregSystem.RPC);
                             assertThat(receiver.why()).startsWith("PROVIDER");
                         });
-        CallNode off = new CallNode(new MemoryStore(), false);
-        Registration registered = off.rpc.register(TAXES, half);
+        RpcFixture off = RpcFixture.withTopics(new MemoryStore(), false);
+        Registration registered = off.client.register(TAXES, half);
         off.publish(order(2, Guarantee.FIRE_AND_FORGET));
         off.publish(order(2, Guarantee.AT_LEAST_ONCE));
         assertThat(calls).isEmpty();
@@ -154,7 +154,7 @@ class TopicsThatCallTest {
 
     @Test
     void aFullPoolCostsNeitherAMessageNorASlot() {
-        node.rpc.register(TAXES.concurrency(1), half);
+        node.client.register(TAXES.concurrency(1), half);
         node.workersFull = true;
         node.topics.publishAsync(order(2, Guarantee.FIRE_AND_FORGET));
         node.publish(order(4, Guarantee.FIRE_AND_FORGET));
@@ -172,11 +172,11 @@ class TopicsThatCallTest {
 
         refused("publishTo", FunctionSpec.named("f").topics("a.#").publishTo("mpreg.b"));
         refused("publishTo", FunctionSpec.named("f").topics("a.#").publishTo("b.*"));
-        assertThat(node.rpc.functions("f")).isEmpty();
+        assertThat(node.client.functions("f")).isEmpty();
     }
 
     private void refused(String field, FunctionSpec spec) {
-        assertThatThrownBy(() -> node.rpc.register(spec, half))
+        assertThatThrownBy(() -> node.client.register(spec, half))
                 .isInstanceOfSatisfying(
                         MpregRequestException.class,
                         e -> assertThat(e.details()).containsEntry("field", field));
