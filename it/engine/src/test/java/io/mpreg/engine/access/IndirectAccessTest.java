@@ -25,8 +25,8 @@ import io.mpreg.api.topic.Publication;
 import io.mpreg.api.topic.SubscriptionSpec;
 import io.mpreg.api.transaction.DeferredOperations;
 import io.mpreg.config.NodeConfiguration;
-import io.mpreg.engine.node.BridgedNode;
 import io.mpreg.engine.node.SimulatedNodes;
+import io.mpreg.engine.node.ThreadedNode;
 import io.mpreg.wire.Fields;
 import io.mpreg.wire.json.Json;
 import io.mpreg.wire.rpc.CallDenial;
@@ -230,7 +230,7 @@ class IndirectAccessTest {
 
     @Test
     void aBridgedListenersDenialsArePublishedForTheSender() throws InterruptedException {
-        try (BridgedNode server = new BridgedNode(data.resolve("bridged"))) {
+        try (ThreadedNode server = ThreadedNode.withClients(data.resolve("bridged"))) {
             BlockingQueue<String> events = new LinkedBlockingQueue<>();
             server.direct
                     .topics()

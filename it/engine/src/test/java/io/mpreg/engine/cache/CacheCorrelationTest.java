@@ -6,7 +6,7 @@ import io.mpreg.api.Correlation;
 import io.mpreg.api.cache.CacheClient;
 import io.mpreg.api.cache.PutOptions;
 import io.mpreg.api.cache.WarmOptions;
-import io.mpreg.engine.node.ProtocolNode;
+import io.mpreg.engine.node.ThreadedNode;
 import io.mpreg.engine.route.UnifiedMessage;
 import java.nio.file.Path;
 import java.util.List;
@@ -43,7 +43,7 @@ class CacheCorrelationTest {
     @Test
     void loadersRunInsideTheCorrelationOfTheCaller(@TempDir Path data) {
         ConcurrentLinkedQueue<Optional<String>> seen = new ConcurrentLinkedQueue<>();
-        try (ProtocolNode node = new ProtocolNode(data)) {
+        try (ThreadedNode node = new ThreadedNode(data)) {
             CacheClient region = node.client().cache("r");
             CompletableFuture<?>[] warm = new CompletableFuture<?>[1];
             Correlation.run(

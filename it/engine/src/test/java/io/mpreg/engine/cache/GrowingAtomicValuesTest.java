@@ -6,7 +6,7 @@ import io.mpreg.api.Payload;
 import io.mpreg.api.cache.AtomicOperation;
 import io.mpreg.api.cache.AtomicResult;
 import io.mpreg.api.cache.CacheClient;
-import io.mpreg.engine.node.ProtocolNode;
+import io.mpreg.engine.node.ThreadedNode;
 import io.mpreg.engine.session.SessionNode;
 import io.mpreg.engine.session.WireClient;
 import java.nio.file.Path;
@@ -80,7 +80,7 @@ class GrowingAtomicValuesTest {
 
     @Test
     void theJavaClientHasBothValuesOrNone(@TempDir Path data) {
-        try (ProtocolNode node = new ProtocolNode(data)) {
+        try (ThreadedNode node = new ThreadedNode(data)) {
             CacheClient region = node.client().cache("r");
             region.put("k", "x".repeat(100_000));
             assertThat(region.change("k", AtomicOperation.APPEND, null, "y")).isTrue();

@@ -9,7 +9,7 @@ import io.mpreg.api.cache.PutOptions;
 import io.mpreg.api.cache.RegionSpec;
 import io.mpreg.api.codec.Codecs;
 import io.mpreg.client.RemoteMpregClient;
-import io.mpreg.engine.node.ProtocolNode;
+import io.mpreg.engine.node.ThreadedNode;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -60,7 +60,7 @@ class InvalidatedWhileLoadingTest {
 
     @Test
     void aClientOverAConnectionKeepsNothingOld() {
-        try (ProtocolNode node = new ProtocolNode(data)) {
+        try (ThreadedNode node = new ThreadedNode(data)) {
             RemoteMpregClient client = node.client();
             nothingOldIsKept(client.cache("r"), client.cache("r"));
             client.cache("r").clear();
@@ -71,7 +71,7 @@ class InvalidatedWhileLoadingTest {
 
     @Test
     void whatIsWrittenWhileItLoadsStays() {
-        try (ProtocolNode node = new ProtocolNode(data)) {
+        try (ThreadedNode node = new ThreadedNode(data)) {
             CacheClient region = node.client().cache("r");
             region.getOrLoad(
                     "k",
@@ -87,7 +87,7 @@ class InvalidatedWhileLoadingTest {
 
     @Test
     void placesSayWhetherSomethingHappenedBetweenThem() {
-        try (ProtocolNode node = new ProtocolNode(data)) {
+        try (ThreadedNode node = new ThreadedNode(data)) {
             CacheClient region = node.client().cache("r");
             CacheReservation first = place(region.getOrReserve("k", HOW));
             CacheReservation same = place(region.getOrReserve("k", HOW));
@@ -105,7 +105,7 @@ class InvalidatedWhileLoadingTest {
 
     @Test
     void anOldEntryIsLoadedAnewOverAConnectionToo() {
-        try (ProtocolNode node = new ProtocolNode(data)) {
+        try (ThreadedNode node = new ThreadedNode(data)) {
             CacheClient region = node.client().cache("r");
             region.configure(RegionSpec.defaults().refreshAfter(Duration.ofNanos(1)));
             region.put("k", "old");
@@ -131,11 +131,13 @@ class InvalidatedWhileLoadingTest {
 
     @Test
     void aNodeThatKnowsNoReservationsKeepsWhatIsLoaded() {
-        try (ProtocolNode node =
-                new ProtocolNode(
-                        data,
-                        frame -> frame.replaceAll("\"(reserve|tags|dependsOn)\"", "\"$1-\""))) {
-            CacheClient region = node.client().cache("r");
+        try (ThreadedNode node = new ThreadedNode(data)) {
+            CacheClient region =
+                    node.client(
+                                    frame ->
+                                            frame.replaceAll(
+                                                    "\"(reserve|tags|dependsOn)\"", "\"$1-\""))
+                            .cache("r");
             assertThat(region.getOrLoad("k", String.class, key -> "v", HOW)).isEqualTo("v");
             assertThat(region.get("k", String.class)).contains("v");
             assertThat(region.getOrLoad("k", String.class, key -> "w", HOW)).isEqualTo("v");

@@ -8,7 +8,7 @@ import io.mpreg.api.cache.CacheClient;
 import io.mpreg.api.cache.PutOptions;
 import io.mpreg.api.cache.RegionSpec;
 import io.mpreg.engine.memory.MemoryBudget;
-import io.mpreg.engine.node.ProtocolNode;
+import io.mpreg.engine.node.ThreadedNode;
 import io.mpreg.engine.route.UnifiedMessage;
 import java.nio.file.Path;
 import java.util.List;
@@ -65,7 +65,7 @@ class RemovedRegionTest {
 
     @Test
     void clientsOverAConnectionRemoveRegionsToo(@TempDir Path data) {
-        try (ProtocolNode node = new ProtocolNode(data)) {
+        try (ThreadedNode node = new ThreadedNode(data)) {
             CacheClient region = node.client().cache("r");
             region.put("k", 1);
             assertThat(region.removeRegion()).isTrue();

@@ -11,7 +11,7 @@ import io.mpreg.api.federation.FederationStatus;
 import io.mpreg.api.federation.HopStrategy;
 import io.mpreg.engine.federation.spi.FederationSettings;
 import io.mpreg.engine.federation.spi.NeighbourSettings;
-import io.mpreg.engine.node.BridgedNode;
+import io.mpreg.engine.node.ThreadedNode;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -38,7 +38,8 @@ class FederationOperationsTest {
     void rulesPlanAndBreakersCrossTheProtocol() {
         FederationSettings settings =
                 FederationSettings.of(Map.of("us", NeighbourSettings.of()), List.of());
-        try (BridgedNode node = new BridgedNode(data, plain -> plain.federated(settings))) {
+        try (ThreadedNode node =
+                ThreadedNode.withClients(data, plain -> plain.federated(settings))) {
             node.node
                     .federation()
                     .orElseThrow()
@@ -67,7 +68,7 @@ class FederationOperationsTest {
 
     @Test
     void anIsolatedClusterSaysHowToFederateIt() {
-        try (BridgedNode node = new BridgedNode(data)) {
+        try (ThreadedNode node = ThreadedNode.withClients(data)) {
             FederationClient remote = node.bridged.federation();
             assertThat(remote.status()).isEqualTo(FederationStatus.disabled("c"));
             assertThat(remote.plan().clusters()).containsExactly("c");

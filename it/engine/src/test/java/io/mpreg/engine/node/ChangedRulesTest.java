@@ -1,7 +1,7 @@
 package io.mpreg.engine.node;
 
-import static io.mpreg.engine.node.RuledNode.expect;
-import static io.mpreg.engine.node.RuledNode.user;
+import static io.mpreg.engine.node.ThreadedNode.expect;
+import static io.mpreg.engine.node.ThreadedNode.user;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
@@ -37,13 +37,13 @@ import org.junit.jupiter.api.io.TempDir;
 /** Rules, limits and blocks that change while a lone node serves. */
 class ChangedRulesTest {
     @TempDir Path data;
-    private RuledNode ruled;
+    private ThreadedNode ruled;
     private AccessRules access;
     private Permissions ada;
 
     private void start(String... lines) {
         stop();
-        ruled = new RuledNode(data, lines);
+        ruled = ThreadedNode.secured(data, lines);
         access = ruled.node.access();
         ada = as("ada", "mpreg-admin");
     }

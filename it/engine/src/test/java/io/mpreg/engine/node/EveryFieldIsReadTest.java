@@ -76,11 +76,11 @@ class EveryFieldIsReadTest {
 
     @TempDir static Path data;
 
-    private static WireNode node;
+    private static ThreadedNode node;
 
     @BeforeAll
     static void start() {
-        node = new WireNode(data);
+        node = new ThreadedNode(data);
         WirePeer peer = node.peer();
         peer.ok("queue.create", "'queue':'orders'");
     }

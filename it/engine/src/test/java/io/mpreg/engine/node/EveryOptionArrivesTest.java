@@ -58,12 +58,12 @@ class EveryOptionArrivesTest {
 
     @TempDir static Path data;
 
-    private static RecordedNode node;
+    private static CallRecorder node;
     private static RemoteMpregClient client;
 
     @BeforeAll
     static void start() {
-        node = new RecordedNode(data);
+        node = new CallRecorder(data);
         client = node.connect();
         client.queues().create(QueueSpec.named("orders"));
     }

@@ -17,8 +17,9 @@ class LinkSwitchesTest {
 
     @Test
     void withoutHealthAndHistoryARequestLeavesNoTrace(@TempDir Path data) {
-        try (RuledNode node =
-                new RuledNode(data, "transport.health=false", "transport.request-history=0")) {
+        try (ThreadedNode node =
+                ThreadedNode.secured(
+                        data, "transport.health=false", "transport.request-history=0")) {
             WirePeer peer = node.connect("vera", "mpreg-viewer");
             peer.ok("latest", "'pattern':'a'");
             assertThat(peer.ok("transport.requests", "")).containsEntry("requests", List.of());

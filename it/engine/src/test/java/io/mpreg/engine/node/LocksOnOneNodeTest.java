@@ -1,6 +1,6 @@
 package io.mpreg.engine.node;
 
-import static io.mpreg.engine.node.RuledNode.expect;
+import static io.mpreg.engine.node.ThreadedNode.expect;
 import static io.mpreg.engine.node.WireJson.has;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -30,10 +30,10 @@ class LocksOnOneNodeTest {
     private static final String LOCK = "'lock':'l','ttlMs':60000";
 
     @TempDir Path data;
-    private RuledNode node;
+    private ThreadedNode node;
 
     private WirePeer start(String... lines) {
-        node = new RuledNode(data, lines);
+        node = ThreadedNode.secured(data, lines);
         return node.connect("ann");
     }
 

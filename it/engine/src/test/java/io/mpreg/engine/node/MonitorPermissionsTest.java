@@ -62,7 +62,7 @@ class MonitorPermissionsTest {
 
     private WirePeer connect(String node, String user, String... roles) {
         WirePeer peer = new WirePeer();
-        peer.open(nodes.node(node).sessions().open(RuledNode.user(user, roles), peer));
+        peer.open(nodes.node(node).sessions().open(ThreadedNode.user(user, roles), peer));
         return peer;
     }
 

@@ -34,7 +34,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 class OptionsOfBothClientsTest {
 
-    private BridgedNode node;
+    private ThreadedNode node;
 
     @BeforeEach
     void start(@TempDir Path data) {
@@ -51,7 +51,7 @@ class OptionsOfBothClientsTest {
                         "mpreg.topic.max-bytes",
                         "40");
         node =
-                new BridgedNode(
+                ThreadedNode.withClients(
                         data,
                         preset ->
                                 NodeConfiguration.read(key -> Optional.ofNullable(keys.get(key)))

@@ -1,6 +1,6 @@
 package io.mpreg.engine.node;
 
-import static io.mpreg.engine.node.RuledNode.expect;
+import static io.mpreg.engine.node.ThreadedNode.expect;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -48,10 +48,10 @@ class PermissionRulesTest {
     private static final String SECRET = "deny all on secret.# to everyone except user:root";
 
     @TempDir Path data;
-    private RuledNode node;
+    private ThreadedNode node;
 
     private WirePeer start(String... lines) {
-        node = new RuledNode(data, lines);
+        node = ThreadedNode.secured(data, lines);
         return node.connect("ann");
     }
 
@@ -207,7 +207,7 @@ ok queue.create 'queue':'mine'
                         Optional.empty()));
         node.node
                 .sessions()
-                .open(RuledNode.user("ann"), silent, Dialect.BINARY)
+                .open(ThreadedNode.user("ann"), silent, Dialect.BINARY)
                 .frame(out.toBytes());
         for (String action : List.of("publish", "send", "call")) {
             assertThat(node.metric("security.denied." + action)).isEqualTo(1L);
@@ -398,8 +398,8 @@ ok rpc.call 'commands':[{'name':'a','function':'mpreg.node'}]
         start("security.default=deny");
         Sessions sessions = node.node.sessions();
 
-        DetachedCaller nobody = sessions.detached(RuledNode.user("nobody"));
-        DetachedCaller root = sessions.detached(RuledNode.user("root", RoleNames.ADMIN));
+        DetachedCaller nobody = sessions.detached(ThreadedNode.user("nobody"));
+        DetachedCaller root = sessions.detached(ThreadedNode.user("root", RoleNames.ADMIN));
 
         assertThatThrownBy(() -> nobody.perform(QueueForms.LIST.name(), () -> "done"))
                 .isInstanceOf(MpregAccessException.class);

@@ -34,7 +34,7 @@ class RemoteCacheTest {
 
     @Test
     void manyKeysAreOneRequestAndABadOneStoresNone() throws InterruptedException {
-        try (RecordedNode node = new RecordedNode(data);
+        try (CallRecorder node = new CallRecorder(data);
                 RemoteMpregClient client = node.connect()) {
             CacheClient region = client.cache("r");
             assertThat(region.putAll(Map.of("a", 1, "b", "two"), PutOptions.NONE.tags("t")))
@@ -52,7 +52,7 @@ class RemoteCacheTest {
 
     @Test
     void anIncrementReturnsTheSumOrFails() {
-        try (RecordedNode node = new RecordedNode(data);
+        try (CallRecorder node = new CallRecorder(data);
                 RemoteMpregClient client = node.connect()) {
             CacheClient region = client.cache("r");
             assertThat(region.increment("n", 5)).isEqualTo(5);
@@ -66,7 +66,7 @@ class RemoteCacheTest {
 
     @Test
     void anAtomicOperationGivesOnlyANewEntryItsLifetime() {
-        try (RecordedNode node = new RecordedNode(data);
+        try (CallRecorder node = new CallRecorder(data);
                 RemoteMpregClient client = node.connect()) {
             CacheClient region = client.cache("r");
             region.put("old", 1);
@@ -100,7 +100,7 @@ class RemoteCacheTest {
     @Test
     void conditionalChangesAndTheirEventsKeepBytes() throws InterruptedException {
         Payload image = new Payload("image/png", new byte[] {-1, 0});
-        try (RecordedNode node = new RecordedNode(data);
+        try (CallRecorder node = new CallRecorder(data);
                 RemoteMpregClient client = node.connect()) {
             BlockingQueue<EntryEvent> events = new LinkedBlockingQueue<>();
             client.topics()
@@ -157,7 +157,7 @@ class RemoteCacheTest {
 
     @Test
     void aSecondClientWaitsForTheLoadOfTheFirst() {
-        try (RecordedNode node = new RecordedNode(data);
+        try (CallRecorder node = new CallRecorder(data);
                 RemoteMpregClient first = node.connect();
                 RemoteMpregClient second = node.connect()) {
             CompletableFuture<String> waited = new CompletableFuture<>();

@@ -27,7 +27,7 @@ class RemoteLocksTest {
 
     @Test
     void aClosingClientTellsItsHoldersAndThenReleases() {
-        try (RecordedNode node = new RecordedNode(data);
+        try (CallRecorder node = new CallRecorder(data);
                 RemoteMpregClient other = node.connect()) {
             List<String> events = new CopyOnWriteArrayList<>();
             CompletableFuture<?> next;
@@ -52,7 +52,7 @@ class RemoteLocksTest {
 
     @Test
     void anInterruptedWaitLeavesTheLine() {
-        try (RecordedNode node = new RecordedNode(data);
+        try (CallRecorder node = new CallRecorder(data);
                 RemoteMpregClient client = node.connect()) {
             FencedLock held = client.locks().tryAcquire(LONG).orElseThrow();
             Thread.currentThread().interrupt();
@@ -68,7 +68,7 @@ class RemoteLocksTest {
 
     @Test
     void theEndOfALeadershipDoesNotWaitForItsWork() {
-        try (RecordedNode node = new RecordedNode(data);
+        try (CallRecorder node = new CallRecorder(data);
                 RemoteMpregClient client = node.connect()) {
             CompletableFuture<FencedLock> elected = new CompletableFuture<>();
             CompletableFuture<Boolean> stillTaken = new CompletableFuture<>();

@@ -140,7 +140,7 @@ class RollingDeploymentTest {
     @ValueSource(booleans = {true, false})
     void queuesAndPersistentNamesKeepItForTheNextVersion(boolean remote, @TempDir Path data)
             throws InterruptedException {
-        try (BridgedNode node = new BridgedNode(data)) {
+        try (ThreadedNode node = ThreadedNode.withClients(data)) {
             MpregClient client = remote ? node.bridged : node.direct;
             BlockingQueue<Object> got = new LinkedBlockingQueue<>();
             client.queues().create(QueueSpec.named("orders"));

@@ -1,6 +1,6 @@
 package io.mpreg.engine.node;
 
-import static io.mpreg.engine.node.RuledNode.expect;
+import static io.mpreg.engine.node.ThreadedNode.expect;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.mpreg.api.Headers;
@@ -20,8 +20,8 @@ class SchedulePermissionsTest {
 
     @Test
     void anAuthorNeedsTheNameAndTheTarget() {
-        try (RuledNode lab =
-                new RuledNode(
+        try (ThreadedNode lab =
+                ThreadedNode.secured(
                         data,
                         "deny schedule on bank.# to user:eve",
                         "deny send, publish on pay to user:eve")) {
@@ -42,7 +42,7 @@ class SchedulePermissionsTest {
 
     @Test
     void onlyItsAuthorAndOperatorsChangeASchedule() {
-        try (RuledNode lab = new RuledNode(data)) {
+        try (ThreadedNode lab = ThreadedNode.secured(data)) {
             WirePeer ann = lab.connect("ann", "mpreg-client");
             ann.ok(
                     "schedule.declare",
@@ -67,8 +67,8 @@ class SchedulePermissionsTest {
 
     @Test
     void aScheduleAndItsPayloadAreAsVisibleAsItsTarget() {
-        try (RuledNode lab =
-                new RuledNode(
+        try (ThreadedNode lab =
+                ThreadedNode.secured(
                         data,
                         "deny subscribe on pay to user:pat",
                         "deny subscribe, publish on pay to user:eve")) {
@@ -88,7 +88,7 @@ class SchedulePermissionsTest {
 
     @Test
     void aMessageNamesTheAuthorWhoOwnsAQueueThatItCreates() {
-        try (RuledNode lab = new RuledNode(data)) {
+        try (ThreadedNode lab = ThreadedNode.secured(data)) {
             WirePeer ann = lab.connect("ann", "mpreg-client");
             ann.ok("schedule.put", "'schedule':'often','everyMs':100,'queue':'q'");
             QueueClient queues = lab.application("reader").queues();

@@ -31,7 +31,7 @@ class SeriesMarksTest {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void aRepeatIsRecognisedAfterRestarts(boolean stream) {
-        try (RuledNode lab = new RuledNode(data)) {
+        try (ThreadedNode lab = ThreadedNode.secured(data)) {
             QueueClient queues = asNode(lab);
             QueueSpec.Builder spec = QueueSpec.builder("q").dedupeWindow(Duration.ofMillis(1));
             queues.create((stream ? spec.retainTime(Duration.ofDays(1)) : spec).build());
@@ -40,7 +40,7 @@ class SeriesMarksTest {
             queues.purge("q");
         }
         for (int start = 0; start < 2; start++) {
-            try (RuledNode lab = new RuledNode(data)) {
+            try (ThreadedNode lab = ThreadedNode.secured(data)) {
                 lab.time.advance(Duration.ofSeconds(2));
                 assertThat(isDuplicate(asNode(lab), 2)).isTrue();
                 assertThat(isDuplicate(asNode(lab), 3 + start)).isTrue();
@@ -52,11 +52,11 @@ class SeriesMarksTest {
 
     @Test
     void theSameDeduplicationIdFromAClientIsAnOrdinaryOneAlsoAfterARestart() {
-        try (RuledNode lab = new RuledNode(data)) {
+        try (ThreadedNode lab = ThreadedNode.secured(data)) {
             assertThat(isDuplicate(asClient(lab), 3)).isFalse();
             assertThat(isDuplicate(asClient(lab), 2)).isFalse();
         }
-        try (RuledNode lab = new RuledNode(data)) {
+        try (ThreadedNode lab = ThreadedNode.secured(data)) {
             QueueMessage again = message(3).messageId(MessageSeries.id(SERIES, 9));
             assertThat(asClient(lab).send("q", again).duplicate()).isTrue();
             assertThat(isDuplicate(asClient(lab), 1)).isFalse();
@@ -91,11 +91,11 @@ class SeriesMarksTest {
         return RecordCopy.of(all).with("cluster", cluster).build();
     }
 
-    private static QueueClient asClient(RuledNode lab) {
+    private static QueueClient asClient(ThreadedNode lab) {
         return lab.node.client(Caller.local("test"), Codecs.plain(), Runnable::run).queues();
     }
 
-    private static QueueClient asNode(RuledNode lab) {
+    private static QueueClient asNode(ThreadedNode lab) {
         return asNode(lab.node);
     }
 

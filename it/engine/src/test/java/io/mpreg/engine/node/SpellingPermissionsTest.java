@@ -1,6 +1,6 @@
 package io.mpreg.engine.node;
 
-import static io.mpreg.engine.node.RuledNode.expect;
+import static io.mpreg.engine.node.ThreadedNode.expect;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.mpreg.api.MpregLimitException;
@@ -16,8 +16,8 @@ class SpellingPermissionsTest {
 
     @Test
     void anAllowRuleConfinesEverySpellingOfItsUser() {
-        try (RuledNode node =
-                new RuledNode(data, "allow publish, subscribe on narrow.# to user:kim")) {
+        try (ThreadedNode node =
+                ThreadedNode.secured(data, "allow publish, subscribe on narrow.# to user:kim")) {
             for (String name : new String[] {"kim", "KIM", "kim ", "ｋim"}) {
                 expect(
                         node.connect(name),
@@ -33,8 +33,8 @@ ok publish 'topic':'narrow.x'
 
     @Test
     void aRuleOrTheProfileGivesNothingToAnotherSpelling() {
-        try (RuledNode node =
-                new RuledNode(
+        try (ThreadedNode node =
+                ThreadedNode.secured(
                         data,
                         "allow publish, subscribe on a.# to user:kim",
                         "allow publish on b.# to user:Kim",
@@ -56,8 +56,8 @@ ok subscribe 'patterns':['a.x']
 
     @Test
     void anExceptionFromAnAllowRuleHoldsForEverySpelling() {
-        try (RuledNode node =
-                new RuledNode(
+        try (ThreadedNode node =
+                ThreadedNode.secured(
                         data,
                         "security.default=deny",
                         "allow publish on # to role:client except user:kim")) {
@@ -68,8 +68,8 @@ ok subscribe 'patterns':['a.x']
 
     @Test
     void allSpellingsShareTheLimitsOfOneUserButNotWhatItOwns() {
-        try (RuledNode node =
-                new RuledNode(
+        try (ThreadedNode node =
+                ThreadedNode.secured(
                         data,
                         "security.user-sessions=2",
                         "queue.max-queues=10",
@@ -84,7 +84,7 @@ ok subscribe 'patterns':['a.x']
 
     @Test
     void namesMayHaveVowelAndToneMarks() {
-        try (RuledNode node = new RuledNode(data)) {
+        try (ThreadedNode node = ThreadedNode.secured(data)) {
             expect(
                     node.connect("ann"),
 """
@@ -108,8 +108,9 @@ ok rpc.call 'commands':[{'name':'हिन्दी','function':'mpreg.node'}]
 
     @Test
     void aDenialHoldsForTheComposedAndTheDecomposedForm() {
-        try (RuledNode node =
-                new RuledNode(data, "deny all on Bücher.#, Lo\u0308hne.#, 한.# to everyone")) {
+        try (ThreadedNode node =
+                ThreadedNode.secured(
+                        data, "deny all on Bücher.#, Lo\u0308hne.#, 한.# to everyone")) {
             expect(
                     node.connect("ann"),
 """

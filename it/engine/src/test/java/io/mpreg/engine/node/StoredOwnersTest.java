@@ -1,6 +1,6 @@
 package io.mpreg.engine.node;
 
-import static io.mpreg.engine.node.RuledNode.expect;
+import static io.mpreg.engine.node.ThreadedNode.expect;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
@@ -16,7 +16,8 @@ class StoredOwnersTest {
     @TempDir Path data;
 
     private void leaveDataOf(String user) {
-        try (RuledNode node = new RuledNode(data, "transport.secured=" + !user.isEmpty())) {
+        try (ThreadedNode node =
+                ThreadedNode.secured(data, "transport.secured=" + !user.isEmpty())) {
             WirePeer maker = node.connect(user);
             maker.ok("queue.create", "'queue':'q'");
             maker.ok("queue.consume", "'queue':'q','consumer':'desk'");
@@ -28,7 +29,7 @@ class StoredOwnersTest {
     @Test
     void queuesConsumerIdsAndResultsKeepTheirOwner() {
         leaveDataOf("ann");
-        try (RuledNode node = new RuledNode(data)) {
+        try (ThreadedNode node = ThreadedNode.secured(data)) {
             WirePeer bob = node.connect("bob");
             bob.error(1403, "rpc.call", CALL);
             expect(
@@ -48,7 +49,7 @@ ok queue.send 'queue':'q','payload':'new','guarantee':'BROADCAST'
     @Test
     void dataWithoutAnOwnerStayOpen() {
         leaveDataOf("");
-        try (RuledNode node = new RuledNode(data)) {
+        try (ThreadedNode node = ThreadedNode.secured(data)) {
             assertUsesAll(node.connect("bob"));
         }
     }
@@ -63,13 +64,13 @@ ok queue.send 'queue':'q','payload':'new','guarantee':'BROADCAST'
     // Repeated, because the cancellation races with the resumption of the call.
     @RepeatedTest(20)
     void aWaitingDurableCallIsCancelledByItsOwnerOnly() {
-        try (RuledNode node = new RuledNode(data)) {
+        try (ThreadedNode node = ThreadedNode.secured(data)) {
             node.connect("ann")
                     .ok(
                             "rpc.submit",
                             "'requestId':'r','commands':[{'name':'a','function':'absent'}]");
         }
-        try (RuledNode node = new RuledNode(data)) {
+        try (ThreadedNode node = ThreadedNode.secured(data)) {
             node.connect("bob").error(1403, "rpc.cancel", "'requestId':'r'");
             assertThat(node.connect("ann").ok("rpc.cancel", "'requestId':'r'"))
                     .containsEntry("cancelled", true);

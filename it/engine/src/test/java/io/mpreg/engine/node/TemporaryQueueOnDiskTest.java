@@ -40,7 +40,7 @@ class TemporaryQueueOnDiskTest {
     void neitherItNorItsMessagesNorThoseOfALaterCommitSurviveARestart() {
         QueueMessage message = QueueMessage.of(Payload.json("1"));
         String name;
-        try (RuledNode first = new RuledNode(data)) {
+        try (ThreadedNode first = ThreadedNode.secured(data)) {
             MpregClient client = first.application("shop");
             name = client.queues().createTemporary(QueueType.FIFO).name();
             client.queues().send(name, message);
@@ -49,14 +49,14 @@ class TemporaryQueueOnDiskTest {
                             TRANSACTION,
                             List.of(new DeferredOperation.Send(new Ulid(1, 1), name, message)));
         }
-        try (RuledNode second = new RuledNode(data)) {
+        try (ThreadedNode second = ThreadedNode.secured(data)) {
             MpregClient client = second.application("shop");
             client.queues().create(QueueSpec.named("q"));
             assertThat(client.transactions().commit(TRANSACTION)).isTrue();
             OwnerLab.fails(ErrorCode.NOT_FOUND, () -> client.queues().send(name, message));
             assertThat(client.queues().list()).containsExactly("q");
         }
-        try (RuledNode third = new RuledNode(data)) {
+        try (ThreadedNode third = ThreadedNode.secured(data)) {
             assertThat(third.application("shop").queues().browse("q", 1)).isEmpty();
             assertThat(third.node.storage().orElseThrow().liveRecords()).isOne();
         }
@@ -65,7 +65,7 @@ class TemporaryQueueOnDiskTest {
     @Test
     void itLeavesNoMarkOfAMessageThatComesExactlyOnce() {
         QueueMessage once = QueueMessage.of(Payload.json("1")).guarantee(Guarantee.EXACTLY_ONCE);
-        try (RuledNode first = new RuledNode(data)) {
+        try (ThreadedNode first = ThreadedNode.secured(data)) {
             MpregClient client = first.application("shop");
             String name = client.queues().createTemporary(QueueType.FIFO).name();
             QueueSpec stream = QueueSpec.builder(name).retainTime(Duration.ofHours(1)).build();

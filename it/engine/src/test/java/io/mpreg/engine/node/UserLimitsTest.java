@@ -18,7 +18,7 @@ class UserLimitsTest {
 
     @Test
     void eachLimitHasAShareThatIsGivenBack() {
-        try (RuledNode node = new RuledNode(data, "security.user-share=0.0000001")) {
+        try (ThreadedNode node = ThreadedNode.secured(data, "security.user-share=0.0000001")) {
             WirePeer ann = node.connect("ann");
             WirePeer bob = node.connect("bob");
             String fields =
@@ -62,7 +62,7 @@ class UserLimitsTest {
 
     @Test
     void sessionsAreLimitedForEachUser() {
-        try (RuledNode node = new RuledNode(data, "security.user-sessions=1")) {
+        try (ThreadedNode node = ThreadedNode.secured(data, "security.user-sessions=1")) {
             WirePeer first = node.connect("ann");
             assertThatThrownBy(() -> node.connect("ann"))
                     .isInstanceOf(MpregLimitException.class)
@@ -76,8 +76,8 @@ class UserLimitsTest {
     @ParameterizedTest
     @ValueSource(strings = {"ann", ""})
     void pagesHaveRatesPerConnectionAndPerUser(String user) {
-        try (RuledNode node =
-                new RuledNode(
+        try (ThreadedNode node =
+                ThreadedNode.secured(
                         data,
                         "security.public-page.members=everyone",
                         "security.public-page.call=mpreg.node",

@@ -25,12 +25,12 @@ import org.junit.jupiter.api.io.TempDir;
 class WireConformanceCacheTest {
 
     @TempDir static Path folder;
-    private static WireNode node;
+    private static ThreadedNode node;
     private WirePeer peer;
 
     @BeforeAll
     static void start() {
-        node = new WireNode(folder);
+        node = new ThreadedNode(folder);
     }
 
     @AfterAll

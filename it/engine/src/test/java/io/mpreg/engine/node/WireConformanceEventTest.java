@@ -17,13 +17,13 @@ import org.junit.jupiter.api.io.TempDir;
 class WireConformanceEventTest {
 
     @TempDir static Path folder;
-    private static WireNode node;
+    private static ThreadedNode node;
     private WirePeer caller;
     private WirePeer other;
 
     @BeforeAll
     static void start() {
-        node = new WireNode(folder);
+        node = new ThreadedNode(folder);
     }
 
     @AfterAll

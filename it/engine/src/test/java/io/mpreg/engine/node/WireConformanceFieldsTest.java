@@ -15,11 +15,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 class WireConformanceFieldsTest {
 
     @TempDir static Path folder;
-    private static WireNode node;
+    private static ThreadedNode node;
 
     @BeforeAll
     static void start() {
-        node = new WireNode(folder);
+        node = new ThreadedNode(folder);
         WirePeer peer = node.peer();
         peer.ok("queue.create", "'queue':'q'");
         node.rest();

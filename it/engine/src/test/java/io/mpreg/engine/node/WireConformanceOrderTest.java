@@ -23,11 +23,11 @@ class WireConformanceOrderTest {
     private static final int ROUNDS = 200;
 
     @TempDir static Path folder;
-    private static WireNode node;
+    private static ThreadedNode node;
 
     @BeforeAll
     static void start() {
-        node = new WireNode(folder);
+        node = new ThreadedNode(folder);
     }
 
     @AfterAll

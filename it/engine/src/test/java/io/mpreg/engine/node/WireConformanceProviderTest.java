@@ -24,11 +24,11 @@ import org.junit.jupiter.api.io.TempDir;
 class WireConformanceProviderTest {
 
     @TempDir static Path folder;
-    private static WireNode node;
+    private static ThreadedNode node;
 
     @BeforeAll
     static void start() {
-        node = new WireNode(folder);
+        node = new ThreadedNode(folder);
     }
 
     @AfterAll

@@ -7,6 +7,7 @@ import static io.mpreg.engine.node.WireJson.number;
 import static io.mpreg.engine.node.WireJson.object;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.mpreg.engine.RecordCopy;
 import io.mpreg.engine.session.spi.SessionSettings;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -22,29 +23,31 @@ import org.junit.jupiter.api.io.TempDir;
 class WireConformanceSessionTest {
 
     @TempDir static Path folder;
-    private static WireNode node;
+    private static ThreadedNode node;
 
     @BeforeAll
     static void start() {
         SessionSettings few = SessionSettings.defaults();
         node =
-                new WireNode(
+                new ThreadedNode(
                         folder,
                         all ->
-                                WireNode.with(
-                                        all,
-                                        new SessionSettings(
-                                                few.maxPayload(),
-                                                few.maxFrame(),
-                                                few.maxPatterns(),
-                                                few.heartbeat(),
-                                                few.missedBeats(),
-                                                3,
-                                                SessionSettings.defaults().registrations(),
-                                                few.malformedFrames(),
-                                                few.windowBytes(),
-                                                few.outbox(),
-                                                few.links())));
+                                RecordCopy.of(all)
+                                        .with(
+                                                "session",
+                                                new SessionSettings(
+                                                        few.maxPayload(),
+                                                        few.maxFrame(),
+                                                        few.maxPatterns(),
+                                                        few.heartbeat(),
+                                                        few.missedBeats(),
+                                                        3,
+                                                        SessionSettings.defaults().registrations(),
+                                                        few.malformedFrames(),
+                                                        few.windowBytes(),
+                                                        few.outbox(),
+                                                        few.links()))
+                                        .build());
     }
 
     @AfterAll

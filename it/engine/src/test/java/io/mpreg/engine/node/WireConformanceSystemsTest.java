@@ -22,13 +22,13 @@ class WireConformanceSystemsTest {
             "'commands':[{'name':'a','function':'mpreg.echo','args':[1]}]";
 
     @TempDir static Path folder;
-    private static WireNode node;
+    private static ThreadedNode node;
 
     private final WirePeer peer = node.peer();
 
     @BeforeAll
     static void start() {
-        node = new WireNode(folder);
+        node = new ThreadedNode(folder);
     }
 
     @AfterAll

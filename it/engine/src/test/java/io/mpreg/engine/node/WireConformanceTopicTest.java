@@ -24,11 +24,11 @@ class WireConformanceTopicTest {
     private static final String ULID = "[0-7][0-9A-HJKMNP-TV-Z]{25}";
 
     @TempDir static Path folder;
-    private static WireNode node;
+    private static ThreadedNode node;
 
     @BeforeAll
     static void start() {
-        node = new WireNode(folder);
+        node = new ThreadedNode(folder);
     }
 
     @AfterAll

@@ -1,6 +1,6 @@
 package io.mpreg.engine.node;
 
-import static io.mpreg.engine.node.RuledNode.expect;
+import static io.mpreg.engine.node.ThreadedNode.expect;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
@@ -14,13 +14,13 @@ import org.junit.jupiter.api.io.TempDir;
 /** A workflow is read as its result is, and steered by those who may cancel it. */
 class WorkflowPermissionsTest {
 
-    private RuledNode node;
+    private ThreadedNode node;
     private WirePeer ann;
 
     @BeforeEach
     void start(@TempDir Path data) {
         node =
-                new RuledNode(
+                ThreadedNode.secured(
                         data,
                         "deny call on secret to everyone",
                         "deny send, publish on closed to everyone",

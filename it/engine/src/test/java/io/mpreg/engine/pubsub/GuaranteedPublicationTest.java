@@ -23,7 +23,7 @@ import io.mpreg.api.topic.PublishReceipt;
 import io.mpreg.api.topic.Subscription;
 import io.mpreg.api.topic.SubscriptionSpec;
 import io.mpreg.engine.RecordCopy;
-import io.mpreg.engine.node.BridgedNode;
+import io.mpreg.engine.node.ThreadedNode;
 import io.mpreg.engine.system.NodeSettings;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -47,12 +47,12 @@ class GuaranteedPublicationTest {
 
     @TempDir Path data;
 
-    private BridgedNode node;
+    private ThreadedNode node;
     private final BlockingQueue<Object> heard = new LinkedBlockingQueue<>();
 
     @BeforeEach
     void start() {
-        node = new BridgedNode(data, GuaranteedPublicationTest::small);
+        node = ThreadedNode.withClients(data, GuaranteedPublicationTest::small);
     }
 
     /** At most four messages under a durable name. */
@@ -230,7 +230,7 @@ class GuaranteedPublicationTest {
         durable(node.direct, "d").close();
         node.bridged.topics().publish(order(1, Guarantee.AT_LEAST_ONCE));
         node.close();
-        node = new BridgedNode(data);
+        node = ThreadedNode.withClients(data);
         assertThat(waiting("a")).containsExactly(1);
         durable(node.direct, "d");
         assertThat(next()).isEqualTo(1);
@@ -324,7 +324,7 @@ class GuaranteedPublicationTest {
 
     private void restart() {
         node.close();
-        node = new BridgedNode(data);
+        node = ThreadedNode.withClients(data);
     }
 
     @Test

@@ -6,7 +6,7 @@ import io.mpreg.api.MpregClient;
 import io.mpreg.api.topic.GroupChoice;
 import io.mpreg.api.topic.Subscription;
 import io.mpreg.api.topic.SubscriptionSpec;
-import io.mpreg.engine.node.BridgedNode;
+import io.mpreg.engine.node.ThreadedNode;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -27,11 +27,11 @@ class ManySubscriptionsTest {
     private static final int MANY = 15_000;
 
     @TempDir Path data;
-    private BridgedNode node;
+    private ThreadedNode node;
 
     @BeforeEach
     void start() {
-        node = new BridgedNode(data);
+        node = ThreadedNode.withClients(data);
     }
 
     @AfterEach

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.mpreg.api.topic.Subscription;
 import io.mpreg.api.topic.SubscriptionSpec;
 import io.mpreg.api.topic.TopicClient;
-import io.mpreg.engine.node.BridgedNode;
+import io.mpreg.engine.node.ThreadedNode;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -27,7 +27,7 @@ class ReplacedRemoteSubscriptionTest {
 
     @Test
     void losesNothing() throws Exception {
-        try (BridgedNode node = new BridgedNode(data)) {
+        try (ThreadedNode node = ThreadedNode.withClients(data)) {
             TopicClient topics = node.bridged.topics();
             List<Integer> got = Collections.synchronizedList(new ArrayList<>());
             CountDownLatch all = new CountDownLatch(MESSAGES);

@@ -21,7 +21,7 @@ import io.mpreg.engine.gate.GateSettings;
 import io.mpreg.engine.memory.MemoryAccount;
 import io.mpreg.engine.memory.MemoryBudget;
 import io.mpreg.engine.monitor.Monitor;
-import io.mpreg.engine.node.BridgedNode;
+import io.mpreg.engine.node.ThreadedNode;
 import io.mpreg.engine.pubsub.spi.DropReason;
 import io.mpreg.engine.pubsub.spi.PubSubSettings;
 import io.mpreg.engine.route.UnifiedRouter;
@@ -183,7 +183,8 @@ class WaitingMessagesInMemoryTest {
         BlockingQueue<Integer> sizes = new LinkedBlockingQueue<>();
         SubscriptionSpec spec = SubscriptionSpec.of("t").durable("d").persistent(true);
         int messages = 60;
-        try (BridgedNode node = new BridgedNode(data, WaitingMessagesInMemoryTest::small)) {
+        try (ThreadedNode node =
+                ThreadedNode.withClients(data, WaitingMessagesInMemoryTest::small)) {
             node.direct.topics().<Payload>subscribe(spec, Payload.class, message -> {}).close();
             for (int i = 0; i < messages; i++) {
                 Payload payload = new Payload("application/x", new byte[SIZE + i]);
@@ -206,7 +207,8 @@ class WaitingMessagesInMemoryTest {
                 assertThat(some.replayed()).isEqualTo(messages);
             }
         }
-        try (BridgedNode node = new BridgedNode(data, WaitingMessagesInMemoryTest::small)) {
+        try (ThreadedNode node =
+                ThreadedNode.withClients(data, WaitingMessagesInMemoryTest::small)) {
             node.direct
                     .topics()
                     .<Payload>subscribe(

@@ -9,7 +9,7 @@ import io.mpreg.api.queue.QueueMessage;
 import io.mpreg.api.queue.QueueSpec;
 import io.mpreg.api.queue.QueueType;
 import io.mpreg.api.queue.WaitingMessage;
-import io.mpreg.engine.node.BridgedNode;
+import io.mpreg.engine.node.ThreadedNode;
 import io.mpreg.engine.session.SessionNode;
 import io.mpreg.engine.session.WireClient;
 import java.nio.file.Path;
@@ -68,7 +68,7 @@ class BrowsingLongMessagesTest {
 
     @Test
     void theJavaClientHasAllOfThem(@TempDir Path data) {
-        try (BridgedNode node = new BridgedNode(data)) {
+        try (ThreadedNode node = ThreadedNode.withClients(data)) {
             for (int i = 0; i < 12; i++) {
                 node.direct.queues().send("q", i + LONG);
             }

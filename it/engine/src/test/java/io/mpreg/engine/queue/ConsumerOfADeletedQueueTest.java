@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.mpreg.api.queue.Consumer;
 import io.mpreg.api.queue.QueueSpec;
-import io.mpreg.engine.node.BridgedNode;
+import io.mpreg.engine.node.ThreadedNode;
 import io.mpreg.engine.queue.QueueFixture.Deliveries;
 import io.mpreg.engine.session.SessionNode;
 import io.mpreg.engine.session.WireClient;
@@ -69,7 +69,7 @@ class ConsumerOfADeletedQueueTest {
 
     @Test
     void aRemoteConsumerEnds(@TempDir Path data) throws Exception {
-        try (BridgedNode node = new BridgedNode(data)) {
+        try (ThreadedNode node = ThreadedNode.withClients(data)) {
             node.bridged.queues().create(QueueSpec.named("q"));
             Consumer consumer = node.bridged.queues().consume("q", String.class, message -> {});
             node.direct.queues().delete("q");

@@ -12,7 +12,7 @@ import io.mpreg.api.queue.Delivery;
 import io.mpreg.api.queue.QueueMessage;
 import io.mpreg.api.queue.QueueSpec;
 import io.mpreg.api.queue.SendReceipt;
-import io.mpreg.engine.node.BridgedNode;
+import io.mpreg.engine.node.ThreadedNode;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.ArrayBlockingQueue;
@@ -29,10 +29,10 @@ class RemoteConsumerTest {
 
     private static final long PATIENCE = 20;
 
-    private final BridgedNode node;
+    private final ThreadedNode node;
 
     RemoteConsumerTest(@TempDir Path data) {
-        node = new BridgedNode(data);
+        node = ThreadedNode.withClients(data);
         node.direct.queues().create(QueueSpec.builder("q").maxRetries(0).build());
     }
 

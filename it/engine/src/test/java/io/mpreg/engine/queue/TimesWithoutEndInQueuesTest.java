@@ -9,7 +9,7 @@ import io.mpreg.api.queue.QueueClient;
 import io.mpreg.api.queue.QueueMessage;
 import io.mpreg.api.queue.QueueSpec;
 import io.mpreg.api.queue.RedriveSpec;
-import io.mpreg.engine.node.BridgedNode;
+import io.mpreg.engine.node.ThreadedNode;
 import io.mpreg.engine.queue.QueueFixture.Deliveries;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -87,7 +87,7 @@ class TimesWithoutEndInQueuesTest {
     @ParameterizedTest
     @MethodSource("forEver")
     void aRemoteClientSaysSoToo(Duration forEver, @TempDir Path data) throws Exception {
-        try (BridgedNode bridge = new BridgedNode(data)) {
+        try (ThreadedNode bridge = ThreadedNode.withClients(data)) {
             QueueClient remote = bridge.bridged.queues();
             remote.create(QueueSpec.builder("q").timeToLive(forEver).ackTimeout(forEver).build());
             remote.send("q", QueueMessage.of("m").timeToLive(forEver));

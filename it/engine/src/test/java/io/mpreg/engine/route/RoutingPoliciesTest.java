@@ -19,7 +19,7 @@ import io.mpreg.api.topic.Publication;
 import io.mpreg.api.topic.SubscriptionSpec;
 import io.mpreg.config.NodeConfiguration;
 import io.mpreg.engine.RecordCopy;
-import io.mpreg.engine.node.BridgedNode;
+import io.mpreg.engine.node.ThreadedNode;
 import io.mpreg.engine.system.NodeSettings;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -46,11 +46,11 @@ class RoutingPoliciesTest {
                     "orders.#");
 
     @TempDir Path data;
-    private BridgedNode node;
+    private ThreadedNode node;
 
     @BeforeEach
     void start() {
-        node = new BridgedNode(data, RoutingPoliciesTest::configured);
+        node = ThreadedNode.withClients(data, RoutingPoliciesTest::configured);
     }
 
     private static NodeSettings configured(NodeSettings all) {

@@ -8,7 +8,7 @@ import io.mpreg.api.codec.Codecs;
 import io.mpreg.api.rpc.Command;
 import io.mpreg.api.rpc.FunctionSpec;
 import io.mpreg.api.rpc.RpcRequest;
-import io.mpreg.engine.node.ProtocolNode;
+import io.mpreg.engine.node.ThreadedNode;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -24,7 +24,7 @@ class SameArgumentsSameResultTest {
 
     @Test
     void argumentsCountByWhatTheySay(@TempDir Path data) {
-        try (ProtocolNode node = new ProtocolNode(data)) {
+        try (ThreadedNode node = new ThreadedNode(data)) {
             MpregClient client = node.node.client("test", Codecs.plain());
             AtomicInteger runs = new AtomicInteger();
             client.rpc()

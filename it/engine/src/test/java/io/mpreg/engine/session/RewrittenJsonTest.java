@@ -19,7 +19,7 @@ import io.mpreg.api.rpc.Ref;
 import io.mpreg.api.rpc.RpcRequest;
 import io.mpreg.api.rpc.RpcResult;
 import io.mpreg.api.transaction.DeferredOperations;
-import io.mpreg.engine.node.BridgedNode;
+import io.mpreg.engine.node.ThreadedNode;
 import io.mpreg.wire.json.RawJson;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -39,7 +39,7 @@ class RewrittenJsonTest {
             "{ \"name\" : \"M\\u00fcller\\/\",\n \"$price\": [1e2, -0, 10.50], \"a\":1, \"a\":2 }";
     private static final Payload SENT = Payload.json(TEXT);
 
-    private static BridgedNode node;
+    private static ThreadedNode node;
     private static MpregClient client;
 
     private final DeferredOperations deferred =
@@ -47,7 +47,7 @@ class RewrittenJsonTest {
 
     @BeforeAll
     static void start(@TempDir Path data) {
-        node = new BridgedNode(data);
+        node = ThreadedNode.withClients(data);
         client = node.bridged;
         client.rpc().register(FunctionSpec.named("first"), call -> call.args().get(0).payload());
         client.rpc()

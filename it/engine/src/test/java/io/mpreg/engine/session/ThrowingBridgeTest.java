@@ -2,7 +2,7 @@ package io.mpreg.engine.session;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.mpreg.engine.node.BridgedNode;
+import io.mpreg.engine.node.ThreadedNode;
 import io.mpreg.wire.json.Json;
 import java.nio.file.Path;
 import java.util.List;
@@ -20,7 +20,7 @@ class ThrowingBridgeTest {
 
     @Test
     void endsTheSession() {
-        try (BridgedNode running = new BridgedNode(data)) {
+        try (ThreadedNode running = ThreadedNode.withClients(data)) {
             int before = openSessions(running);
             Consumer<byte[]> toNode = running.node.connect("broken", this::receive);
             toNode.accept(Json.write(Map.of("op", "ping", "id", "1")));
@@ -31,14 +31,14 @@ class ThrowingBridgeTest {
 
     @Test
     void doesNotDisturbTheShutdown() {
-        try (BridgedNode running = new BridgedNode(data)) {
+        try (ThreadedNode running = ThreadedNode.withClients(data)) {
             running.node.connect("first", this::receive);
             running.node.connect("second", this::receive);
         }
         assertThat(frames).extracting(frame -> frame.length).containsExactly(0, 0);
     }
 
-    private static int openSessions(BridgedNode running) {
+    private static int openSessions(ThreadedNode running) {
         return ((Number) running.direct.monitor().metrics().get("transport.sessions")).intValue();
     }
 

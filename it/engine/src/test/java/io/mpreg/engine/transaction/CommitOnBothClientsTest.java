@@ -43,7 +43,7 @@ import io.mpreg.api.transaction.DeferredOperations;
 import io.mpreg.api.transaction.TransactionClient;
 import io.mpreg.api.transaction.TransactionWork;
 import io.mpreg.client.request.ClientFailures;
-import io.mpreg.engine.node.BridgedNode;
+import io.mpreg.engine.node.ThreadedNode;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.ArrayList;
@@ -69,11 +69,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 class CommitOnBothClientsTest {
     private final DeferredOperations deferred =
             new DeferredOperations(Codecs.plain(), Clock.systemUTC());
-    private BridgedNode node;
+    private ThreadedNode node;
 
     @BeforeEach
     void start(@TempDir Path data) {
-        node = new BridgedNode(data);
+        node = ThreadedNode.withClients(data);
     }
 
     @AfterEach

@@ -1,19 +1,12 @@
 package io.mpreg.engine.node;
 
-import io.mpreg.api.MpregClient;
-import io.mpreg.api.NodeInfo;
 import io.mpreg.api.cache.CacheClient;
 import io.mpreg.api.codec.Codecs;
-import io.mpreg.api.codec.ValueCodec;
 import io.mpreg.api.monitor.MonitorClient;
-import io.mpreg.api.spi.BridgePublication;
-import io.mpreg.api.spi.MpregNode;
 import io.mpreg.api.topic.TopicClient;
-import io.mpreg.client.ClientThreads;
-import io.mpreg.client.MpregClients;
 import io.mpreg.client.RemoteMpregClient;
 import io.mpreg.engine.gate.Caller;
-import io.mpreg.engine.gate.ClientContext;
+import io.mpreg.engine.memory.MemoryBudget;
 import io.mpreg.engine.queue.spi.client.NodeQueueClient;
 import io.mpreg.engine.rpc.spi.SessionRpc;
 import io.mpreg.engine.session.PayloadCodec;
@@ -21,26 +14,22 @@ import io.mpreg.engine.session.Session;
 import io.mpreg.engine.session.Sessions;
 import io.mpreg.engine.session.spi.SessionClient;
 import io.mpreg.engine.session.spi.SessionSettings;
-import io.mpreg.engine.system.NodeIdentity;
-import io.mpreg.engine.system.NodeSettings;
-import io.mpreg.executor.ServerPlatform;
-import io.mpreg.executor.WorkerSettings;
+import io.mpreg.engine.time.UlidSource;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Optional;
+import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.BlockingQueue;
-import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
-/** A whole node that records the arguments with which its sessions call its systems. */
-final class RecordedNode implements AutoCloseable {
+/** Sessions on a {@link ThreadedNode} that record the arguments of their calls to its systems. */
+final class CallRecorder implements AutoCloseable {
 
     /** A call of a system on behalf of a session. */
     record Call(String method, List<Object> arguments) {}
@@ -54,33 +43,26 @@ final class RecordedNode implements AutoCloseable {
                     MonitorClient.class);
 
     private final BlockingQueue<Call> calls = new LinkedBlockingQueue<>();
-    private final ServerPlatform platform;
-    private final Systems systems;
+    private final ThreadedNode server;
     private final Sessions sessions;
-    private final BridgePublication bridge;
 
-    RecordedNode(Path data) {
-        NodeSettings settings = NodeSettings.defaults(new NodeIdentity("recorded", "lab"), data);
-        NodeInfo info = settings.identity().info();
-        platform = new ServerPlatform(WorkerSettings.defaults(), Thread::new);
-        systems = Systems.open(settings, platform.platform(), Optional.empty(), Optional.empty());
+    CallRecorder(Path data) {
+        server = new ThreadedNode(data);
         sessions =
                 new Sessions(
                         SessionSettings.defaults(),
-                        info,
-                        platform.platform(),
-                        systems.ulids(),
-                        systems.monitor(),
-                        systems.memory(),
+                        server.node.info(),
+                        server.platform,
+                        new UlidSource(server.platform.clock(), new Random(1)),
+                        server.node.monitor(),
+                        new MemoryBudget(
+                                server.node.settings().memory(), server.platform.workers()),
                         this::client);
-        bridge = BridgePublication.publish(new Bridged(info));
     }
 
     private SessionClient client(Caller caller) {
-        Executor workers = platform.platform().workers();
-        ClientContext context =
-                new ClientContext(caller, new PayloadCodec(), systems.gate(), workers);
-        return recorded(new NodeClient(systems, context, workers, workers), SessionClient.class);
+        return recorded(
+                server.node.client(caller, new PayloadCodec(), Runnable::run), SessionClient.class);
     }
 
     private <T> T recorded(Object target, Class<T> type) {
@@ -106,10 +88,20 @@ final class RecordedNode implements AutoCloseable {
                         }));
     }
 
-    /** A client of this node that speaks the protocol. */
+    /** Returns a new bridged client whose calls are recorded. */
     RemoteMpregClient connect() {
-        return MpregClients.bridge(
-                "options", Codecs.standard(getClass().getClassLoader()), ClientThreads.own());
+        return server.client("options", Codecs.standard(getClass().getClassLoader()), this::open);
+    }
+
+    private Consumer<byte[]> open(Consumer<byte[]> inbound) {
+        Session session = sessions.open(Caller.local("options"), new BridgeChannel(inbound));
+        return frame -> {
+            if (frame.length > 0) {
+                session.frame(frame);
+            } else {
+                session.closed("the client is closed");
+            }
+        };
     }
 
     /** Forgets what was recorded. */
@@ -135,46 +127,7 @@ final class RecordedNode implements AutoCloseable {
 
     @Override
     public void close() {
-        bridge.close();
         sessions.close();
-        systems.close();
-        platform.close();
-    }
-
-    /** This node for clients in this process. */
-    private final class Bridged implements MpregNode {
-
-        private final NodeInfo info;
-
-        Bridged(NodeInfo info) {
-            this.info = info;
-        }
-
-        @Override
-        public NodeInfo info() {
-            return info;
-        }
-
-        @Override
-        public MpregClient client(String application, ValueCodec codec) {
-            throw new UnsupportedOperationException("only sessions are recorded");
-        }
-
-        @Override
-        public MpregClient client(String application, ValueCodec codec, Executor context) {
-            throw new UnsupportedOperationException("only sessions are recorded");
-        }
-
-        @Override
-        public Consumer<byte[]> connect(String application, Consumer<byte[]> inbound) {
-            Session session = sessions.open(Caller.local(application), new BridgeChannel(inbound));
-            return frame -> {
-                if (frame.length > 0) {
-                    session.frame(frame);
-                } else {
-                    session.closed("the client is closed");
-                }
-            };
-        }
+        server.close();
     }
 }
