@@ -1,7 +1,7 @@
 package io.mpreg.client;
 
-import io.mpreg.config.NodeConfiguration;
 import io.mpreg.engine.gate.Caller;
+import io.mpreg.engine.node.ConfigKeys;
 import io.mpreg.engine.node.LocalNode;
 import io.mpreg.engine.node.SimulatedFederation;
 import io.mpreg.engine.node.SimulatedNodes;
@@ -46,9 +46,7 @@ record RecordedNodes(
         VirtualTime time = new VirtualTime();
         LocalNode node =
                 LocalNode.start(
-                        NodeConfiguration.read(
-                                        key -> Optional.ofNullable(keys.get(key)), keys.keySet())
-                                .node(),
+                        ConfigKeys.read(keys).node(),
                         new Platform(
                                 time,
                                 time,

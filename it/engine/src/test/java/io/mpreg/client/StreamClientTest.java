@@ -28,7 +28,7 @@ import io.mpreg.client.link.Connector;
 import io.mpreg.client.link.Link;
 import io.mpreg.config.NodeConfiguration;
 import io.mpreg.engine.node.LocalNode;
-import io.mpreg.engine.queue.cluster.OwnerLab;
+import io.mpreg.engine.queue.cluster.OwnerSteps;
 import io.mpreg.engine.session.PayloadCodec;
 import io.mpreg.engine.session.spi.Dialect;
 import io.mpreg.engine.time.Clock;
@@ -157,7 +157,7 @@ class StreamClientTest {
     }
 
     private static MpregException fails(ErrorCode code, ThrowingCallable call) {
-        return OwnerLab.fails(code, call);
+        return OwnerSteps.fails(code, call);
     }
 
     @ParameterizedTest

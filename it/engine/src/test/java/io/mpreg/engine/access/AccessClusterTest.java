@@ -12,11 +12,11 @@ import io.mpreg.api.queue.QueueMessage;
 import io.mpreg.api.queue.QueueSpec;
 import io.mpreg.api.rpc.FunctionSpec;
 import io.mpreg.api.topic.SubscriptionSpec;
-import io.mpreg.config.NodeConfiguration;
 import io.mpreg.engine.access.AccessEntry.Kind;
 import io.mpreg.engine.gate.Action;
 import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.gate.Permissions;
+import io.mpreg.engine.node.ConfigKeys;
 import io.mpreg.engine.node.SimulatedNodes;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -52,10 +52,7 @@ class AccessClusterTest {
                                                     "true",
                                                     "mpreg.cluster.without-majority",
                                                     withoutMajority);
-                                    return NodeConfiguration.read(
-                                                    key -> Optional.ofNullable(keys.get(key)),
-                                                    keys.keySet())
-                                            .node();
+                                    return ConfigKeys.read(keys).node();
                                 })
                         .inMemory();
         nodes.start("a", "b", "c");

@@ -24,7 +24,7 @@ import io.mpreg.api.spi.Identity;
 import io.mpreg.api.topic.Publication;
 import io.mpreg.api.topic.SubscriptionSpec;
 import io.mpreg.api.transaction.DeferredOperations;
-import io.mpreg.config.NodeConfiguration;
+import io.mpreg.engine.node.ConfigKeys;
 import io.mpreg.engine.node.SimulatedNodes;
 import io.mpreg.engine.node.ThreadedNode;
 import io.mpreg.wire.Fields;
@@ -36,7 +36,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -69,10 +68,7 @@ class IndirectAccessTest {
                                                     "true",
                                                     "mpreg.security.rule.secret",
                                                     "deny all on secret.# to user:ann");
-                                    return NodeConfiguration.read(
-                                                    key -> Optional.ofNullable(keys.get(key)),
-                                                    keys.keySet())
-                                            .node();
+                                    return ConfigKeys.read(keys).node();
                                 })
                         .inMemory()
                         .start("a", "b");

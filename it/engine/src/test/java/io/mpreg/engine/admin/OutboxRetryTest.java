@@ -13,9 +13,9 @@ import io.mpreg.api.spi.Identity;
 import io.mpreg.api.spi.NodeRegistry;
 import io.mpreg.api.transaction.DeferredOperations;
 import io.mpreg.client.ClientThreads;
-import io.mpreg.config.NodeConfiguration;
 import io.mpreg.engine.admin.spi.RestRequest;
 import io.mpreg.engine.admin.spi.RestResponse;
+import io.mpreg.engine.node.ConfigKeys;
 import io.mpreg.engine.node.LocalNode;
 import io.mpreg.engine.queue.MemoryStore;
 import io.mpreg.engine.system.NodeStores;
@@ -94,9 +94,7 @@ class OutboxRetryTest {
         System.setProperty(Context.INITIAL_CONTEXT_FACTORY, Naming.class.getName());
         var keys =
                 Map.of("mpreg.node.data-dir", data.toString(), "mpreg.queue.auto-create", "false");
-        var settings =
-                NodeConfiguration.read(key -> Optional.ofNullable(keys.get(key)), keys.keySet())
-                        .node();
+        var settings = ConfigKeys.read(keys).node();
         Platform platform = new Platform(Clock.system(), timers, workers, Thread::new);
         node = LocalNode.start(settings, platform, new NodeStores(new MemoryStore()));
         rest = new Administration(node, settings, platform, List.of());

@@ -9,6 +9,7 @@ import io.mpreg.engine.admin.spi.RestResponse;
 import io.mpreg.engine.admin.spi.StreamedBody;
 import io.mpreg.engine.cluster.SimulatedGroup;
 import io.mpreg.engine.gate.Caller;
+import io.mpreg.engine.node.ConfigKeys;
 import io.mpreg.engine.node.LocalNode;
 import io.mpreg.engine.node.SimulatedNodes;
 import io.mpreg.engine.session.Session;
@@ -27,7 +28,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.io.TempDir;
@@ -84,7 +84,7 @@ public abstract class RestFixture {
     private NodeConfiguration configuration(String id) {
         keys.put("mpreg.node.id", id);
         keys.put("mpreg.node.data-dir", data.resolve(id).toString());
-        return NodeConfiguration.read(key -> Optional.ofNullable(keys.get(key)), keys.keySet());
+        return ConfigKeys.read(keys);
     }
 
     @AfterEach

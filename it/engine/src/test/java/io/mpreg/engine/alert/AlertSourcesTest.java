@@ -1,6 +1,6 @@
 package io.mpreg.engine.alert;
 
-import static io.mpreg.engine.queue.replica.ReplicaLab.QUEUE;
+import static io.mpreg.engine.queue.replica.ReplicaSteps.QUEUE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.mpreg.api.codec.Codecs;
@@ -14,7 +14,7 @@ import io.mpreg.api.transaction.DeferredOperations;
 import io.mpreg.api.transaction.TransactionWork;
 import io.mpreg.config.NodeConfiguration;
 import io.mpreg.engine.node.SimulatedNodes;
-import io.mpreg.engine.queue.replica.ReplicaLab;
+import io.mpreg.engine.queue.replica.ReplicaSteps;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
@@ -34,19 +34,19 @@ class AlertSourcesTest {
 
     @Test
     void aGroupWarnsOfAMissingReplicaAndThenOfAMissingLeader() {
-        try (ReplicaLab lab =
-                new ReplicaLab(1, Map.of("mpreg.monitor.alert.replica-missing", "5s"))
+        try (ReplicaSteps lab =
+                new ReplicaSteps(1, Map.of("mpreg.monitor.alert.replica-missing", "5s"))
                         .start("a", "b", "c")) {
             lab.queues("a").create(QueueSpec.builder(QUEUE).replicas(3).build());
-            assertThat(alerts(lab.nodes, 20)).isEmpty();
-            lab.kill("c");
-            assertThat(alerts(lab.nodes, 20))
+            assertThat(alerts(lab, 20)).isEmpty();
+            lab.cutPower("c");
+            assertThat(alerts(lab, 20))
                     .contains("replica_missing")
                     .doesNotContain("leader_missing");
-            lab.kill("b");
-            assertThat(alerts(lab.nodes, 25)).contains("leader_missing");
+            lab.cutPower("b");
+            assertThat(alerts(lab, 25)).contains("leader_missing");
             lab.start("b", "c").awaitHealth();
-            assertThat(alerts(lab.nodes, 20)).isEmpty();
+            assertThat(alerts(lab, 20)).isEmpty();
         }
     }
 
@@ -54,47 +54,46 @@ class AlertSourcesTest {
     void memoryWarnsWhileItIsUsed() {
         Map<String, String> keys =
                 Map.of("mpreg.node.memory", "24MiB", "mpreg.monitor.alert.memory", "10%");
-        try (ReplicaLab lab = new ReplicaLab(1, keys).start("a")) {
-            lab.running.get("a").cache("r").put("k", "x".repeat(3 << 20));
-            assertThat(alerts(lab.nodes, 6)).containsExactly("memory");
-            lab.running.get("a").cache("r").clear();
-            assertThat(alerts(lab.nodes, 20)).isEmpty();
+        try (ReplicaSteps lab = new ReplicaSteps(1, keys).start("a")) {
+            lab.application("a").cache("r").put("k", "x".repeat(3 << 20));
+            assertThat(alerts(lab, 6)).containsExactly("memory");
+            lab.application("a").cache("r").clear();
+            assertThat(alerts(lab, 20)).isEmpty();
         }
     }
 
     @Test
     void aTransactionWarnsFromTheEndOfItsApplicationToItsDecision() {
-        try (ReplicaLab lab = new ReplicaLab(1, Map.of()).start("a")) {
+        try (ReplicaSteps lab = new ReplicaSteps(1, Map.of()).start("a")) {
             DeferredOperations operations =
                     new DeferredOperations(Codecs.plain(), Clock.systemUTC());
             var id = operations.nextId();
             lab.queues("a").create(QueueSpec.builder(QUEUE).build());
-            lab.running
-                    .get("a")
+            lab.application("a")
                     .transactions()
                     .prepare(id, List.of(operations.send(QUEUE, QueueMessage.of(1))));
-            assertThat(alerts(lab.nodes, 6)).isEmpty();
-            lab.nodes.node("a").left("test");
-            assertThat(alerts(lab.nodes, 6)).containsExactly("undecided_transactions");
-            lab.nodes.client("a").transactions().rollback(id);
-            assertThat(alerts(lab.nodes, 20)).isEmpty();
+            assertThat(alerts(lab, 6)).isEmpty();
+            lab.node("a").left("test");
+            assertThat(alerts(lab, 6)).containsExactly("undecided_transactions");
+            lab.client("a").transactions().rollback(id);
+            assertThat(alerts(lab, 20)).isEmpty();
         }
     }
 
     @Test
     void aBranchAndItsHoldWarnFromTheFifthMinuteToTheDecision() {
-        try (ReplicaLab lab = new ReplicaLab(1, Map.of()).start("a")) {
+        try (ReplicaSteps lab = new ReplicaSteps(1, Map.of()).start("a")) {
             lab.queues("a").send(QUEUE, 1);
             List<Acknowledgement> got = new ArrayList<>();
             lab.queues("a").consume(QUEUE, Integer.class, one -> got.add(Acknowledgement.of(one)));
-            assertThat(alerts(lab.nodes, 1)).isEmpty();
+            assertThat(alerts(lab, 1)).isEmpty();
             BranchId xid = BranchId.parse("7:01:");
-            BranchClient branches = lab.running.get("a").transactions().branches();
+            BranchClient branches = lab.application("a").transactions().branches();
             branches.prepare(xid, new TransactionWork(List.of(), got));
-            assertThat(alerts(lab.nodes, 290)).isEmpty();
-            assertThat(alerts(lab.nodes, 20)).containsExactlyInAnyOrder("branch_age", "hold_age");
+            assertThat(alerts(lab, 290)).isEmpty();
+            assertThat(alerts(lab, 20)).containsExactlyInAnyOrder("branch_age", "hold_age");
             branches.commit(xid);
-            assertThat(alerts(lab.nodes, 20)).isEmpty();
+            assertThat(alerts(lab, 20)).isEmpty();
         }
     }
 

@@ -2,12 +2,11 @@ package io.mpreg.engine.federation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.mpreg.config.NodeConfiguration;
 import io.mpreg.engine.federation.core.FederationEvents;
+import io.mpreg.engine.node.ConfigKeys;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.logging.Logger;
 import org.junit.jupiter.api.Test;
 
@@ -21,11 +20,7 @@ class LinkQueueReplicasTest extends FederationFixture {
                         "a",
                         "mpreg.queue.replicas",
                         "mpreg.federation.link.c=1, mpreg.federation.link.*=3");
-        world.change(
-                preset ->
-                        NodeConfiguration.read(
-                                        key -> Optional.ofNullable(keys.get(key)), keys.keySet())
-                                .node());
+        world.change(preset -> ConfigKeys.read(keys).node());
         List<Object> logged = new ArrayList<>();
         Logger log = Logger.getLogger(FederationEvents.class.getName());
         log.setFilter(line -> logged.add(line.getParameters()[1]));

@@ -37,7 +37,7 @@ class LockSimulationTest {
                         "locks",
                         24,
                         (seed, report) -> {
-                            try (LockLab lab = new LockLab(seed)) {
+                            try (LockSteps lab = new LockSteps(seed)) {
                                 new Scenario(lab, seed, report).run();
                             }
                         });
@@ -48,7 +48,7 @@ class LockSimulationTest {
     private record Holder(FencedLock lock, LockAudit.Attempt attempt) {}
 
     private static final class Scenario {
-        private final LockLab lab;
+        private final LockSteps lab;
         private final SplittableRandom random;
         private final SeedRun report;
         private final List<String> ids;
@@ -59,13 +59,13 @@ class LockSimulationTest {
         private final Set<String> asleep = new HashSet<>();
         private int grants;
 
-        Scenario(LockLab lab, long seed, SeedRun report) {
+        Scenario(LockSteps lab, long seed, SeedRun report) {
             this.lab = lab;
             this.random = new SplittableRandom(seed);
             this.report = report;
             this.ids =
                     List.of("a", "b", "c", "d", "e").subList(0, SIZES[(int) (seed % SIZES.length)]);
-            this.lock = new LockAudit(lab.nodes.network().time()::nanos, TTL.plus(MAX_WAIT));
+            this.lock = new LockAudit(lab.network().time()::nanos, TTL.plus(MAX_WAIT));
         }
 
         void run() {
@@ -104,7 +104,7 @@ class LockSimulationTest {
         }
 
         private void fault(String id, boolean wipes) {
-            if (!lab.running.contains(id) || asleep.contains(id)) {
+            if (!lab.running().contains(id) || asleep.contains(id)) {
                 return;
             }
             String kind =
@@ -119,34 +119,34 @@ class LockSimulationTest {
                 lab.pass(random.nextInt(3));
             }
             switch (kind) {
-                case "stop" -> lab.stop(id);
-                case "kill" -> lab.kill(id);
+                case "stop" -> lab.leave(id);
+                case "kill" -> lab.cutPower(id);
                 case "kill all" -> {
                     wake();
-                    lab.kill(lab.running.toArray(String[]::new));
+                    lab.cutPower(lab.running().toArray(String[]::new));
                 }
                 case "wipe" -> {
-                    lab.kill(id);
+                    lab.cutPower(id);
                     lab.wipe(id);
                 }
-                case "isolate" -> lab.nodes.network().isolate(id);
-                case "cut" -> lab.nodes.network().cutOneWay(id, anyOf(ids));
+                case "isolate" -> lab.network().isolate(id);
+                case "cut" -> lab.network().cutOneWay(id, anyOf(ids));
                 default -> {
-                    lab.nodes.network().pause(id);
+                    lab.network().pause(id);
                     asleep.add(id);
                 }
             }
         }
 
         private void wake() {
-            asleep.forEach(lab.nodes.network()::resume);
+            asleep.forEach(lab.network()::resume);
             asleep.clear();
         }
 
         private void restore() {
             wake();
-            lab.nodes.network().heal();
-            ids.stream().filter(id -> !lab.running.contains(id)).forEach(lab::launch);
+            lab.network().heal();
+            ids.stream().filter(id -> !lab.running().contains(id)).forEach(lab::launch);
             for (int round = 0; round < 100 && !isWhole(); round++) {
                 traffic(500);
             }
@@ -162,7 +162,7 @@ class LockSimulationTest {
 
         private boolean isWhole() {
             return ids.stream()
-                    .map(id -> lab.nodes.node(id).registry().orElseThrow().status())
+                    .map(id -> lab.node(id).registry().orElseThrow().status())
                     .allMatch(
                             status ->
                                     status.current()
@@ -193,7 +193,7 @@ class LockSimulationTest {
         }
 
         private void request() {
-            List<String> awake = lab.running.stream().filter(id -> !asleep.contains(id)).toList();
+            List<String> awake = lab.running().stream().filter(id -> !asleep.contains(id)).toList();
             if (awake.isEmpty()) {
                 return;
             }
@@ -217,7 +217,7 @@ class LockSimulationTest {
 
         private void acquire(String id) {
             LockAudit.Attempt attempt = lock.acquiring(id);
-            long began = lab.nodes.network().time().nanos();
+            long began = lab.network().time().nanos();
             Duration wait =
                     random.nextBoolean()
                             ? Duration.ZERO
@@ -227,7 +227,7 @@ class LockSimulationTest {
                     .whenComplete(
                             (result, failure) -> {
                                 boolean outlastedALease =
-                                        lab.nodes.network().time().nanos() - began >= TTL.toNanos();
+                                        lab.network().time().nanos() - began >= TTL.toNanos();
                                 if (failure != null || (result.isEmpty() && outlastedALease)) {
                                     attempt.ended();
                                 } else if (result.isEmpty()) {

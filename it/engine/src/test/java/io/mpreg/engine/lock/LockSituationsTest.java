@@ -1,6 +1,6 @@
 package io.mpreg.engine.lock;
 
-import static io.mpreg.engine.lock.LockLab.fails;
+import static io.mpreg.engine.lock.LockSteps.fails;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 /** The sentences of the manual about locks and counters, in a cluster. */
 class LockSituationsTest {
 
-    private final LockLab lab = new LockLab(1);
+    private final LockSteps lab = new LockSteps(1);
     private final List<String> events = new ArrayList<>();
 
     @AfterEach
@@ -78,7 +78,7 @@ class LockSituationsTest {
                 IntStream.range(0, 8)
                         .mapToObj(i -> lab.waitFor(others.get(i % 3 % 2), "l"))
                         .toList();
-        lab.kill(lab.leader());
+        lab.cutPower(lab.leader());
         lab.pass(30_000);
 
         assertThat(lab.locks(others.get(1)).list())
@@ -103,7 +103,7 @@ class LockSituationsTest {
         lab.waitFor(lab.followers().get(0), "l").cancel(false);
         lab.waitFor(lab.followers().get(1), "l");
         CompletableFuture<Optional<FencedLock>> last = lab.waitFor(leader, "l");
-        lab.kill(lab.followers().get(1));
+        lab.cutPower(lab.followers().get(1));
         lab.pass(3_000);
         held.close();
         lab.pass(50);
@@ -136,14 +136,14 @@ class LockSituationsTest {
         String sleeper = lab.followers().get(0);
         FencedLock held = lab.locks(sleeper).tryAcquire("l").orElseThrow();
         CompletableFuture<Optional<FencedLock>> next = lab.waitFor(lab.leader(), "l");
-        lab.nodes.network().pause(sleeper);
+        lab.network().pause(sleeper);
         lab.pass(9_900);
         assertThat(next).isNotDone();
         lab.pass(200);
 
         assertThat(next.getNow(Optional.empty()).orElseThrow().fence()).isGreaterThan(held.fence());
         assertThat(held.isHeld()).isFalse();
-        lab.nodes.network().resume(sleeper);
+        lab.network().resume(sleeper);
     }
 
     @Test
@@ -181,11 +181,11 @@ class LockSituationsTest {
         lab.form("a", "b", "c");
         String sleeper = lab.leader();
         String other = lab.followers().get(0);
-        lab.nodes.network().pause(sleeper);
+        lab.network().pause(sleeper);
         lab.pass(40_000);
         long fence = lab.locks(other).tryAcquire("l").orElseThrow().fence();
         lab.counters(other).add("n", 10);
-        lab.nodes.network().resume(sleeper);
+        lab.network().resume(sleeper);
 
         assertThat(lab.counters(sleeper).increment("n")).isEqualTo(11);
         assertThat(lab.locks(sleeper).tryAcquire("l")).isEmpty();
@@ -199,16 +199,16 @@ class LockSituationsTest {
         List<String> others = lab.followers();
         lab.at(others.get(1)).create(QueueSpec.named("q"));
         lab.pass(5_000);
-        lab.kill(others.get(0));
+        lab.cutPower(others.get(0));
         CompletableFuture<Long> added =
                 lab.counters(others.get(1)).addAsync("n", 5).toCompletableFuture();
         lab.pass(100);
         assertThat(added).isCompletedWithValue(5L);
 
         // A request that finds its definition made waits only for recent changes of definitions.
-        long before = lab.nodes.network().time().millis();
+        long before = lab.network().time().millis();
         assertThat(lab.at(others.get(1)).create(QueueSpec.named("q"))).isFalse();
-        assertThat(lab.nodes.network().time().millis() - before).as("virtual time").isLessThan(100);
+        assertThat(lab.network().time().millis() - before).as("virtual time").isLessThan(100);
     }
 
     @Test
@@ -216,7 +216,7 @@ class LockSituationsTest {
         lab.form("a", "b", "c");
         lab.counters("a").add("n", 41);
         long fence = lab.locks("a").tryAcquire("held").orElseThrow().fence();
-        lab.kill("a", "b", "c");
+        lab.cutPower("a", "b", "c");
         lab.start("a", "b", "c");
 
         assertThat(lab.counters("c").increment("n")).isEqualTo(42);
@@ -233,7 +233,7 @@ class LockSituationsTest {
         FencedLock lock = lab.locks(gone).tryAcquire("l").orElseThrow();
         lock.close();
         lab.counters(gone).add("n", 7);
-        lab.kill(gone);
+        lab.cutPower(gone);
         lab.pass(6_000);
 
         assertThatThrownBy(() -> lab.counters(left).increment("n"))
@@ -242,7 +242,7 @@ class LockSituationsTest {
                         MpregException.class,
                         e -> assertThat(e.details()).containsEntry("uncertain", false));
         fails(ErrorCode.UNAVAILABLE, () -> lab.locks(left).tryAcquire("l"));
-        lab.nodes.node(left).repair().orElseThrow().forget(gone);
+        lab.node(left).repair().orElseThrow().forget(gone);
         assertThat(lab.counters(left).increment("n")).isEqualTo(8);
         assertThat(lab.locks(left).tryAcquire("l").orElseThrow().fence())
                 .isEqualTo(lock.fence() + Fences.AFTER_RECOVERY);
@@ -258,7 +258,7 @@ class LockSituationsTest {
                     lab.locks(id).lead(LockSpec.of("l").ttl(Duration.ofHours(1)), listener(id)));
             lab.pass(50);
         }
-        lab.stop("a");
+        lab.leave("a");
         lab.pass(1_000);
         assertThat(events).containsExactly("+a", "-a", "+b");
         campaigns.get("b").close();
@@ -309,7 +309,7 @@ class LockSituationsTest {
         lab.counters("a").add("n", 10);
         String leader = lab.leader();
         String other = lab.followers().get(0);
-        lab.nodes.network().isolate(leader);
+        lab.network().isolate(leader);
         CompletableFuture<Long> added = lab.counters(leader).addAsync("n", 1).toCompletableFuture();
         CompletableFuture<Optional<FencedLock>> locked =
                 lab.locks(leader).acquireAsync(LockSpec.of("l")).toCompletableFuture();

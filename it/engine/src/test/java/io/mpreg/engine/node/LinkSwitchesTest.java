@@ -2,13 +2,11 @@ package io.mpreg.engine.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.mpreg.config.NodeConfiguration;
 import io.mpreg.engine.time.VirtualTime;
 import io.mpreg.engine.transport.CircuitBreaker;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -33,12 +31,7 @@ class LinkSwitchesTest {
                 Map.of("mpreg.transport.breaker", "false", "mpreg.node.data-dir", data.toString());
         CircuitBreaker breaker =
                 new CircuitBreaker(
-                        NodeConfiguration.read(
-                                        key -> Optional.ofNullable(keys.get(key)), keys.keySet())
-                                .node()
-                                .session()
-                                .links()
-                                .breaker(),
+                        ConfigKeys.read(keys).node().session().links().breaker(),
                         new VirtualTime());
         for (int i = 0; i < 100; i++) {
             breaker.failed();

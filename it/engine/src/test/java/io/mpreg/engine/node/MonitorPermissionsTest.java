@@ -5,7 +5,6 @@ import static io.mpreg.engine.node.WireJson.text;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.mpreg.api.MpregSystem;
-import io.mpreg.config.NodeConfiguration;
 import io.mpreg.engine.monitor.Event;
 import io.mpreg.engine.system.NodeSettings;
 import java.nio.file.Path;
@@ -13,7 +12,6 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -51,8 +49,7 @@ class MonitorPermissionsTest {
         Map<String, String> keys = new HashMap<>(KEYS);
         keys.put("mpreg.node.id", given.identity().info().node());
         keys.put("mpreg.node.data-dir", given.data().toString());
-        return NodeConfiguration.read(key -> Optional.ofNullable(keys.get(key)), keys.keySet())
-                .node();
+        return ConfigKeys.read(keys).node();
     }
 
     @AfterEach

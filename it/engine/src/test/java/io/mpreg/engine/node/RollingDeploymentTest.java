@@ -14,8 +14,8 @@ import io.mpreg.api.rpc.RpcClient;
 import io.mpreg.api.rpc.RpcRequest;
 import io.mpreg.api.topic.Publication;
 import io.mpreg.api.topic.SubscriptionSpec;
-import io.mpreg.engine.queue.cluster.OwnerLab;
-import io.mpreg.engine.queue.replica.ReplicaLab;
+import io.mpreg.engine.queue.cluster.OwnerSteps;
+import io.mpreg.engine.queue.replica.ReplicaSteps;
 import io.mpreg.wire.rpc.UnreadableArguments;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -78,7 +78,7 @@ class RollingDeploymentTest {
 
     @Test
     void theNewVersionOnAnotherNodeGetsTheMessages() {
-        try (OwnerLab lab = new OwnerLab(1)) {
+        try (OwnerSteps lab = new OwnerSteps(1)) {
             lab.create("a", "orders");
             consume(lab.at("a"), OldFormat.class);
             consume(lab.at("b"), OldFormat.class);
@@ -93,8 +93,8 @@ class RollingDeploymentTest {
 
     @Test
     void aNewLeaderGoesOnWithTheWait() {
-        try (ReplicaLab lab =
-                new ReplicaLab(
+        try (ReplicaSteps lab =
+                new ReplicaSteps(
                                 1,
                                 Map.of(
                                         "mpreg.queue.replicas",
@@ -106,22 +106,21 @@ class RollingDeploymentTest {
             QueueClient survivor = lab.queues(lab.follower());
             consume(survivor, OldFormat.class);
             survivor.send("orders", NewFormat.AUDIO);
-            lab.advance(25_000);
-            lab.kill(lab.leader());
-            lab.advance(30_000);
+            lab.pass(25_000);
+            lab.cutPower(lab.leader());
+            lab.pass(30_000);
             assertThat(survivor.deadLetters("orders", 9)).isEmpty();
-            lab.advance(10_000);
+            lab.pass(10_000);
             assertThat(survivor.deadLetters("orders", 9)).hasSize(1);
         }
     }
 
     @Test
     void aSharedSubscriptionPassesToTheNewVersionOnAnotherNode() {
-        try (OwnerLab lab = new OwnerLab(1)) {
+        try (OwnerSteps lab = new OwnerSteps(1)) {
             List<Object> got = new ArrayList<>();
-            for (String id : OwnerLab.IDS) {
-                lab.nodes
-                        .client(id)
+            for (String id : OwnerSteps.IDS) {
+                lab.client(id)
                         .topics()
                         .subscribe(
                                 SHARED,
@@ -129,7 +128,7 @@ class RollingDeploymentTest {
                                 message -> got.add(message.body()));
             }
             for (NewFormat format : List.of(NewFormat.PAPER, NewFormat.AUDIO, NewFormat.PAPER)) {
-                publish(lab.nodes.client("c"), format);
+                publish(lab.client("c"), format);
                 lab.pass(100);
             }
             assertThat(got).containsExactly(OldFormat.PAPER, NewFormat.AUDIO, NewFormat.PAPER);
@@ -164,8 +163,8 @@ class RollingDeploymentTest {
 
     @Test
     void aReplacementUnderTheSameIdGetsIt() {
-        try (OwnerLab lab = new OwnerLab(1)) {
-            MpregClient client = lab.nodes.client("a");
+        try (OwnerSteps lab = new OwnerSteps(1)) {
+            MpregClient client = lab.client("a");
             SubscriptionSpec spec = SHARED.shared(false).id("same");
             List<Object> got = new ArrayList<>();
             client.topics().subscribe(spec, OldFormat.class, one -> got.add(one.body()));
@@ -179,36 +178,32 @@ class RollingDeploymentTest {
 
     @Test
     void aCallFailsOverAndAWorkflowWaits() {
-        try (OwnerLab lab = new OwnerLab(1)) {
-            RpcClient caller = lab.nodes.client("a").rpc();
+        try (OwnerSteps lab = new OwnerSteps(1)) {
+            RpcClient caller = lab.client("a").rpc();
             // As many near ones as mpreg.rpc.max-attempts.
             for (int i = 0; i < 3; i++) {
-                provide(lab.nodes.client("a"), OldFormat.class);
+                provide(lab.client("a"), OldFormat.class);
             }
-            provide(lab.nodes.client("b"), OldFormat.class);
+            provide(lab.client("b"), OldFormat.class);
             lab.pass(1_000);
-            assertThatThrownBy(() -> lab.nodes.await(caller.callAsync("print", NewFormat.AUDIO)))
+            assertThatThrownBy(() -> lab.await(caller.callAsync("print", NewFormat.AUDIO)))
                     .hasMessageContaining("AUDIO");
             String id =
-                    lab.nodes.await(
+                    lab.await(
                             caller.submitAsync(
                                     RpcRequest.of(Command.of("step", "print", NewFormat.AUDIO))));
             lab.pass(2_000);
-            assertThat(lab.nodes.blocking(() -> caller.result(id))).isEmpty();
+            assertThat(lab.blocking(() -> caller.result(id))).isEmpty();
 
-            provide(lab.nodes.client("c"), NewFormat.class);
+            provide(lab.client("c"), NewFormat.class);
             lab.pass(10_000);
             assertThat(
-                            lab.nodes
-                                    .blocking(() -> caller.result(id))
+                            lab.blocking(() -> caller.result(id))
                                     .orElseThrow()
                                     .result("step")
                                     .as(NewFormat.class))
                     .isEqualTo(NewFormat.AUDIO);
-            assertThat(
-                            lab.nodes
-                                    .await(caller.callAsync("print", NewFormat.AUDIO))
-                                    .as(NewFormat.class))
+            assertThat(lab.await(caller.callAsync("print", NewFormat.AUDIO)).as(NewFormat.class))
                     .isEqualTo(NewFormat.AUDIO);
         }
     }

@@ -13,8 +13,10 @@ import io.mpreg.engine.queue.MemoryStore;
 import io.mpreg.engine.system.NodeIdentity;
 import io.mpreg.engine.system.NodeSettings;
 import io.mpreg.engine.system.NodeStores;
+import io.mpreg.engine.time.Platform;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -23,6 +25,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.locks.LockSupport;
@@ -34,13 +37,18 @@ import java.util.function.UnaryOperator;
  * Whole nodes on a {@link SimulatedNetwork}. Their timers and workers run only while the test
  * advances the time.
  */
-public final class SimulatedNodes implements AutoCloseable {
+public class SimulatedNodes implements AutoCloseable {
     private final SimulatedNetwork network;
     private final Path data;
     private final UnaryOperator<NodeSettings> change;
     private final Map<String, LocalNode> nodes = new LinkedHashMap<>();
     private final Map<String, HeapDisk> registries = new HashMap<>();
+    private final Set<String> running = new TreeSet<>();
+    private final Map<String, MpregClient> applications = new HashMap<>();
+    private final Map<String, Platform> platforms = new HashMap<>();
+    private final Map<String, Duration> clockOffsets = new HashMap<>();
     private final Random crashes;
+    private NodeDisks disks;
     private Function<String, Optional<NodeStores>> stores = id -> Optional.empty();
 
     public SimulatedNodes(long seed, Path data) {
@@ -52,6 +60,18 @@ public final class SimulatedNodes implements AutoCloseable {
         this.data = data;
         this.change = change;
         this.crashes = new Random(seed);
+    }
+
+    /** Creates a cluster from configuration keys, on disks that survive a restart. */
+    public SimulatedNodes(long seed, Map<String, String> keys, NodeDisks disks) {
+        this(seed, Path.of("unused"), ConfigKeys.settings(keys));
+        this.disks = disks;
+        stores =
+                id ->
+                        Optional.of(
+                                new NodeStores(
+                                        disks.openQueues(id, platform(id)),
+                                        Optional.of(disks.openReplicas(id))));
     }
 
     /** Gives the nodes that start from now on empty stores on the heap: no files and no threads. */
@@ -78,10 +98,29 @@ public final class SimulatedNodes implements AutoCloseable {
         return network;
     }
 
+    public NodeDisks disks() {
+        return Objects.requireNonNull(disks, "these nodes were created without disks");
+    }
+
+    /** Sets the clock of a node ahead, from its next start on. */
+    public void clockOffset(String id, Duration offset) {
+        clockOffsets.put(id, offset);
+    }
+
+    /** Starts a node with its {@link #application}, without advancing the time. */
+    public void launch(String id) {
+        launch(id, clockOffsets.getOrDefault(id, Duration.ZERO));
+    }
+
+    public void launch(String id, Duration clockOffset) {
+        start(network.group(id).clockOffset(clockOffset));
+        applications.put(id, client(id));
+    }
+
     /** Starts nodes and lets them find each other. */
     public SimulatedNodes start(String... ids) {
         for (String id : ids) {
-            start(network.group(id));
+            launch(id);
         }
         advance(Duration.ofMillis(100));
         return settle();
@@ -126,6 +165,7 @@ public final class SimulatedNodes implements AutoCloseable {
     /** Starts a node without advancing the time. */
     public LocalNode start(SimulatedGroup group) {
         String id = group.self().node();
+        platforms.put(id, group.platform());
         NodeSettings settings =
                 NodeSettings.defaults(new NodeIdentity(id, "lab"), data.resolve(id));
         nodes.put(
@@ -141,11 +181,26 @@ public final class SimulatedNodes implements AutoCloseable {
                                                         given.replicas(),
                                                         Optional.of(registryDisk(id)))),
                         Optional.of(group)));
+        running.add(id);
         return node(id);
     }
 
     public LocalNode node(String id) {
         return Objects.requireNonNull(nodes.get(id), id);
+    }
+
+    /** Returns a sorted view of the ids of the running nodes. */
+    public Set<String> running() {
+        return Collections.unmodifiableSet(running);
+    }
+
+    public Platform platform(String id) {
+        return platforms.get(id);
+    }
+
+    /** Returns the in-process client of a node's latest launch. */
+    public MpregClient application(String id) {
+        return applications.get(id);
     }
 
     /** Returns a new in-process client of a node. */
@@ -163,6 +218,22 @@ public final class SimulatedNodes implements AutoCloseable {
 
     public void advance(Duration time) {
         network.advance(time);
+    }
+
+    public void pass(long millis) {
+        advance(Duration.ofMillis(millis));
+    }
+
+    /** Cuts a node off, and waits until all nodes know. */
+    public void isolate(String id) {
+        network.isolate(id);
+        pass(6_000);
+    }
+
+    /** Ends all cuts, and waits until the nodes have found each other. */
+    public void heal() {
+        network.heal();
+        pass(6_000);
     }
 
     /** Advances the time, by two minutes at most, until a stage completes. */
@@ -197,6 +268,7 @@ public final class SimulatedNodes implements AutoCloseable {
 
     /** Stops a node in an orderly way. */
     public void stop(String id) {
+        running.remove(id);
         nodes.remove(id).close();
     }
 
@@ -205,6 +277,28 @@ public final class SimulatedNodes implements AutoCloseable {
         network.kill(id);
         registries.computeIfPresent(id, (same, disk) -> disk.afterCrash(crashes));
         stop(id);
+    }
+
+    /** Stops a node after it has handed its work over. */
+    public void leave(String id) {
+        running.remove(id);
+        node(id).prepareToLeave();
+        stop(id);
+    }
+
+    /** Kills nodes, whose disks keep only a part of the writes that were not flushed. */
+    public void cutPower(String... ids) {
+        for (String id : ids) {
+            running.remove(id);
+            disks().cutPower(id);
+            kill(id);
+        }
+    }
+
+    /** Gives a node that does not run empty disks. */
+    public void wipe(String id) {
+        disks().wipe(id);
+        registries.remove(id);
     }
 
     @Override

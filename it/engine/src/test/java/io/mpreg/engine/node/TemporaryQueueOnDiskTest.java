@@ -17,7 +17,7 @@ import io.mpreg.api.transaction.DeferredOperation;
 import io.mpreg.api.transaction.TransactionWork;
 import io.mpreg.engine.journal.Journal;
 import io.mpreg.engine.journal.spi.JournalSettings;
-import io.mpreg.engine.queue.cluster.OwnerLab;
+import io.mpreg.engine.queue.cluster.OwnerSteps;
 import io.mpreg.executor.ServerPlatform;
 import io.mpreg.executor.WorkerSettings;
 import java.nio.file.Path;
@@ -53,7 +53,7 @@ class TemporaryQueueOnDiskTest {
             MpregClient client = second.application("shop");
             client.queues().create(QueueSpec.named("q"));
             assertThat(client.transactions().commit(TRANSACTION)).isTrue();
-            OwnerLab.fails(ErrorCode.NOT_FOUND, () -> client.queues().send(name, message));
+            OwnerSteps.fails(ErrorCode.NOT_FOUND, () -> client.queues().send(name, message));
             assertThat(client.queues().list()).containsExactly("q");
         }
         try (ThreadedNode third = ThreadedNode.secured(data)) {
@@ -69,7 +69,7 @@ class TemporaryQueueOnDiskTest {
             MpregClient client = first.application("shop");
             String name = client.queues().createTemporary(QueueType.FIFO).name();
             QueueSpec stream = QueueSpec.builder(name).retainTime(Duration.ofHours(1)).build();
-            OwnerLab.fails(ErrorCode.BAD_REQUEST, () -> client.queues().configure(stream));
+            OwnerSteps.fails(ErrorCode.BAD_REQUEST, () -> client.queues().configure(stream));
             client.transactions()
                     .execute(
                             TRANSACTION,

@@ -1,6 +1,6 @@
 package io.mpreg.engine.queue;
 
-import static io.mpreg.engine.queue.cluster.OwnerLab.fails;
+import static io.mpreg.engine.queue.cluster.OwnerSteps.fails;
 import static io.mpreg.engine.queue.spi.hold.HoldOutcome.COMMIT;
 import static io.mpreg.engine.queue.spi.hold.HoldOutcome.ROLLBACK;
 import static org.assertj.core.api.Assertions.assertThat;

@@ -18,7 +18,7 @@ class PurgedKeysTest {
     private static final QueueMessage ORDER = QueueMessage.of(1).dedupeId("order");
     private static final QueueMessage DONE = QueueMessage.of(2).dedupeId("done");
 
-    private final RegistryLab lab = new RegistryLab(1).form("a", "b", "c");
+    private final RegistrySteps lab = new RegistrySteps(1).form("a", "b", "c");
 
     @AfterEach
     void stop() {
@@ -46,11 +46,11 @@ class PurgedKeysTest {
         lab.at("b").purge("q");
         assertThat(isDuplicate(order)).isFalse();
 
-        lab.stop("a");
+        lab.leave("a");
         lab.start("a").pass(3_000);
         assertThat(isDuplicate(order)).as("after a move").isTrue();
         lab.at("b").purge("q");
-        lab.kill("a", "b", "c");
+        lab.cutPower("a", "b", "c");
         lab.start("a", "b", "c").pass(5_000);
         assertThat(isDuplicate(order)).as("after a restart").isFalse();
         assertThat(isDuplicate(DONE)).isTrue();

@@ -13,9 +13,9 @@ import org.junit.jupiter.api.Test;
 class RegistryFormatTest {
     @Test
     void aRegistryOfTheFirstVersionOpens() throws IOException {
-        try (RegistryLab lab = new RegistryLab(2)) {
+        try (RegistrySteps lab = new RegistrySteps(2)) {
             for (String node : new String[] {"a", "b"}) {
-                lab.nodes.registryDisk(
+                lab.registryDisk(
                         node,
                         new HeapDisk(256 << 10).load("/cluster/registry-version-1.csv", node));
             }
@@ -25,7 +25,7 @@ class RegistryFormatTest {
             assertThat(lab.at("b").list()).containsExactly("orders", "provisional");
             assertThat(lab.at("b").info("orders").orElseThrow().settings().maxRetries())
                     .isEqualTo(9);
-            assertThat(lab.client("b").routing().policies())
+            assertThat(lab.application("b").routing().policies())
                     .anyMatch(one -> one.policy().name().equals("near"));
             // The sample also has a definition of a kind that no node uses.
             assertThat(lab.publish("b", "orders.eu", 1).queues()).containsExactly("orders");

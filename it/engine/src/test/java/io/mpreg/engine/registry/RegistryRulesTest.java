@@ -1,6 +1,6 @@
 package io.mpreg.engine.registry;
 
-import static io.mpreg.engine.queue.cluster.OwnerLab.fails;
+import static io.mpreg.engine.queue.cluster.OwnerSteps.fails;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -45,7 +45,7 @@ class RegistryRulesTest {
     private static final QueueMessage ONCE =
             QueueMessage.of(1).guarantee(Guarantee.EXACTLY_ONCE).dedupeId("night");
 
-    private RegistryLab lab = new RegistryLab(1).form("a", "b", "c");
+    private RegistrySteps lab = new RegistrySteps(1).form("a", "b", "c");
 
     @AfterEach
     void stop() {
@@ -54,7 +54,7 @@ class RegistryRulesTest {
 
     private void serveWithoutMajority() {
         lab.close();
-        lab = new RegistryLab(1, "mpreg.cluster.without-majority", "serve").form("a", "b", "c");
+        lab = new RegistrySteps(1, "mpreg.cluster.without-majority", "serve").form("a", "b", "c");
     }
 
     @Test
@@ -63,8 +63,8 @@ class RegistryRulesTest {
         lab.send("a", "q", ONCE);
         lab.drain("a", "q", "billing");
         lab.drain("a", "q", "audit");
-        lab.stop("c");
-        lab.nodes.network().isolate("c");
+        lab.leave("c");
+        lab.network().isolate("c");
         lab.launch("c");
         lab.pass(6_000);
 
@@ -72,8 +72,8 @@ class RegistryRulesTest {
         var next = lab.at("c").sendAsync("q", QueueMessage.of(2));
         lab.heal();
 
-        assertThat(lab.nodes.await(again).duplicate()).isTrue();
-        assertThat(lab.nodes.await(next).duplicate()).isFalse();
+        assertThat(lab.await(again).duplicate()).isTrue();
+        assertThat(lab.await(next).duplicate()).isFalse();
         assertThat(lab.drain("c", "q", "billing")).containsExactly(2);
         assertThat(lab.drain("c", "q", "audit")).containsExactly(2);
         assertThat(lab.at("c").info("q").orElseThrow().settings().maxRetries()).isEqualTo(9);
@@ -82,25 +82,25 @@ class RegistryRulesTest {
     @Test
     void aJobThatEveryNodeSendsAtItsFirstStartRunsOnce() {
         lab.close();
-        lab = new RegistryLab(1);
-        lab.nodes.network().seeds("a", "b", "c");
+        lab = new RegistrySteps(1);
+        lab.network().seeds("a", "b", "c");
         List<CompletionStage<SendReceipt>> sent = new ArrayList<>();
         for (String id : List.of("a", "b", "c")) {
             lab.launch(id);
             sent.add(lab.at(id).sendAsync("jobs", ONCE));
             lab.pass(6_000);
         }
-        assertThat(sent.stream().map(lab.nodes::await))
+        assertThat(sent.stream().map(lab::await))
                 .filteredOn(receipt -> !receipt.duplicate())
                 .hasSize(1);
     }
 
     @Test
     void aDefinitionBindsANodeThatSleptThroughIt() {
-        lab.nodes.network().pause("c");
+        lab.network().pause("c");
         lab.create("a", "q");
         lab.collect("a", "name", "q");
-        lab.nodes.network().resume("c");
+        lab.network().resume("c");
 
         PublishReceipt receipt = lab.publish("c", "q", 1);
 
@@ -136,7 +136,7 @@ class RegistryRulesTest {
     void theSecondSubscriberOfANameWaitsLikeTheFirst() {
         assertRepeatedChangeBindsAllNodes(
                 id ->
-                        lab.client(id)
+                        lab.application(id)
                                 .topics()
                                 .<Integer>subscribe(
                                         SubscriptionSpec.of("t").durable("name").persistent(true),
@@ -148,13 +148,12 @@ class RegistryRulesTest {
     private void assertRepeatedChangeBindsAllNodes(Consumer<String> change) {
         lab.pass(6_000);
         String leader = lab.status("a").leader().orElseThrow();
-        List<String> others = lab.running.stream().filter(id -> !id.equals(leader)).toList();
+        List<String> others = lab.running().stream().filter(id -> !id.equals(leader)).toList();
         String deaf = others.get(1);
         long before = lab.status(deaf).index();
         List<Boolean> deafIsCurrent = new ArrayList<>();
-        lab.nodes.network().cut(leader, deaf);
-        lab.nodes
-                .network()
+        lab.network().cut(leader, deaf);
+        lab.network()
                 .time()
                 .schedule(
                         Duration.ofMillis(200),
@@ -174,7 +173,7 @@ class RegistryRulesTest {
         lab.create("c", "own");
         lab.drain("c", "own", "g");
         List<Integer> heard = new ArrayList<>();
-        lab.client("c")
+        lab.application("c")
                 .topics()
                 .<Integer>subscribe(
                         SubscriptionSpec.of("own"),
@@ -194,7 +193,7 @@ class RegistryRulesTest {
             assertThat(fails(ErrorCode.UNAVAILABLE, held))
                     .hasMessageContaining("waits for its voters [a, b]");
         }
-        lab.client("c").topics().publish("own", 2);
+        lab.application("c").topics().publish("own", 2);
         lab.send("c", "own", QueueMessage.of(3));
 
         assertThat(lab.drain("c", "own", "g")).containsExactly(3);
@@ -204,10 +203,10 @@ class RegistryRulesTest {
     @Test
     void aNodeOfAPairThatIsNotCurrentCreatesQueuesButDeniesNone() {
         lab.close();
-        lab = new RegistryLab(1).form("a", "b");
-        lab.stop("b");
+        lab = new RegistrySteps(1).form("a", "b");
+        lab.leave("b");
         lab.create("a", "q");
-        lab.kill("a");
+        lab.cutPower("a");
         lab.launch("b");
         lab.pass(12_000);
 
@@ -228,18 +227,18 @@ class RegistryRulesTest {
     @Test
     void heldRequestsAreBoundedAndCounted() {
         lab.isolate("c");
-        Standing standing = lab.nodes.node("c").cluster().orElseThrow().standing();
+        Standing standing = lab.node("c").cluster().orElseThrow().standing();
         List<CompletableFuture<Void>> held =
                 Stream.generate(standing::whenCurrent).limit(100_000).toList();
 
-        fails(ErrorCode.LIMIT_REACHED, () -> lab.nodes.await(standing.whenCurrent()));
+        fails(ErrorCode.LIMIT_REACHED, () -> lab.await(standing.whenCurrent()));
         assertThat(held).noneMatch(CompletableFuture::isDone);
         lab.heal();
         assertThat(held).allMatch(one -> one.isDone() && !one.isCompletedExceptionally());
 
         lab.isolate("c");
         fails(ErrorCode.UNAVAILABLE, () -> lab.publish("c", "t", 1));
-        assertThat(lab.nodes.node("c").registry().orElseThrow().refused()).isEqualTo(2);
+        assertThat(lab.node("c").registry().orElseThrow().refused()).isEqualTo(2);
     }
 
     @Test
@@ -248,11 +247,11 @@ class RegistryRulesTest {
         lab.create("c", "q");
         lab.isolate("c");
         lab.pass(10_000);
-        lab.nodes.registryDisk("c").doubtNextFlush();
+        lab.registryDisk("c").doubtNextFlush();
         assertThatThrownBy(() -> lab.at("c").delete("q")).isInstanceOf(MpregException.class);
         lab.pass(1_000);
-        lab.kill("c");
-        lab.nodes.network().heal();
+        lab.cutPower("c");
+        lab.network().heal();
         lab.start("c").pass(3_000);
 
         assertThat(lab.at("a").list()).containsExactly("q");
@@ -262,7 +261,7 @@ class RegistryRulesTest {
     void anOwnerThatStartsAloneServesItsQueues() {
         lab.create("a", "q");
         lab.publish("a", "q", 1);
-        lab.kill("a", "b", "c");
+        lab.cutPower("a", "b", "c");
         lab.launch("a");
 
         assertThat(lab.at("a").info("q").orElseThrow().stats().depth()).isOne();
@@ -273,9 +272,9 @@ class RegistryRulesTest {
     @Test
     void aPlainPublicationOvertakesNoHeldOneOfItsClient() {
         List<Integer> heard = new ArrayList<>();
-        lab.stop("c");
+        lab.leave("c");
         lab.launch("c");
-        TopicClient topics = lab.client("c").topics();
+        TopicClient topics = lab.application("c").topics();
         topics.<Integer>subscribe(
                 SubscriptionSpec.of("t"), Integer.class, message -> heard.add(message.body()));
         for (int n = 0; n < 4; n++) {
@@ -295,7 +294,7 @@ class RegistryRulesTest {
                 topics.publishAsync(
                         Publication.on("t").payload(4).guarantee(Guarantee.AT_LEAST_ONCE));
         topics.publish("t", 5);
-        fails(ErrorCode.UNAVAILABLE, () -> lab.nodes.await(held));
+        fails(ErrorCode.UNAVAILABLE, () -> lab.await(held));
         lab.heal();
         assertThat(heard).containsExactly(0, 1, 2, 3, 5);
     }
@@ -303,16 +302,16 @@ class RegistryRulesTest {
     @Test
     void aStoppingNodeThatKeepsItsNameLetsNoPublicationMissIt() {
         lab.collect("c", "name", "t");
-        lab.nodes.node("a").prepareToLeave();
-        lab.nodes.node("b").prepareToLeave();
-        lab.nodes.node("c").prepareToLeave();
-        lab.nodes.node("a").stay();
-        lab.nodes.node("b").stay();
+        lab.node("a").prepareToLeave();
+        lab.node("b").prepareToLeave();
+        lab.node("c").prepareToLeave();
+        lab.node("a").stay();
+        lab.node("b").stay();
         lab.pass(3_000);
 
-        lab.stop("c");
+        lab.leave("c");
         var during =
-                lab.client("a")
+                lab.application("a")
                         .topics()
                         .publishAsync(
                                 Publication.on("t").payload(1).guarantee(Guarantee.AT_LEAST_ONCE))
@@ -320,42 +319,41 @@ class RegistryRulesTest {
                                 (receipt, failure) ->
                                         failure != null || !receipt.durables().isEmpty());
 
-        assertThat(lab.nodes.await(during)).as("refused, or stored for the name").isTrue();
+        assertThat(lab.await(during)).as("refused, or stored for the name").isTrue();
     }
 
     @Test
     void aNameThatNobodyCanAdoptDelaysNoOtherClient() {
         lab.close();
-        lab = new RegistryLab(1, "mpreg.cluster.without-majority", "refuse").form("a", "b");
+        lab = new RegistrySteps(1, "mpreg.cluster.without-majority", "refuse").form("a", "b");
         lab.pass(2_000);
         lab.create("a", "q");
         lab.collect("b", "name", "t");
-        lab.kill("b");
+        lab.cutPower("b");
         lab.pass(6_000);
 
         var held =
-                lab.client("a")
+                lab.application("a")
                         .topics()
                         .publishAsync(
                                 Publication.on("t").payload(1).guarantee(Guarantee.AT_LEAST_ONCE));
-        lab.nodes.await(
-                lab.nodes
-                        .client("a")
+        lab.await(
+                lab.client("a")
                         .topics()
                         .publishAsync(
                                 Publication.on("q").payload(2).guarantee(Guarantee.AT_LEAST_ONCE)));
 
         assertThat(held).isNotDone();
         assertThat(lab.waiting("a", "q")).containsExactly(2);
-        fails(ErrorCode.UNAVAILABLE, () -> lab.nodes.await(held));
+        fails(ErrorCode.UNAVAILABLE, () -> lab.await(held));
     }
 
     @Test
     void aDeletedQueueStaysDeletedWhenANodeReturnsThatKnewIt() {
         lab.create("a", "q");
-        lab.stop("c");
+        lab.leave("c");
         lab.at("a").delete("q");
-        lab.stop("a");
+        lab.leave("a");
         lab.start("c").pass(Duration.ofMinutes(11).toMillis());
 
         assertThat(lab.at("c").list()).isEmpty();
@@ -367,20 +365,20 @@ class RegistryRulesTest {
     void aQueueIsDeletedWhileItsOwnerIsAway(boolean withoutItsRegistry) {
         lab.create("a", "q");
         lab.publish("a", "q", 1);
-        lab.kill("a");
+        lab.cutPower("a");
         lab.pass(6_000);
 
         assertThat(lab.at("b").delete("q")).isTrue();
         lab.at("b").create(QueueSpec.named("q"));
         lab.send("b", "q", QueueMessage.of(2));
         if (withoutItsRegistry) {
-            lab.nodes.registryDisk("a", new HeapDisk(256 << 10));
+            lab.registryDisk("a", new HeapDisk(256 << 10));
         }
         lab.start("a").pass(3_000);
 
         assertThat(lab.waiting("a", "q")).containsExactly(2);
         assertThat(lab.publish("a", "q", 3).queues()).isEmpty();
-        assertThat(lab.nodes.node("a").queues().gauges()).isEmpty();
+        assertThat(lab.node("a").queues().gauges()).isEmpty();
     }
 
     @Test
@@ -391,8 +389,8 @@ class RegistryRulesTest {
         lab.at("a").delete("q");
         lab.create("a", "q");
         lab.send("c", "q", QueueMessage.of(2));
-        lab.kill("c");
-        lab.nodes.network().heal();
+        lab.cutPower("c");
+        lab.network().heal();
         lab.start("c").pass(3_000);
 
         assertThat(lab.waiting("b", "q")).containsExactly(2);
@@ -401,10 +399,10 @@ class RegistryRulesTest {
     @Test
     void aQueueStaysWithItsOwnerIfNoNodeHasRoomForIt() {
         lab.close();
-        lab = new RegistryLab(1, "mpreg.queue.max-queues", "1").form("a", "b", "c");
+        lab = new RegistrySteps(1, "mpreg.queue.max-queues", "1").form("a", "b", "c");
         List.of("a", "b", "c").forEach(node -> lab.create(node, "q" + node));
         lab.send("c", "qc", QueueMessage.of(1));
-        lab.stop("c");
+        lab.leave("c");
         lab.pass(40_000);
         lab.start("c").pass(3_000);
 
@@ -433,10 +431,9 @@ class RegistryRulesTest {
     @Test
     void theLargestQueueDefinitionIsImported() {
         lab.close();
-        lab = new RegistryLab(1, "mpreg.cluster.without-majority", "serve");
+        lab = new RegistrySteps(1, "mpreg.cluster.without-majority", "serve");
         int recordBytes = JournalSettings.defaults().sizes(1 << 20, 0).maxRecordBytes();
-        List.of("a", "b", "c")
-                .forEach(node -> lab.nodes.registryDisk(node, new HeapDisk(recordBytes)));
+        List.of("a", "b", "c").forEach(node -> lab.registryDisk(node, new HeapDisk(recordBytes)));
         lab.form("a", "b", "c").isolate("c");
         lab.pass(10_000);
         lab.create("c", "small");
@@ -495,7 +492,7 @@ class RegistryRulesTest {
         lab.drain(accidental, "q", "both");
         lab.send(accidental, "q", ONCE);
         lab.send(accidental, "q", QueueMessage.of(3));
-        assertThat(lab.nodes.node("c").queues().ownership().isProvisional("q")).isTrue();
+        assertThat(lab.node("c").queues().ownership().isProvisional("q")).isTrue();
 
         lab.heal();
 
@@ -530,7 +527,7 @@ class RegistryRulesTest {
     @Test
     void anAbandonedGroupLeavesTheRegistry() {
         lab.close();
-        lab = new RegistryLab(1, "mpreg.queue.group-time", "5s").form("a", "b", "c");
+        lab = new RegistrySteps(1, "mpreg.queue.group-time", "5s").form("a", "b", "c");
         lab.create("a", "q");
         lab.at("b")
                 .<Integer>consume(
@@ -539,7 +536,7 @@ class RegistryRulesTest {
                         delivery -> {});
         lab.drain("a", "q", "gone");
         lab.pass(8_000);
-        lab.stop("a");
+        lab.leave("a");
         lab.publish("c", "q", 1);
 
         assertThat(lab.drain("c", "q", "gone")).isEmpty();
@@ -549,48 +546,49 @@ class RegistryRulesTest {
     void anErrorInTheStoreOfAVoterLeavesItsLogSound() {
         String leader = lab.status("a").leader().orElseThrow();
         String voter = leader.equals("b") ? "c" : "b";
-        lab.kill(voter);
+        lab.cutPower(voter);
         lab.pass(6_000);
         List.of("p", "q", "r").forEach(queue -> lab.create(leader, queue));
         int entries = 3;
-        lab.nodes.registryDisk(voter).runOutOfMemory(entries, 2);
+        lab.registryDisk(voter).runOutOfMemory(entries, 2);
         lab.start(voter).pass(3_000);
-        lab.kill(voter);
+        lab.cutPower(voter);
         lab.start(voter).pass(3_000);
 
         lab.assertOneRegistry();
-        assertThat(lab.errors)
+        assertThat(lab.log.errors)
                 .singleElement()
                 .asString()
                 .contains("MPREG-3001", "OutOfMemoryError");
-        lab.errors.clear();
+        lab.log.errors.clear();
     }
 
     @Test
     void aStartingNodeCallsNoOwnerAwayThatItHasNotMet() {
         lab.create("a", "q");
-        lab.stop("c");
-        lab.nodes.network().isolate("c");
+        lab.leave("c");
+        lab.network().isolate("c");
         lab.launch("c");
         lab.pass(6_000);
 
         assertThatThrownBy(() -> lab.send("c", "q", QueueMessage.of(1)))
                 .hasMessageContaining("not current")
                 .hasMessageNotContaining("is away");
-        assertThat(lab.warnings()).noneMatch(line -> line.contains("is away"));
+        assertThat(lab.log.warnings).noneMatch(line -> line.contains("is away"));
     }
 
     @Test
     void aQueueWithoutAnOwnerIsReportedAfterARollingRestartUntilItIsDeleted() {
-        lab.start("d").create("a", "q");
-        lab.kill("a");
+        lab.start("d");
+        lab.create("a", "q");
+        lab.cutPower("a");
         lab.pass(10_000);
         for (String id : List.of("b", "c", "d")) {
-            lab.stop(id);
+            lab.leave(id);
             lab.start(id).pass(10_000);
         }
         lab.pass(20_000);
-        LocalNode node = lab.nodes.node("d");
+        LocalNode node = lab.node("d");
         assertThat(node.monitor().alerts().active())
                 .map(alert -> alert.type())
                 .contains("owner_missing", "member_missing");
@@ -616,10 +614,10 @@ class RegistryRulesTest {
                             refused.add(delivery.body());
                             throw new IllegalStateException("the node is stopping");
                         });
-        lab.nodes.node("a").queues().beginStop();
+        lab.node("a").queues().beginStop();
         lab.send("c", "q", QueueMessage.of(1));
         lab.pass(100);
-        lab.stop("a");
+        lab.leave("a");
         lab.pass(3_000);
 
         assertThat(refused).contains(1);

@@ -40,7 +40,7 @@ class RegistrySimulationTest {
                 SeedRun.all(
                         "registry",
                         (seed, report) -> {
-                            try (RegistryLab lab = new RegistryLab(seed)) {
+                            try (RegistrySteps lab = new RegistrySteps(seed)) {
                                 new History(lab, seed, report).run();
                             }
                         });
@@ -63,7 +63,7 @@ class RegistrySimulationTest {
     }
 
     private static final class History {
-        private final RegistryLab lab;
+        private final RegistrySteps lab;
         private final SplittableRandom random;
         private final SeedRun report;
         private final List<String> ids;
@@ -75,7 +75,7 @@ class RegistrySimulationTest {
         private int names;
         private int sent;
 
-        History(RegistryLab lab, long seed, SeedRun report) {
+        History(RegistrySteps lab, long seed, SeedRun report) {
             this.lab = lab;
             this.random = new SplittableRandom(seed);
             this.report = report;
@@ -110,14 +110,14 @@ class RegistrySimulationTest {
 
         /** Publishes at each node, and sends to a queue by name. */
         private void burst() {
-            for (String id : lab.running) {
+            for (String id : lab.running()) {
                 if (asleep.contains(id)) {
                     continue;
                 }
                 int n = sent++;
                 LOG.info("publishes " + n + " at " + id);
                 expect(
-                        lab.client(id)
+                        lab.application(id)
                                 .topics()
                                 .publishAsync(
                                         Publication.on(TOPIC)
@@ -157,7 +157,7 @@ class RegistrySimulationTest {
         }
 
         private void define() {
-            List<String> awake = lab.running.stream().filter(id -> !asleep.contains(id)).toList();
+            List<String> awake = lab.running().stream().filter(id -> !asleep.contains(id)).toList();
             if (awake.isEmpty()) {
                 return;
             }
@@ -239,30 +239,30 @@ class RegistrySimulationTest {
             if (!asleep.isEmpty() || (cut && choice < 6)) {
                 tell("heal");
                 repair();
-            } else if (!lab.running.contains(id)
-                    || (lab.running.size() < ids.size() && choice < 5)) {
+            } else if (!lab.running().contains(id)
+                    || (lab.running().size() < ids.size() && choice < 5)) {
                 String back =
-                        anyOf(ids.stream().filter(one -> !lab.running.contains(one)).toList());
+                        anyOf(ids.stream().filter(one -> !lab.running().contains(one)).toList());
                 tell("start " + back);
                 lab.launch(back);
             } else if (choice < 3 || choice == 11) {
                 tell("stop " + id);
-                lab.stop(id);
+                lab.leave(id);
             } else if (choice < 6) {
                 tell("kill " + id);
-                lab.kill(id);
+                lab.cutPower(id);
             } else if (choice < 8) {
                 tell("isolate " + id);
-                lab.nodes.network().isolate(id);
+                lab.network().isolate(id);
                 cut = true;
             } else if (choice < 9) {
                 String other = anyOf(ids);
                 tell("cut " + id + " to " + other);
-                lab.nodes.network().cutOneWay(id, other);
+                lab.network().cutOneWay(id, other);
                 cut = true;
             } else if (choice < 10) {
                 tell("pause " + id);
-                lab.nodes.network().pause(id);
+                lab.network().pause(id);
                 asleep.add(id);
             } else if (ids.size() > 1) {
                 wipe(id);
@@ -273,20 +273,20 @@ class RegistrySimulationTest {
         private void wipe(String id) {
             restore();
             tell("wipe " + id);
-            Set<String> held = lab.nodes.node(id).queues().gauges().keySet();
+            Set<String> held = lab.node(id).queues().gauges().keySet();
             receivers.stream()
                     .filter(one -> one.isName() || (!one.replicated && held.contains(one.queue)))
                     .forEach(one -> one.owed.clear());
-            lab.kill(id);
+            lab.cutPower(id);
             lab.wipe(id);
             lab.launch(id);
             report.count("wipes", 1);
         }
 
         private void repair() {
-            asleep.forEach(lab.nodes.network()::resume);
+            asleep.forEach(lab.network()::resume);
             asleep.clear();
-            lab.nodes.network().heal();
+            lab.network().heal();
             cut = false;
         }
 
@@ -294,7 +294,7 @@ class RegistrySimulationTest {
         private void restore() {
             tell("restore");
             repair();
-            ids.stream().filter(id -> !lab.running.contains(id)).forEach(lab::launch);
+            ids.stream().filter(id -> !lab.running().contains(id)).forEach(lab::launch);
             int calm = 0;
             for (int i = 0; i < 200 && calm < 8; i++) {
                 lab.pass(250);
@@ -304,7 +304,7 @@ class RegistrySimulationTest {
                     .as(
                             "%s, %s after %s",
                             ids.stream().map(lab::status).toList(),
-                            lab.client("a").replicas().groups(),
+                            lab.application("a").replicas().groups(),
                             story)
                     .isEqualTo(8);
             lab.assertOneRegistry();
@@ -320,7 +320,7 @@ class RegistrySimulationTest {
                                                     && status.provisional() == 0
                                                     && status.voters().size()
                                                             == (ids.size() == 4 ? 3 : ids.size()))
-                    && lab.client("a").replicas().groups().stream()
+                    && lab.application("a").replicas().groups().stream()
                             .allMatch(group -> group.queues().isEmpty() || group.isHealthy());
         }
 

@@ -1,6 +1,6 @@
 package io.mpreg.engine.registry;
 
-import static io.mpreg.engine.queue.cluster.OwnerLab.fails;
+import static io.mpreg.engine.queue.cluster.OwnerSteps.fails;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.mpreg.api.ErrorCode;
@@ -27,7 +27,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class RegistrySituationsTest {
     private static final String KEY = "mpreg.cluster.without-majority";
 
-    private RegistryLab lab = new RegistryLab(1);
+    private RegistrySteps lab = new RegistrySteps(1);
 
     @AfterEach
     void stop() {
@@ -36,7 +36,7 @@ class RegistrySituationsTest {
 
     private void configure(String... keys) {
         lab.close();
-        lab = new RegistryLab(1, keys);
+        lab = new RegistrySteps(1, keys);
     }
 
     private static String[] ids(int nodes) {
@@ -59,15 +59,15 @@ class RegistrySituationsTest {
     @ValueSource(ints = {2, 3, 5})
     void aRestartedNodeConfirmsNothingBeforeItIsCurrent(int nodes) {
         lab.form(ids(nodes));
-        lab.stop("b");
+        lab.leave("b");
         lab.create("a", "t");
         lab.collect("a", "name", "t");
-        long began = lab.nodes.network().time().nanos();
+        long began = lab.network().time().nanos();
         lab.launch("b");
 
         PublishReceipt receipt = lab.publish("b", "t", 7);
 
-        assertThat(Duration.ofNanos(lab.nodes.network().time().nanos() - began))
+        assertThat(Duration.ofNanos(lab.network().time().nanos() - began))
                 .as("virtual time")
                 .isLessThan(Duration.ofSeconds(1));
         assertThat(receipt.queues()).containsExactly("t");
@@ -77,22 +77,22 @@ class RegistrySituationsTest {
     @ParameterizedTest
     @ValueSource(strings = {"abc", "acb", "bac", "bca", "cab", "cba"})
     void threeFreshNodesFoundOneRegistryInAnyOrder(String order) {
-        lab.nodes.network().seeds("a", "b", "c");
+        lab.network().seeds("a", "b", "c");
         for (String id : order.split("")) {
             lab.launch(id);
             lab.pass(12_000);
-            assertThat(lab.status(id).current()).isEqualTo(lab.running.size() > 1);
+            assertThat(lab.status(id).current()).isEqualTo(lab.running().size() > 1);
         }
         lab.assertOneRegistry();
-        assertThat(lab.warnings()).noneMatch(line -> line.contains("two registries"));
+        assertThat(lab.log.warnings).noneMatch(line -> line.contains("two registries"));
     }
 
     @Test
     void aWipedNodeThatFindsNobodySaysWhomItWaitsFor() {
         lab.form("a", "b", "c").create("a", "q");
-        lab.kill("c");
+        lab.cutPower("c");
         lab.wipe("c");
-        lab.nodes.network().isolate("c");
+        lab.network().isolate("c");
         lab.start("c");
 
         assertThat(fails(ErrorCode.UNAVAILABLE, () -> lab.send("c", "q", QueueMessage.of(1))))
@@ -100,8 +100,8 @@ class RegistrySituationsTest {
                 .hasMessageContaining(KEY);
         fails(ErrorCode.UNAVAILABLE, () -> lab.publish("c", "q", 1));
         fails(ErrorCode.UNAVAILABLE, () -> lab.collect("c", "name", "q"));
-        assertThat(lab.nodes.node("c").registry().orElseThrow().isReady()).isFalse();
-        assertThat(lab.warnings())
+        assertThat(lab.node("c").registry().orElseThrow().isReady()).isFalse();
+        assertThat(lab.log.warnings)
                 .anyMatch(line -> line.contains("waits for [a, b]") && line.contains(KEY));
 
         lab.heal();
@@ -114,11 +114,11 @@ class RegistrySituationsTest {
     @ValueSource(strings = {"a", "b"})
     void afterOneOfTwoStopsInOrderTheOtherIsTheOnlyVoter(String stopping) {
         String other = stopping.equals("a") ? "b" : "a";
-        lab.form("a", "b").stop(stopping);
+        lab.form("a", "b").leave(stopping);
         assertThat(lab.status(other).voters()).containsExactly(other);
         lab.assertCanDoEverything(other);
 
-        lab.kill(other);
+        lab.cutPower(other);
         lab.start(other);
         lab.assertCanDoEverything(other);
     }
@@ -129,16 +129,16 @@ class RegistrySituationsTest {
         String other = crashing.equals("a") ? "b" : "a";
         lab.form("a", "b").create(other, "old");
         lab.collect(crashing, "name", "old");
-        lab.kill(crashing);
+        lab.cutPower(crashing);
         for (int i = 0; i < 10; i++) {
             lab.pass(2_000);
             assertThat(lab.publish(other, "old", i).durables()).containsExactly("name");
         }
         lab.create(other, "new");
-        assertThat(lab.nodes.node(other).queues().ownership().isProvisional("new")).isTrue();
+        assertThat(lab.node(other).queues().ownership().isProvisional("new")).isTrue();
         lab.publish(other, "new", 1);
 
-        lab.kill(other);
+        lab.cutPower(other);
         lab.start("a", "b");
         lab.pass(5_000);
 
@@ -151,7 +151,7 @@ class RegistrySituationsTest {
     void aPairThatIsToRefuseKeepsItsDefinitionsAndMakesNoNewOnes() {
         configure(KEY, "refuse");
         lab.form("a", "b").create("b", "old");
-        lab.kill("a");
+        lab.cutPower("a");
         lab.pass(10_000);
         assertThat(lab.publish("b", "old", 1).queues()).containsExactly("old");
         assertThat(fails(ErrorCode.UNAVAILABLE, () -> lab.create("b", "new")))
@@ -163,9 +163,9 @@ class RegistrySituationsTest {
     @ValueSource(strings = {"abc", "acb", "bac", "bca", "cab", "cba"})
     void afterOneOfThreeCrashesAndOneStopsTheLastCanDoEverything(String order) {
         String[] ids = order.split("");
-        lab.form("a", "b", "c").kill(ids[0]);
+        lab.form("a", "b", "c").cutPower(ids[0]);
         lab.pass(6_000);
-        lab.stop(ids[1]);
+        lab.leave(ids[1]);
         lab.pass(100);
         lab.assertCanDoEverything(ids[2]);
 
@@ -178,7 +178,7 @@ class RegistrySituationsTest {
     @CsvSource({"3,ab", "3,ac", "3,bc", "5,cde", "5,abe"})
     void afterAllCrashAnyMajorityServes(int nodes, String returning) {
         lab.form(ids(nodes)).create(returning.substring(0, 1), "q");
-        lab.kill(ids(nodes));
+        lab.cutPower(ids(nodes));
         lab.start(returning.split(""));
         lab.assertCanDoEverything(returning.substring(1, 2));
         assertThat(lab.publish(returning.substring(1, 2), "q", 1).queues()).containsExactly("q");
@@ -192,12 +192,12 @@ class RegistrySituationsTest {
         for (int i = 0; i < 22; i++) {
             String old = present.remove(0);
             if (inOrder) {
-                lab.stop(old);
+                lab.leave(old);
             } else {
-                lab.kill(old);
+                lab.cutPower(old);
             }
             present.add("pod" + i);
-            lab.nodes.network().seeds(present.toArray(String[]::new));
+            lab.network().seeds(present.toArray(String[]::new));
             lab.start("pod" + i);
             lab.pass(inOrder ? 0 : 20_000);
             lab.assertCanDoEverything("pod" + i);
@@ -213,10 +213,9 @@ class RegistrySituationsTest {
         lab.form("a", "b", "c").create("a", "q");
         lab.publish("a", "q", 1);
         lab.start("d", "e", "f");
-        List.of("a", "b", "c")
-                .forEach(id -> lab.nodes.node(id).queues().ownership().announceLeaving());
-        List.of("a", "b", "c").forEach(id -> lab.nodes.node(id).prepareToLeave());
-        List.of("a", "b", "c").forEach(lab::stop);
+        List.of("a", "b", "c").forEach(id -> lab.node(id).queues().ownership().announceLeaving());
+        List.of("a", "b", "c").forEach(id -> lab.node(id).prepareToLeave());
+        List.of("a", "b", "c").forEach(lab::leave);
         lab.pass(100);
 
         lab.assertCanDoEverything("d");
@@ -233,7 +232,7 @@ class RegistrySituationsTest {
     void theRegistryGoesOnWhenMostVotersReturnWithEmptyDisks(int nodes, String wiped) {
         String[] lost = wiped.split("");
         lab.form(ids(nodes)).create(lost[0], "q");
-        lab.kill(lost);
+        lab.cutPower(lost);
         Arrays.stream(lost).forEach(lab::wipe);
         lab.start(lost);
         lab.pass(8_000);
@@ -241,7 +240,7 @@ class RegistrySituationsTest {
         lab.assertOneRegistry();
         lab.assertCanDoEverything(lost[0]);
         assertThat(lab.publish(lost[0], "q", 1).queues()).containsExactly("q");
-        assertThat(lab.warnings()).anyMatch(line -> line.contains("lacks 1 queues"));
+        assertThat(lab.log.warnings).anyMatch(line -> line.contains("lacks 1 queues"));
     }
 
     @ParameterizedTest
@@ -254,7 +253,7 @@ class RegistrySituationsTest {
         }
         fails(ErrorCode.CONFLICT, () -> lab.repair("b").forget("a"));
         fails(ErrorCode.NOT_FOUND, () -> lab.repair("b").forget("nobody"));
-        lab.kill("a");
+        lab.cutPower("a");
         lab.pass(6_000);
 
         assertThat(lab.repair("b").forget("a").emptied()).containsExactly("deleted", "kept");
@@ -273,13 +272,13 @@ class RegistrySituationsTest {
     @Test
     void forgettingANodeReplacesItsReplicas() {
         lab.form("a", "b", "c").at("a").create(QueueSpec.builder("r").replicas(3).build());
-        lab.start("d").kill("a");
+        lab.start("d").cutPower("a");
         lab.pass(8_000);
 
         assertThat(lab.repair("b").forget("a").replaced()).hasSize(1);
 
         lab.pass(5_000);
-        assertThat(lab.client("d").replicas().groups().get(0).nodes())
+        assertThat(lab.application("d").replicas().groups().get(0).nodes())
                 .containsExactly("b", "c", "d");
     }
 
@@ -292,7 +291,7 @@ class RegistrySituationsTest {
         lab.create("a", "later");
         lab.publish("a", "later", 5);
         lab.send("a", "r", QueueMessage.of(2));
-        lab.kill("a", "b");
+        lab.cutPower("a", "b");
         lab.heal();
 
         ClusterRepair.Losses losses = lab.repair("c").losses();
@@ -317,7 +316,7 @@ class RegistrySituationsTest {
         lab.assertOneRegistry();
         assertThat(lab.waiting("c", "later")).containsExactly(5);
         assertThat(lab.waiting("a", "r")).containsExactly(1, 3, 2);
-        assertThat(lab.client("c").replicas().groups())
+        assertThat(lab.application("c").replicas().groups())
                 .filteredOn(group -> group.queues().contains("r"))
                 .singleElement()
                 .matches(group -> group.nodes().size() == 3 && group.isHealthy());
@@ -328,8 +327,8 @@ class RegistrySituationsTest {
         lab.form("a", "b", "c").at("a").create(QueueSpec.builder("r").replicas(3).build());
         lab.send("a", "r", QueueMessage.of(1));
         lab.pass(1_000);
-        String leader = lab.client("a").replicas().groups().get(0).leader().orElseThrow();
-        lab.kill(
+        String leader = lab.application("a").replicas().groups().get(0).leader().orElseThrow();
+        lab.cutPower(
                 Stream.of("a", "b", "c")
                         .filter(node -> !node.equals(leader))
                         .toArray(String[]::new));
@@ -338,7 +337,7 @@ class RegistrySituationsTest {
                 waited += 50) {
             lab.pass(50);
         }
-        assertThat(lab.client(leader).replicas().groups().get(0).leader()).contains(leader);
+        assertThat(lab.application(leader).replicas().groups().get(0).leader()).contains(leader);
 
         lab.pass(10_000);
         assertThat(lab.repair(leader).recover().groups()).hasSize(1);
@@ -351,7 +350,7 @@ class RegistrySituationsTest {
         lab.form("a", "b", "c").at("a").create(QueueSpec.builder("r").replicas(3).build());
         lab.send("a", "r", QueueMessage.of(1));
         lab.start("d", "e");
-        lab.kill("a", "b");
+        lab.cutPower("a", "b");
         List.of("a", "b").forEach(lab::wipe);
         lab.start("a", "b").pass(8_000);
         assertThat(lab.repair("d").recover().groups()).hasSize(1);
@@ -359,9 +358,9 @@ class RegistrySituationsTest {
 
         lab.pass(8_000);
         String[] holders =
-                lab.client("d").replicas().groups().get(0).nodes().toArray(String[]::new);
+                lab.application("d").replicas().groups().get(0).nodes().toArray(String[]::new);
         assertThat(holders).hasSize(3);
-        lab.kill(holders);
+        lab.cutPower(holders);
         Arrays.stream(holders).forEach(lab::wipe);
         lab.start(holders).pass(8_000);
         assertThat(lab.repair("d").recover().groups())
@@ -373,16 +372,15 @@ class RegistrySituationsTest {
 
     @Test
     void twoClustersOfOneNameMergeAndSaySo() {
-        lab.nodes.network().seeds("a");
-        lab.start("a", "b").create("a", "q");
+        lab.network().seeds("a");
+        lab.start("a", "b");
+        lab.create("a", "q");
         lab.publish("a", "q", 1);
         List.of("c", "d")
-                .forEach(
-                        id ->
-                                List.of("a", "b")
-                                        .forEach(other -> lab.nodes.network().cut(id, other)));
-        lab.nodes.network().seeds("c");
-        lab.start("c", "d").create("d", "q");
+                .forEach(id -> List.of("a", "b").forEach(other -> lab.network().cut(id, other)));
+        lab.network().seeds("c");
+        lab.start("c", "d");
+        lab.create("d", "q");
         lab.collect("d", "name", "q");
         lab.publish("c", "q", 2);
         assertThat(lab.status("c").id()).isNotEqualTo(lab.status("a").id());
@@ -392,7 +390,7 @@ class RegistrySituationsTest {
         lab.assertOneRegistry();
         assertThat(lab.publish("a", "q", 3).durables()).containsExactly("name");
         assertThat(lab.waiting("c", "q")).containsExactly(1, 2, 3);
-        assertThat(lab.warnings())
+        assertThat(lab.log.warnings)
                 .anyMatch(
                         line ->
                                 line.contains("two registries")
@@ -405,13 +403,13 @@ class RegistrySituationsTest {
         lab.form(ids(nodesThen)).create("a", "old");
         Map<String, HeapDisk> backups = new HashMap<>();
         Arrays.stream(restored.split("")).forEach(id -> backups.put(id, lab.backUpRegistry(id)));
-        Arrays.stream(ids(3)).filter(id -> !lab.running.contains(id)).forEach(lab::start);
+        Arrays.stream(ids(3)).filter(id -> !lab.running().contains(id)).forEach(lab::start);
         for (String id : ids(3)) {
             lab.create(id, id);
             lab.publish(id, id, 1);
         }
-        lab.kill(ids(3));
-        backups.forEach(lab.nodes::registryDisk);
+        lab.cutPower(ids(3));
+        backups.forEach(lab::registryDisk);
 
         lab.start(ids(3)).pass(40_000);
 
@@ -427,21 +425,21 @@ class RegistrySituationsTest {
     @ValueSource(strings = {"a", "b"})
     void aVoterWhoseDiskFailsHoldsNobodyUp(String failing) {
         lab.form("a", "b", "c");
-        lab.nodes.registryDisk(failing).failing(true);
+        lab.registryDisk(failing).failing(true);
 
         lab.create("c", "q");
         lab.pass(5_000);
         assertThat(lab.publish(failing, "q", 1).queues()).containsExactly("q");
-        assertThat(lab.warnings())
+        assertThat(lab.log.warnings)
                 .anyMatch(
                         line ->
                                 line.contains("cannot store its copy")
                                         && line.contains("free space"));
 
-        lab.nodes.registryDisk(failing).failing(false);
+        lab.registryDisk(failing).failing(false);
         lab.pass(70_000);
-        lab.errors.removeIf(line -> line.contains("MPREG-3001: the replica of group registry"));
-        lab.kill("a", "b", "c");
+        lab.log.errors.removeIf(line -> line.contains("MPREG-3001: the replica of group registry"));
+        lab.cutPower("a", "b", "c");
         lab.start(failing, "c");
         assertThat(lab.waiting(failing, "q")).containsExactly(1);
     }

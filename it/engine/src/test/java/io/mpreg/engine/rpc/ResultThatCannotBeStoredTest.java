@@ -28,7 +28,7 @@ import io.mpreg.engine.gate.Gate;
 import io.mpreg.engine.gate.GateSettings;
 import io.mpreg.engine.queue.MemoryStore;
 import io.mpreg.engine.queue.RefusingStore;
-import io.mpreg.engine.queue.replica.ReplicaLab;
+import io.mpreg.engine.queue.replica.ReplicaSteps;
 import io.mpreg.engine.rpc.spi.DurableSettings;
 import io.mpreg.wire.json.Json;
 import io.mpreg.wire.rpc.ResultForm;
@@ -69,23 +69,24 @@ class ResultThatCannotBeStoredTest {
                 });
     }
 
-    private RpcClient provide(ReplicaLab lab) {
-        RpcClient rpc = lab.running.get("a").rpc();
+    private RpcClient provide(ReplicaSteps lab) {
+        RpcClient rpc = lab.application("a").rpc();
         provide(rpc);
         return rpc;
     }
 
-    private static List<String> submit(ReplicaLab lab, RpcClient rpc, int count, int length) {
+    private static List<String> submit(ReplicaSteps lab, RpcClient rpc, int count, int length) {
         List<String> ids = IntStream.range(0, count).mapToObj(i -> "r" + i).toList();
         for (String id : ids) {
-            lab.nodes.await(rpc.submitAsync(request(id, length)));
-            lab.advance(100);
+            lab.await(rpc.submitAsync(request(id, length)));
+            lab.pass(100);
         }
         return ids;
     }
 
-    private static long metric(ReplicaLab lab, String name) {
-        return lab.running.values().stream()
+    private static long metric(ReplicaSteps lab, String name) {
+        return lab.running().stream()
+                .map(lab::application)
                 .mapToLong(node -> ((Number) node.monitor().metrics().get(name)).longValue())
                 .sum();
     }
@@ -98,8 +99,8 @@ class ResultThatCannotBeStoredTest {
         "mpreg.queue.max-bytes, 29000, 3"
     })
     void theOldestResultsMakeRoom(String key, String limit, String replicas) {
-        try (ReplicaLab lab =
-                new ReplicaLab(1, Map.of(key, limit, "mpreg.queue.replicas", replicas))
+        try (ReplicaSteps lab =
+                new ReplicaSteps(1, Map.of(key, limit, "mpreg.queue.replicas", replicas))
                         .start("a", "b", "c")) {
             RpcClient rpc = provide(lab);
             List<String> ids = submit(lab, rpc, 8, 5_000);
@@ -114,8 +115,8 @@ class ResultThatCannotBeStoredTest {
 
     @Test
     void everyCallerGetsItsResultWhenMoreEndAtOnceThanAreKept() {
-        try (ReplicaLab lab =
-                new ReplicaLab(1, Map.of("mpreg.rpc.durable-results", "2")).start("a")) {
+        try (ReplicaSteps lab =
+                new ReplicaSteps(1, Map.of("mpreg.rpc.durable-results", "2")).start("a")) {
             RpcClient rpc = provide(lab);
             List<CompletionStage<RpcResult>> results =
                     IntStream.range(0, 20)
@@ -126,24 +127,22 @@ class ResultThatCannotBeStoredTest {
                                                             .delivery(Guarantee.AT_LEAST_ONCE)))
                             .toList();
 
-            assertThat(results)
-                    .map(lab.nodes::await)
-                    .allMatch(result -> result.successRate() == 100);
+            assertThat(results).map(lab::await).allMatch(result -> result.successRate() == 100);
             assertThat(runs).hasSize(20);
         }
     }
 
     @Test
     void aCancelledRequestDoesNotRunBecauseItsResultHasMadeRoom() {
-        try (ReplicaLab lab =
-                new ReplicaLab(1, Map.of("mpreg.rpc.durable-results", "2")).start("a")) {
-            RpcClient rpc = lab.running.get("a").rpc();
-            lab.nodes.await(rpc.submitAsync(request("cancelled", 1)));
-            lab.advance(20_000);
+        try (ReplicaSteps lab =
+                new ReplicaSteps(1, Map.of("mpreg.rpc.durable-results", "2")).start("a")) {
+            RpcClient rpc = lab.application("a").rpc();
+            lab.await(rpc.submitAsync(request("cancelled", 1)));
+            lab.pass(20_000);
             assertThat(rpc.cancel("cancelled")).isTrue();
             provide(rpc);
             List<String> ids = submit(lab, rpc, 4, 1);
-            lab.advance(20_000);
+            lab.pass(20_000);
 
             assertThat(runs).isEqualTo(ids);
             assertThat(rpc.result("r3")).isPresent();
@@ -154,12 +153,12 @@ class ResultThatCannotBeStoredTest {
     @CsvSource({"9000, MPREG-1413, has run.*mpreg.queue.max-bytes", "-9000, MPREG-1003, xxx[.]{3}"})
     void aResultThatCanNeverFitBecomesAShortErrorAndCostsNoOtherResult(
             int length, String code, String message) {
-        try (ReplicaLab lab =
-                new ReplicaLab(1, Map.of("mpreg.queue.max-bytes", "8000")).start("a")) {
+        try (ReplicaSteps lab =
+                new ReplicaSteps(1, Map.of("mpreg.queue.max-bytes", "8000")).start("a")) {
             RpcClient rpc = provide(lab);
             submit(lab, rpc, 1, 1);
-            lab.nodes.await(rpc.submitAsync(request("large", length)));
-            lab.advance(5_000);
+            lab.await(rpc.submitAsync(request("large", length)));
+            lab.pass(5_000);
 
             CommandOutcome.Error error =
                     rpc.result("large").orElseThrow().outcomes().get("one").error().orElseThrow();

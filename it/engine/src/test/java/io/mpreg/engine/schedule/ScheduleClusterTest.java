@@ -10,7 +10,7 @@ import io.mpreg.engine.RecordCopy;
 import io.mpreg.engine.cluster.spi.ClusterSettings;
 import io.mpreg.engine.cluster.spi.WithoutMajority;
 import io.mpreg.engine.node.SimulatedNodes;
-import io.mpreg.engine.queue.cluster.OwnerLab;
+import io.mpreg.engine.queue.cluster.OwnerSteps;
 import io.mpreg.engine.system.NodeSettings;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -46,7 +46,7 @@ class ScheduleClusterTest {
 
     @Test
     void aScheduleThatEveryNodeDeclaresFiresOnceAndPausesEverywhere() {
-        OwnerLab.IDS.forEach(node -> at(node).declare("shop", List.of(TICK)));
+        OwnerSteps.IDS.forEach(node -> at(node).declare("shop", List.of(TICK)));
         nodes.advance(Duration.ofMillis(3_500));
         at("b").pause("tick");
         at("c").declare("shop", List.of(TICK));

@@ -7,9 +7,9 @@ import io.mpreg.api.queue.ConsumerSpec;
 import io.mpreg.api.queue.QueueSpec;
 import io.mpreg.api.schedule.ScheduleClient;
 import io.mpreg.api.schedule.ScheduleInfo;
-import io.mpreg.config.NodeConfiguration;
 import io.mpreg.engine.consensus.HeapDisk;
 import io.mpreg.engine.metric.Metric;
+import io.mpreg.engine.node.ConfigKeys;
 import io.mpreg.engine.node.LocalNode;
 import io.mpreg.engine.queue.cluster.HeapQueueDisk;
 import io.mpreg.engine.system.NodeSettings;
@@ -21,7 +21,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -45,12 +44,8 @@ final class ScheduleLab implements AutoCloseable {
 
     /** Starts at a time, with keys and their values. */
     ScheduleLab(String start, String... keys) {
-        Map<String, String> values = new HashMap<>(Map.of("mpreg.monitor.capacity", "2000"));
-        for (int i = 0; i < keys.length; i += 2) {
-            values.put(keys[i], keys[i + 1]);
-        }
         settings =
-                NodeConfiguration.read(key -> Optional.ofNullable(values.get(key)), values.keySet())
+                ConfigKeys.read(ConfigKeys.with(Map.of("mpreg.monitor.capacity", "2000"), keys))
                         .node();
         time = new VirtualTime(OffsetDateTime.parse(start).toInstant().toEpochMilli());
         start();

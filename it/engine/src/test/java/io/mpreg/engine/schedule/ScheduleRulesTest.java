@@ -1,6 +1,6 @@
 package io.mpreg.engine.schedule;
 
-import static io.mpreg.engine.queue.cluster.OwnerLab.fails;
+import static io.mpreg.engine.queue.cluster.OwnerSteps.fails;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.mpreg.api.ErrorCode;

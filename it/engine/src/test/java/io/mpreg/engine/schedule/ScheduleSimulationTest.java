@@ -7,25 +7,17 @@ import io.mpreg.api.queue.QueueBinding;
 import io.mpreg.api.schedule.MissedPolicy;
 import io.mpreg.api.schedule.ScheduleSpec;
 import io.mpreg.api.stream.StreamPosition;
-import io.mpreg.config.NodeConfiguration;
-import io.mpreg.engine.RecordCopy;
 import io.mpreg.engine.cluster.SeedRun;
-import io.mpreg.engine.cluster.SimulatedGroup;
 import io.mpreg.engine.cluster.SimulatedNetwork;
-import io.mpreg.engine.consensus.HeapDisk;
+import io.mpreg.engine.node.NodeDisks;
 import io.mpreg.engine.node.SimulatedNodes;
-import io.mpreg.engine.queue.cluster.HeapQueueDisk;
-import io.mpreg.engine.queue.cluster.OwnerLab;
-import io.mpreg.engine.system.NodeSettings;
-import io.mpreg.engine.system.NodeStores;
-import java.nio.file.Path;
+import io.mpreg.engine.queue.cluster.OwnerSteps;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeSet;
@@ -71,8 +63,6 @@ class ScheduleSimulationTest {
     private static final class Run implements AutoCloseable {
         private final SimulatedNodes nodes;
         private final SplittableRandom random;
-        private final Map<String, HeapQueueDisk> disks = new HashMap<>();
-        private final Map<String, HeapDisk> replicas = new HashMap<>();
         private final Map<String, Set<Instant>> seen = new HashMap<>();
         private final Map<String, Instant> first = new HashMap<>();
         private final List<String> acknowledged = new ArrayList<>();
@@ -80,28 +70,16 @@ class ScheduleSimulationTest {
 
         Run(long seed) {
             random = new SplittableRandom(seed);
-            NodeSettings read =
-                    NodeConfiguration.read(
-                                    key ->
-                                            Optional.ofNullable(
-                                                    Map.of(
-                                                                    "mpreg.monitor.capacity",
-                                                                    "2000",
-                                                                    "mpreg.pubsub.dedupe-window",
-                                                                    "1ms")
-                                                            .get(key)))
-                            .node();
+            Map<String, String> keys =
+                    Map.of(
+                            "mpreg.node.cluster", "lab",
+                            "mpreg.monitor.capacity", "2000",
+                            "mpreg.pubsub.dedupe-window", "1ms");
             nodes =
                     new SimulatedNodes(
-                            seed,
-                            Path.of("unused"),
-                            s ->
-                                    RecordCopy.of(s)
-                                            .with("monitor", read.monitor())
-                                            .with("pubSub", read.pubSub())
-                                            .build());
-            OwnerLab.IDS.forEach(this::launch);
-            pass(100);
+                            seed, keys, new NodeDisks(NodeDisks.Queues.HEAP, 1 << 20, seed));
+            OwnerSteps.IDS.forEach(this::launch);
+            nodes.pass(100);
             nodes.settle();
             for (String name : Stream.concat(QUEUES.stream(), STREAMS.stream()).toList()) {
                 MpregClient client = nodes.client(anyNode());
@@ -122,28 +100,15 @@ class ScheduleSimulationTest {
                         .put(name.equals("bound") ? spec.topic("ticks") : spec.queue(name));
                 first.put(name, client.schedules().find(name).orElseThrow().next().orElseThrow());
             }
-            OwnerLab.IDS.forEach(this::listen);
+            OwnerSteps.IDS.forEach(this::listen);
         }
 
         private String anyNode() {
-            return OwnerLab.IDS.get(random.nextInt(3));
-        }
-
-        private void pass(long millis) {
-            nodes.advance(Duration.ofMillis(millis));
+            return OwnerSteps.IDS.get(random.nextInt(3));
         }
 
         private void launch(String id) {
-            SimulatedGroup group =
-                    nodes.network().group(id).clockOffset(Duration.ofMillis(random.nextInt(3_000)));
-            nodes.on(
-                            new NodeStores(
-                                    disks.computeIfAbsent(id, any -> new HeapQueueDisk())
-                                            .open(group.platform().timers()),
-                                    Optional.of(
-                                            replicas.computeIfAbsent(
-                                                    id, any -> new HeapDisk(1 << 20)))))
-                    .start(group);
+            nodes.launch(id, Duration.ofMillis(random.nextInt(3_000)));
         }
 
         /* A message that is delivered again after a fault is still acknowledged only once. */
@@ -177,17 +142,17 @@ class ScheduleSimulationTest {
 
         /** Strikes mostly the leader, just after a queue has finished a message. */
         void inject(Fault fault) {
-            pass(1_000);
+            nodes.pass(1_000);
             String leader = nodes.node("a").registry().orElseThrow().status().leader().orElse("a");
             String victim = random.nextInt(4) > 0 ? leader : anyNode();
             int before = acknowledged.size();
             for (int i = 0; i < 2 * EVERY && acknowledged.size() == before; i++) {
-                pass(1);
+                nodes.pass(1);
             }
-            pass(random.nextInt(10));
+            nodes.pass(random.nextInt(10));
             List<String> down =
                     fault == Fault.KILL_ALL
-                            ? OwnerLab.IDS
+                            ? OwnerSteps.IDS
                             : fault == Fault.KILL || fault == Fault.RESTART
                                     ? List.of(victim)
                                     : List.of();
@@ -200,21 +165,21 @@ class ScheduleSimulationTest {
                     down.forEach(nodes::kill);
                 }
             }
-            pass(500 + random.nextInt(9_000));
+            nodes.pass(500 + random.nextInt(9_000));
             nodes.network().heal();
             if (fault == Fault.PAUSE) {
                 nodes.network().resume(victim);
             }
             down.forEach(this::launch);
-            pass(SimulatedNetwork.DETECTION.toMillis());
+            nodes.pass(SimulatedNetwork.DETECTION.toMillis());
             nodes.settle();
             down.forEach(this::listen);
         }
 
         void check() {
-            pass(10_000);
+            nodes.pass(10_000);
             Instant end = nodes.network().time().instant();
-            pass(2_000);
+            nodes.pass(2_000);
             assertThat(acknowledged).doesNotHaveDuplicates();
             assertThat(subscribers)
                     .allSatisfy(heard -> assertThat(heard).doesNotHaveDuplicates().isSorted());

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 
 /** A client comes back at another node than the one that has its transaction. */
 class ClusterBranchesTest {
-    private final JournalCluster lab = new JournalCluster(1);
+    private final CommitSteps lab = new CommitSteps(1);
     private final DeferredOperations deferred =
             new DeferredOperations(Codecs.plain(), Clock.systemUTC());
 
@@ -81,7 +81,7 @@ class ClusterBranchesTest {
     @Test
     void aNodeListsAndEndsItsOwnBranchesAloneAndRightAfterItsStart() {
         lab.create("c", "in", 1);
-        lab.nodes.await(lab.at("a").queues().sendAsync("in", QueueMessage.of("order")));
+        lab.await(lab.at("a").queues().sendAsync("in", QueueMessage.of("order")));
         at("a").branches().prepare(xid(1), new Relay(true, "out").work(lab.receive("a", "in")));
         at("a").branches().prepare(xid(2), sending("rolled back"));
         at("a").branches().prepare(xid(3), sending("by hand"));
@@ -89,8 +89,8 @@ class ClusterBranchesTest {
         assertThat(at("b").branches().recoverLocal())
                 .extracting(Branch::xid)
                 .containsExactly(BranchId.of(xid(4)));
-        List.of("a", "b", "c").forEach(lab::kill);
-        lab.start("a");
+        List.of("a", "b", "c").forEach(lab::crash);
+        lab.launch("a");
         LocalBranches branches = at("a").branches();
         assertThat(branches.recoverLocal()).extracting(Branch::node).containsExactly("a", "a", "a");
         assertThat(branches.commit(xid(1))).isEqualTo(BranchState.COMMITTED);
@@ -98,8 +98,8 @@ class ClusterBranchesTest {
         at("a").rollback(branches.recoverLocal().get(0).transaction());
         assertThat(branches.forget(xid(3))).isTrue();
         assertThat(branches.recoverLocal()).isEmpty();
-        lab.start("b");
-        lab.start("c");
+        lab.launch("b");
+        lab.launch("c");
         lab.pass(15_000);
         assertThat(lab.waiting("a", "out")).containsExactly("order");
         assertThat(lab.waiting("a", "in")).isEmpty();
@@ -111,9 +111,9 @@ class ClusterBranchesTest {
         TransactionWork work = sending("first");
         at("a").execute(first, work);
         at("c").execute(first, work, true);
-        lab.kill("a");
+        lab.crash("a");
         assertFails(ErrorCode.UNAVAILABLE, () -> at("c").execute(first, work, true));
-        lab.start("a");
+        lab.launch("a");
         lab.pass(6_000);
         at("c").execute(first, work, true);
 
@@ -144,15 +144,15 @@ class ClusterBranchesTest {
     @Test
     void aCommitStandsWhileTheQueueOfItsDeliveryIsAway() {
         lab.create("c", "in", 1);
-        lab.nodes.await(lab.at("a").queues().sendAsync("in", QueueMessage.of("order")));
+        lab.await(lab.at("a").queues().sendAsync("in", QueueMessage.of("order")));
         at("a").branches().prepare(xid(1), new Relay(true, "out").work(lab.receive("a", "in")));
-        lab.kill("c");
+        lab.crash("c");
         lab.pass(2_000);
         assertThat(at("a").branches().commit(xid(1))).isEqualTo(BranchState.COMMITTED);
         assertThat(lab.waiting("a", "out")).containsExactly("order");
         lab.pass(15_000);
         assertThat(lab.at("a").monitor().metrics()).containsEntry("transactions.delayed", 1L);
-        lab.start("c");
+        lab.launch("c");
         lab.pass(10_000);
         assertThat(lab.at("a").monitor().metrics()).containsEntry("transactions.open", 0L);
         assertThat(lab.at("a").queues().info("in").orElseThrow().stats().held()).isZero();

@@ -29,7 +29,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ClusterCommitCrashTest {
     private static final List<String> INPUTS = List.of("in-b", "in-replicated");
 
-    private final JournalCluster lab = new JournalCluster(Long.getLong("mpreg.seed", 2));
+    private final CommitSteps lab = new CommitSteps(Long.getLong("mpreg.seed", 2));
     private final List<String> sent = new ArrayList<>();
     private Relay relay;
 
@@ -59,7 +59,7 @@ class ClusterCommitCrashTest {
         for (String queue : INPUTS) {
             String text = queue + sent.size();
             sent.add(text);
-            lab.nodes.await(lab.at("a").queues().sendAsync(queue, QueueMessage.of(text)));
+            lab.await(lab.at("a").queues().sendAsync(queue, QueueMessage.of(text)));
         }
         List<Delivery<String>> got = receive();
         assertThat(got).hasSize(2);
@@ -77,15 +77,15 @@ class ClusterCommitCrashTest {
 
     /** Restarts a node, lets the consumer do what is left, and counts the outputs. */
     private void recover(String victim, boolean confirmed) {
-        lab.kill(victim);
-        lab.start(victim);
-        lab.await(() -> relay.recover(lab.at("c").transactions()));
-        lab.await(
+        lab.crash(victim);
+        lab.launch(victim);
+        lab.eventually(() -> relay.recover(lab.at("c").transactions()));
+        lab.eventually(
                 () ->
                         assertThat(lab.at("a").monitor().metrics())
                                 .containsEntry("transactions.open", 0L));
         // The deliveries of a consumer that has crashed return when the others notice that.
-        lab.await(() -> INPUTS.forEach(queue -> assertThat(stats(queue).inFlight()).isZero()));
+        lab.eventually(() -> INPUTS.forEach(queue -> assertThat(stats(queue).inFlight()).isZero()));
         List<Delivery<String>> again = receive();
         assertThat(again.size()).isIn(0, confirmed ? 0 : 2);
         relay.pass(lab.at("a").transactions(), again);
@@ -133,8 +133,8 @@ class ClusterCommitCrashTest {
         lab.pass(100);
         assertThat(got).hasSize(1);
         for (String node : List.of("b", "a")) {
-            lab.kill(node);
-            lab.start(node);
+            lab.crash(node);
+            lab.launch(node);
         }
         lab.pass(10_000);
         assertThat(lab.waiting("c", "out")).isEmpty();
@@ -148,8 +148,8 @@ class ClusterCommitCrashTest {
             String leader =
                     lab.at("a").queues().info("in-replicated").orElseThrow().leader().orElseThrow();
             Duration delay = Duration.ofMillis(millis);
-            Runnable cut = () -> lab.nodes.network().isolate(leader);
-            recover(leader, passWith(() -> lab.nodes.network().time().schedule(delay, cut)));
+            Runnable cut = () -> lab.network().isolate(leader);
+            recover(leader, passWith(() -> lab.network().time().schedule(delay, cut)));
         }
     }
 }

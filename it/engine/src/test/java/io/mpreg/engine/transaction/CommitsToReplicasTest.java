@@ -1,7 +1,7 @@
 package io.mpreg.engine.transaction;
 
-import static io.mpreg.engine.queue.cluster.OwnerLab.fails;
-import static io.mpreg.engine.queue.cluster.OwnerLab.numbers;
+import static io.mpreg.engine.queue.cluster.OwnerSteps.fails;
+import static io.mpreg.engine.queue.cluster.OwnerSteps.numbers;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.mpreg.api.ErrorCode;
@@ -12,7 +12,7 @@ import io.mpreg.api.queue.QueueSpec;
 import io.mpreg.api.transaction.DeferredOperation;
 import io.mpreg.api.transaction.DeferredOperations;
 import io.mpreg.api.transaction.TransactionClient;
-import io.mpreg.engine.queue.cluster.OwnerLab;
+import io.mpreg.engine.queue.cluster.OwnerSteps;
 import java.time.Clock;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 
 /** A commit to a replicated queue is not confirmed from one disk. */
 class CommitsToReplicasTest {
-    private final OwnerLab lab = new OwnerLab(1);
+    private final OwnerSteps lab = new OwnerSteps(1);
     private final DeferredOperations deferred =
             new DeferredOperations(Codecs.plain(), Clock.systemUTC());
 
@@ -34,7 +34,7 @@ class CommitsToReplicasTest {
     }
 
     private TransactionClient at(String node) {
-        return lab.nodes.client(node).transactions();
+        return lab.client(node).transactions();
     }
 
     @Test
@@ -54,7 +54,7 @@ class CommitsToReplicasTest {
     @Test
     void aRowStaysIfTheMajorityIsLostDuringItsDelivery() {
         lab.at("a").create(QueueSpec.builder("q").replicas(3).build());
-        lab.nodes.network().isolate("c");
+        lab.network().isolate("c");
         var rows = rows(0, 2);
         assertThat(at("c").deliver(rows)).hasSize(2);
         assertThat(at("c").deliver(rows)).hasSize(2);

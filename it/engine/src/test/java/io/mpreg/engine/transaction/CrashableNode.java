@@ -14,8 +14,8 @@ import io.mpreg.api.queue.QueueMessage;
 import io.mpreg.api.transaction.DeferredOperation;
 import io.mpreg.api.transaction.DeferredOperations;
 import io.mpreg.api.transaction.TransactionClient;
-import io.mpreg.config.NodeConfiguration;
 import io.mpreg.engine.journal.SimJournal;
+import io.mpreg.engine.node.ConfigKeys;
 import io.mpreg.engine.node.LocalNode;
 import io.mpreg.engine.system.NodeSettings;
 import io.mpreg.engine.system.NodeStores;
@@ -25,10 +25,8 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Random;
 
 /** A whole node on a simulated disk and virtual time, which works only on the test's thread. */
@@ -49,11 +47,7 @@ public final class CrashableNode {
     }
 
     CrashableNode(Map<String, String> keys) {
-        Map<String, String> all = new HashMap<>(keys);
-        all.put("mpreg.node.id", "n");
-        settings =
-                NodeConfiguration.read(key -> Optional.ofNullable(all.get(key)), all.keySet())
-                        .node();
+        settings = ConfigKeys.read(ConfigKeys.with(keys, "mpreg.node.id", "n")).node();
         start();
     }
 

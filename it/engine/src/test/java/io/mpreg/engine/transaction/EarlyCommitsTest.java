@@ -32,7 +32,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** All nodes have lost their power, and node a is back alone while an application there sends. */
 class EarlyCommitsTest {
-    private final JournalCluster lab = new JournalCluster(Long.getLong("mpreg.seed", 2));
+    private final CommitSteps lab = new CommitSteps(Long.getLong("mpreg.seed", 2));
     private final DeferredOperations operations =
             new DeferredOperations(Codecs.plain(), Clock.systemUTC());
 
@@ -44,7 +44,7 @@ class EarlyCommitsTest {
         lab.at("b").queues().bind(QueueBinding.of("audit", "shop.#"));
         lab.pass(200);
         lab.close();
-        lab.start("a");
+        lab.launch("a");
         lab.pass(100);
     }
 
@@ -81,16 +81,16 @@ class EarlyCommitsTest {
     }
 
     private void join() {
-        lab.start("b");
-        lab.start("c");
-        lab.await(
+        lab.launch("b");
+        lab.launch("c");
+        lab.eventually(
                 () ->
                         assertThat(lab.at("a").monitor().metrics())
                                 .containsEntry("transactions.delayed", 0L));
     }
 
     private void assertWaiting(String queue, String... texts) {
-        lab.await(() -> assertThat(lab.waiting("c", queue)).containsExactly(texts));
+        lab.eventually(() -> assertThat(lab.waiting("c", queue)).containsExactly(texts));
     }
 
     @Test
@@ -108,8 +108,8 @@ class EarlyCommitsTest {
             commit(publish(text));
         }
         if (crashes) {
-            lab.kill("a");
-            lab.start("a");
+            lab.crash("a");
+            lab.launch("a");
         }
         lab.pass(30_000);
         assertThat(transactions().isJoining()).isTrue();
@@ -158,12 +158,12 @@ class EarlyCommitsTest {
             sent.add("before write " + writes);
             commit(send("replicated", sent.get(writes)));
             lab.journal("a").crashAfter(writes);
-            lab.start("b");
-            lab.start("c");
+            lab.launch("b");
+            lab.launch("c");
             lab.pass(15_000);
             crashed = lab.journal("a").crashed();
             lab.close();
-            lab.start("a");
+            lab.launch("a");
         }
         join();
         assertThat(sent).hasSizeGreaterThan(2);

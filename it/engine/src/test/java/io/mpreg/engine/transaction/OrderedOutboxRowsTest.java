@@ -10,7 +10,7 @@ import io.mpreg.api.queue.QueueMessage;
 import io.mpreg.api.queue.QueueSpec;
 import io.mpreg.api.transaction.DeferredOperation;
 import io.mpreg.api.transaction.DeferredOperations;
-import io.mpreg.engine.queue.cluster.OwnerLab;
+import io.mpreg.engine.queue.cluster.OwnerSteps;
 import java.time.Clock;
 import java.util.List;
 import java.util.Map;
@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
  * next row may then come through another node.
  */
 class OrderedOutboxRowsTest {
-    private final OwnerLab lab = new OwnerLab(1);
+    private final OwnerSteps lab = new OwnerSteps(1);
     private final DeferredOperations deferred =
             new DeferredOperations(Codecs.plain(), Clock.systemUTC());
 
@@ -36,7 +36,7 @@ class OrderedOutboxRowsTest {
     }
 
     private Map<Ulid, MpregException> deliver(String node, DeferredOperation row) {
-        return lab.nodes.client(node).transactions().deliver(List.of(row));
+        return lab.client(node).transactions().deliver(List.of(row));
     }
 
     @Test
@@ -57,11 +57,11 @@ class OrderedOutboxRowsTest {
     @Test
     void aRowIsNotParkedForAnOwnerThatIsAwaySoAnyNodeMaySendItLater() {
         lab.at("a").create(QueueSpec.named("q"));
-        lab.kill("a");
+        lab.lose("a");
         DeferredOperation row = row(0);
         assertThat(deliver("b", row).get(row.id()).details()).containsEntry("uncertain", false);
 
-        lab.start("a");
+        lab.rejoin("a");
         assertThat(deliver("c", row)).isEmpty();
         lab.pass(2_000);
         assertThat(lab.waiting("a", "q")).containsExactly(0);

@@ -1,11 +1,11 @@
 package io.mpreg.engine.pubsub.names;
 
-import static io.mpreg.engine.pubsub.names.NameLab.NAME;
-import static io.mpreg.engine.pubsub.names.NameLab.numbers;
+import static io.mpreg.engine.pubsub.names.NameSteps.NAME;
+import static io.mpreg.engine.pubsub.names.NameSteps.numbers;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.mpreg.engine.pubsub.names.NameLab.Listener;
+import io.mpreg.engine.pubsub.names.NameSteps.Listener;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,11 +18,10 @@ class NameInstancesTest {
 
     @Test
     void instancesThatStartAtOnceGetEveryMessageAlsoAfterTheirRestarts() {
-        try (NameLab lab = NameLab.ofThree()) {
+        try (NameSteps lab = NameSteps.ofThree()) {
             List<Listener> all = new ArrayList<>();
             for (String node : List.of("b", "c")) {
-                lab.nodes
-                        .network()
+                lab.network()
                         .time()
                         .schedule(Duration.ZERO, () -> all.add(lab.instance(node, NAME)));
             }
@@ -33,7 +32,7 @@ class NameInstancesTest {
 
             all.forEach(one -> one.subscription.close());
             lab.confirm("a", 3, 6);
-            lab.kill("a", "b", "c");
+            lab.cutPower("a", "b", "c");
             lab.start("c", "b", "a");
             all.clear();
             List.of("c", "b", "a").forEach(node -> all.add(lab.instance(node, NAME)));
@@ -46,10 +45,10 @@ class NameInstancesTest {
 
     @Test
     void anInstanceThatIsGoneHoldsUpNoPublisherAndANewNodeInheritsItsMessages() {
-        try (NameLab lab = NameLab.ofThree("mpreg.pubsub.durable-messages", "3")) {
+        try (NameSteps lab = NameSteps.ofThree("mpreg.pubsub.durable-messages", "3")) {
             Listener staying = lab.instance("a", NAME);
             lab.instance("b", NAME);
-            lab.kill("b");
+            lab.cutPower("b");
             lab.pass(3_000);
             numbers(0, 6).forEach(n -> lab.confirm("c", n, n + 1));
             Listener heir = lab.instance("c", NAME);
@@ -63,14 +62,14 @@ class NameInstancesTest {
     @ParameterizedTest
     @ValueSource(strings = {"close", "stop", "freeze"})
     void aSingleInstanceThatMovesAtOnceGetsItsMessages(String end) {
-        try (NameLab lab = NameLab.ofThree()) {
+        try (NameSteps lab = NameSteps.ofThree()) {
             lab.instance("c", NAME).subscription.close();
             Listener first = lab.instance("a", NAME.credit(0));
             lab.confirm("c", 0, 3);
             switch (end) {
                 case "close" -> first.subscription.close();
-                case "stop" -> lab.stop("a");
-                default -> lab.nodes.network().pause("a");
+                case "stop" -> lab.leave("a");
+                default -> lab.network().pause("a");
             }
             Listener moved = lab.instance("c", NAME);
             lab.pass(3_000);
@@ -83,7 +82,7 @@ class NameInstancesTest {
     @ParameterizedTest
     @ValueSource(strings = {"a b", "a b c"})
     void instancesThatHaveStartedWithoutSeeingEachOtherBothGoOn(String nodes) {
-        try (NameLab lab = new NameLab(1)) {
+        try (NameSteps lab = new NameSteps(1)) {
             lab.form(nodes.split(" "));
             Listener first = lab.instance("a", NAME);
             lab.isolate("a");
@@ -96,7 +95,7 @@ class NameInstancesTest {
 
     @Test
     void instancesThatHaveEachCreatedTheNameProvisionallyBothGoOn() {
-        try (NameLab lab = new NameLab(1)) {
+        try (NameSteps lab = new NameSteps(1)) {
             lab.form("a", "b");
             lab.isolate("a");
             Listener first = lab.instance("a", NAME);
@@ -109,7 +108,7 @@ class NameInstancesTest {
 
     @Test
     void anInstanceGetsItsQueueBackFromOneThatCameAndWentDuringACut() {
-        try (NameLab lab = NameLab.ofThree()) {
+        try (NameSteps lab = NameSteps.ofThree()) {
             Listener first = lab.instance("a", NAME);
             lab.isolate("a");
             lab.instance("b", NAME).subscription.close();
@@ -121,7 +120,7 @@ class NameInstancesTest {
     }
 
     /* A third queue would have no subscriber, and would hold up publishers once it is full. */
-    private static void assertEachHasItsQueue(NameLab lab, Listener onA, Listener onB) {
+    private static void assertEachHasItsQueue(NameSteps lab, Listener onA, Listener onB) {
         lab.confirm("b", 0, 3);
         assertThat(List.of(onA, onB)).map(Listener::numbers).containsOnly(numbers(0, 3));
 
@@ -136,15 +135,15 @@ class NameInstancesTest {
 
     @Test
     void theFirstQueueAnswersForInstancesThatAreAllGone() {
-        try (NameLab lab = new NameLab(1, "mpreg.pubsub.durable-messages", "3")) {
+        try (NameSteps lab = new NameSteps(1, "mpreg.pubsub.durable-messages", "3")) {
             lab.form("a", "b", "c", "d", "e");
             lab.instance("a", NAME);
             lab.instance("b", NAME);
-            lab.stop("a");
-            lab.stop("b");
+            lab.leave("a");
+            lab.leave("b");
             lab.pass(3_000);
 
-            assertThat(lab.nodes.await(lab.begin("c", 0)).durables()).containsExactly("n", "n");
+            assertThat(lab.await(lab.begin("c", 0)).durables()).containsExactly("n", "n");
             lab.confirm("c", 1, 3);
             assertThatThrownBy(() -> lab.confirm("c", 3, 4)).hasMessageContaining("capacity of 3");
         }
@@ -152,10 +151,10 @@ class NameInstancesTest {
 
     @Test
     void aSharedNameGetsWhatOnlyTheQueueOfAnInstanceHas() {
-        try (NameLab lab = NameLab.ofThree("mpreg.pubsub.durable-messages", "3")) {
+        try (NameSteps lab = NameSteps.ofThree("mpreg.pubsub.durable-messages", "3")) {
             lab.instance("a", NAME);
             Listener staying = lab.instance("b", NAME);
-            lab.kill("a");
+            lab.cutPower("a");
             lab.pass(3_000);
             lab.confirm("c", 0, 3);
             staying.subscription.close();

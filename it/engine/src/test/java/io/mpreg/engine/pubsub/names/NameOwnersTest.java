@@ -1,7 +1,7 @@
 package io.mpreg.engine.pubsub.names;
 
-import static io.mpreg.engine.pubsub.names.NameLab.NAME;
-import static io.mpreg.engine.pubsub.names.NameLab.numbers;
+import static io.mpreg.engine.pubsub.names.NameSteps.NAME;
+import static io.mpreg.engine.pubsub.names.NameSteps.numbers;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -10,7 +10,7 @@ import io.mpreg.api.topic.Publication;
 import io.mpreg.api.topic.SlowConsumerPolicy;
 import io.mpreg.api.topic.SubscriptionSpec;
 import io.mpreg.api.topic.TopicClient;
-import io.mpreg.engine.pubsub.names.NameLab.Listener;
+import io.mpreg.engine.pubsub.names.NameSteps.Listener;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -21,11 +21,11 @@ class NameOwnersTest {
 
     @Test
     void aReplicatedNameLosesNothingWithTheDiskOfItsLeader() {
-        try (NameLab lab = NameLab.replicated()) {
+        try (NameSteps lab = NameSteps.replicated()) {
             lab.define("a", NAME);
             lab.confirm("a", 0, 5);
             String leader = lab.owner();
-            lab.kill(leader);
+            lab.cutPower(leader);
             lab.wipe(leader);
             lab.start(leader);
             lab.confirm(leader, 5, 10);
@@ -38,15 +38,15 @@ class NameOwnersTest {
 
     @Test
     void aNewLeaderEvictsAndCoalescesWhatTheFormerOneHasStored() {
-        try (NameLab lab =
-                NameLab.ofThree(
+        try (NameSteps lab =
+                NameSteps.ofThree(
                         "mpreg.queue.replicas", "3", "mpreg.pubsub.durable-messages", "3")) {
             SubscriptionSpec latest = NAME.onSlow(SlowConsumerPolicy.COALESCE).keyHeader("key");
             lab.define("a", latest);
             String leader = lab.owner();
             String node = lab.other(leader);
             publish(lab, node, 0, "v", "w", "x", "y", "x");
-            lab.kill(leader);
+            lab.cutPower(leader);
             lab.pass(5_000);
             publish(lab, node, 5, "y", "z");
             Listener heard = lab.client(node, latest);
@@ -56,8 +56,8 @@ class NameOwnersTest {
         }
     }
 
-    private static void publish(NameLab lab, String node, int first, String... keys) {
-        TopicClient topics = lab.client(node).topics();
+    private static void publish(NameSteps lab, String node, int first, String... keys) {
+        TopicClient topics = lab.application(node).topics();
         for (int i = 0; i < keys.length; i++) {
             var unused =
                     topics.publishAsync(
@@ -68,13 +68,13 @@ class NameOwnersTest {
 
     @Test
     void aChangeOfPatternsHoldsOnEveryNodeAndAfterAChangeOfTheLeader() {
-        try (NameLab lab = NameLab.replicated()) {
+        try (NameSteps lab = NameSteps.replicated()) {
             SubscriptionSpec other = SubscriptionSpec.of("u").durable("n").persistent(true);
             lab.define("a", NAME);
             lab.confirm("a", 0, 2);
             lab.define("b", other);
             assertThat(lab.publish("c", "u", 2).durables()).containsExactly("n");
-            lab.kill(lab.owner());
+            lab.cutPower(lab.owner());
             String node = lab.other();
             assertThat(lab.publish(node, "u", 3).durables()).containsExactly("n");
             assertThat(lab.publish(node, "t", 4).durables()).isEmpty();
@@ -88,20 +88,20 @@ class NameOwnersTest {
     @ParameterizedTest
     @ValueSource(strings = {"1", "3"})
     void aNameExpiresOnlyWithoutASubscriberOnAnyNode(String replicas) {
-        try (NameLab lab =
-                NameLab.ofThree(
+        try (NameSteps lab =
+                NameSteps.ofThree(
                         "mpreg.queue.replicas", replicas, "mpreg.pubsub.durable-time", "3s")) {
             lab.define("a", NAME);
             String node = lab.other(lab.owner());
             Listener heard = lab.client(node, NAME);
-            lab.stop(lab.owner());
+            lab.leave(lab.owner());
             lab.pass(7_000);
             lab.confirm(node, 0, 1);
             assertThat(heard.numbers()).containsExactly(0);
 
             heard.subscription.close();
             lab.pass(7_000);
-            assertThat(lab.running).allMatch(id -> lab.queues(id).isEmpty());
+            assertThat(lab.running()).allMatch(id -> lab.queues(id).isEmpty());
             assertThat(lab.publish(node, "t", 1).isKept()).isFalse();
         }
     }
@@ -109,11 +109,11 @@ class NameOwnersTest {
     @ParameterizedTest
     @ValueSource(strings = {"a b", "a b c"})
     void anOwnerThatStopsInOrderHandsTheMessagesOver(String nodes) {
-        try (NameLab lab = new NameLab(1)) {
+        try (NameSteps lab = new NameSteps(1)) {
             lab.form(nodes.split(" "));
             lab.define("a", NAME);
             lab.confirm("b", 0, 5);
-            lab.stop("a");
+            lab.leave("a");
             lab.confirm("b", 5, 10);
             Listener heard = lab.client("b", NAME);
             lab.pass(200);
@@ -125,12 +125,12 @@ class NameOwnersTest {
     @ParameterizedTest
     @ValueSource(strings = {"a b", "a b c"})
     void publishersAndSubscriberGoOnWithoutTheOwnerWhoseMessagesFollow(String nodes) {
-        try (NameLab lab = new NameLab(1)) {
+        try (NameSteps lab = new NameSteps(1)) {
             lab.form(nodes.split(" "));
             lab.define("a", NAME);
             Listener heard = lab.client("b", NAME.credit(0));
             lab.confirm("b", 0, 3);
-            lab.kill("a");
+            lab.cutPower("a");
             heard.subscription.request(2);
             lab.confirm("b", 3, 8);
             lab.pass(500);
@@ -147,15 +147,15 @@ class NameOwnersTest {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void thePartsOfTwoLostOwnersAreMergedByAge(boolean oldestFirst) {
-        try (NameLab lab = new NameLab(1)) {
+        try (NameSteps lab = new NameSteps(1)) {
             // The clock of b is an hour ahead.
             lab.form("a", "b", "c", "d", "e");
             lab.define("b", NAME);
             lab.confirm("b", 0, 3);
-            lab.kill("b");
+            lab.cutPower("b");
             lab.confirm("c", 3, 6);
             String second = lab.owner();
-            lab.kill(second);
+            lab.cutPower(second);
             lab.confirm(lab.other(), 6, 9);
             for (String back : oldestFirst ? List.of("b", second) : List.of(second, "b")) {
                 lab.start(back);
@@ -171,7 +171,7 @@ class NameOwnersTest {
     @ParameterizedTest
     @ValueSource(strings = {"a", "b"})
     void bothSidesOfACutClusterOfTwoCollectForTheSubscriber(String node) {
-        try (NameLab lab = new NameLab(1)) {
+        try (NameSteps lab = new NameSteps(1)) {
             lab.form("a", "b");
             lab.define("a", NAME);
             Listener heard = lab.client(node, NAME);
@@ -187,7 +187,7 @@ class NameOwnersTest {
 
     @Test
     void aNodeThatIsNotCurrentCreatesNoNameAndConfirmsNothing() {
-        try (NameLab lab = NameLab.ofThree()) {
+        try (NameSteps lab = NameSteps.ofThree()) {
             lab.define("a", NAME);
             lab.isolate("c");
 

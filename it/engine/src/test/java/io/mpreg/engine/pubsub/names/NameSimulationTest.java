@@ -1,6 +1,6 @@
 package io.mpreg.engine.pubsub.names;
 
-import static io.mpreg.engine.pubsub.names.NameLab.NAME;
+import static io.mpreg.engine.pubsub.names.NameSteps.NAME;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.mpreg.api.MpregUnavailableException;
@@ -34,8 +34,8 @@ class NameSimulationTest {
                         "names",
                         8,
                         (seed, report) -> {
-                            try (NameLab lab =
-                                    new NameLab(
+                            try (NameSteps lab =
+                                    new NameSteps(
                                             seed,
                                             "mpreg.queue.replicas",
                                             "mpreg.durable.*.safe=3")) {
@@ -49,7 +49,7 @@ class NameSimulationTest {
     private static final class History {
         private static final List<String> IDS = List.of("a", "b", "c");
 
-        private final NameLab lab;
+        private final NameSteps lab;
         private final SplittableRandom random;
         private final List<String> story = new ArrayList<>();
 
@@ -64,7 +64,7 @@ class NameSimulationTest {
 
         private final Map<String, Subscription> subscriptions = new HashMap<>();
 
-        History(NameLab lab, SplittableRandom random) {
+        History(NameSteps lab, SplittableRandom random) {
             this.lab = lab;
             this.random = random;
         }
@@ -79,8 +79,8 @@ class NameSimulationTest {
                 lab.pass(random.nextInt(random.nextBoolean() ? 4_000 : 50));
                 changeSubscriber();
             }
-            lab.nodes.network().heal();
-            IDS.stream().filter(id -> !lab.running.contains(id)).forEach(lab::launch);
+            lab.network().heal();
+            IDS.stream().filter(id -> !lab.running().contains(id)).forEach(lab::launch);
             lab.pass(8_000);
             IDS.forEach(this::awaitReceipts);
             NAMES.forEach(name -> subscribe(anyOf(IDS), name, Integer.MAX_VALUE));
@@ -116,7 +116,7 @@ class NameSimulationTest {
 
         private void burst() {
             for (int i = 0; i < 9; i++) {
-                String id = anyOf(lab.running);
+                String id = anyOf(lab.running());
                 int number = publishers.size();
                 publishers.add(id);
                 receipts.computeIfAbsent(id, key -> new ArrayList<>())
@@ -133,32 +133,32 @@ class NameSimulationTest {
         private void fault() {
             String id = anyOf(IDS);
             int choice = random.nextInt(6);
-            if (!lab.running.contains(id)
-                    || lab.running.size() == 1
-                    || (lab.running.size() == 2 && choice < 4)) {
-                id = anyOf(IDS.stream().filter(one -> !lab.running.contains(one)).toList());
+            if (!lab.running().contains(id)
+                    || lab.running().size() == 1
+                    || (lab.running().size() == 2 && choice < 4)) {
+                id = anyOf(IDS.stream().filter(one -> !lab.running().contains(one)).toList());
                 story.add("start " + id);
                 lab.launch(id);
             } else if (choice == 0) {
                 story.add("stop " + id);
-                lab.stop(id);
+                lab.leave(id);
                 receipts.remove(id);
             } else if (choice == 1 || choice == 5) {
                 story.add("kill " + id);
-                lab.kill(id);
+                lab.cutPower(id);
                 receipts.remove(id);
             } else if (choice == 2) {
                 story.add("isolate " + id);
-                lab.nodes.network().isolate(id);
+                lab.network().isolate(id);
             } else {
                 story.add("heal");
-                lab.nodes.network().heal();
+                lab.network().heal();
             }
         }
 
         private void changeSubscriber() {
             String name = anyOf(NAMES);
-            String id = anyOf(lab.running);
+            String id = anyOf(lab.running());
             if (random.nextBoolean()) {
                 subscriptions.get(name).request(1 + random.nextInt(40));
                 return;
@@ -173,7 +173,7 @@ class NameSimulationTest {
 
         /* A subscriber waits for its node's own disk without advancing the time. */
         private void awaitReceipts(String id) {
-            receipts.getOrDefault(id, List.of()).forEach(lab.nodes::await);
+            receipts.getOrDefault(id, List.of()).forEach(lab::await);
         }
 
         private void subscribe(String id, String name, int credit) {
@@ -181,8 +181,7 @@ class NameSimulationTest {
             Set<Integer> got = heard.computeIfAbsent(name, key -> new LinkedHashSet<>());
             subscriptions.put(
                     name,
-                    lab.nodes
-                            .remoteClient(id)
+                    lab.remoteClient(id)
                             .topics()
                             .<Integer>subscribe(
                                     NAME.durable(name).credit(credit),

@@ -1,7 +1,7 @@
 package io.mpreg.engine.pubsub.names;
 
-import static io.mpreg.engine.pubsub.names.NameLab.NAME;
-import static io.mpreg.engine.pubsub.names.NameLab.numbers;
+import static io.mpreg.engine.pubsub.names.NameSteps.NAME;
+import static io.mpreg.engine.pubsub.names.NameSteps.numbers;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -16,7 +16,7 @@ import io.mpreg.api.topic.Publication;
 import io.mpreg.api.topic.SubscriptionSpec;
 import io.mpreg.api.topic.TopicClient;
 import io.mpreg.engine.cluster.SimulatedNetwork;
-import io.mpreg.engine.pubsub.names.NameLab.Listener;
+import io.mpreg.engine.pubsub.names.NameSteps.Listener;
 import io.mpreg.engine.pubsub.spi.BatchedListener;
 import io.mpreg.engine.pubsub.spi.MessageBatch;
 import java.nio.ByteBuffer;
@@ -34,7 +34,7 @@ class NameSubscribersTest {
 
     @Test
     void aSubscriberOnAnotherNodeTakesTheNameOverAndLeavesTheQueueWhereItIs() {
-        try (NameLab lab = NameLab.ofThree()) {
+        try (NameSteps lab = NameSteps.ofThree()) {
             lab.define("a", NAME);
             lab.confirm("c", 0, 300);
             Listener first = lab.client("b", NAME);
@@ -53,7 +53,7 @@ class NameSubscribersTest {
     @ParameterizedTest
     @ValueSource(strings = {"a", "b"})
     void aSubscriberThatWasDisplacedWhileCutOffDoesNotTakeTheNameBack(String cut) {
-        try (NameLab lab = NameLab.ofThree()) {
+        try (NameSteps lab = NameSteps.ofThree()) {
             lab.define("a", NAME);
             Listener first = lab.client(cut, NAME);
             lab.isolate(cut);
@@ -69,7 +69,7 @@ class NameSubscribersTest {
 
     @Test
     void aSubscriberThatWasCutOffEndsIfItsNameNowCollectsOtherTopics() {
-        try (NameLab lab = NameLab.ofThree()) {
+        try (NameSteps lab = NameSteps.ofThree()) {
             lab.define("a", NAME);
             Listener first = lab.client("b", NAME);
             Listener replaced = lab.instance("a", NAME.durable("m").id("s"));
@@ -90,7 +90,7 @@ class NameSubscribersTest {
     @ParameterizedTest
     @ValueSource(strings = {"stop 1", "stop 3", "kill 3"})
     void aCreditOfOneIsNeitherLostNorDoubledWhenTheQueueMoves(String fault) {
-        try (NameLab lab = NameLab.ofThree("mpreg.queue.replicas", fault.substring(5))) {
+        try (NameSteps lab = NameSteps.ofThree("mpreg.queue.replicas", fault.substring(5))) {
             lab.define("a", NAME);
             String owner = lab.owner();
             String node = lab.other(owner);
@@ -98,9 +98,9 @@ class NameSubscribersTest {
             lab.confirm(node, 0, 5);
             slow.subscription.request(1);
             if (fault.startsWith("stop")) {
-                lab.stop(owner);
+                lab.leave(owner);
             } else {
-                lab.kill(owner);
+                lab.cutPower(owner);
             }
             lab.pass(5_000);
             assertThat(slow.numbers()).hasSize(2);
@@ -119,15 +119,15 @@ class NameSubscribersTest {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void sharingSubscribersGetEachMessageOnceAndInOrder(boolean killed) {
-        try (NameLab lab = NameLab.replicated()) {
+        try (NameSteps lab = NameSteps.replicated()) {
             Listener first = lab.instance("a", SHARED);
             Listener second = lab.instance("b", SHARED);
             Listener third = lab.instance("c", SHARED);
             lab.confirm("c", 0, 5);
             if (killed) {
-                lab.kill("a");
+                lab.cutPower("a");
             } else {
-                lab.stop("a");
+                lab.leave("a");
             }
             lab.confirm("c", 5, 10);
             lab.pass(3_000);
@@ -142,7 +142,7 @@ class NameSubscribersTest {
 
     @Test
     void instancesChangeToASharedNameAndBack() {
-        try (NameLab lab = NameLab.ofThree()) {
+        try (NameSteps lab = NameSteps.ofThree()) {
             List<Listener> own = List.of(lab.instance("a", NAME), lab.instance("b", NAME));
             own.forEach(one -> one.subscription.close());
             lab.confirm("c", 0, 2);
@@ -160,7 +160,7 @@ class NameSubscribersTest {
 
     @Test
     void aSubscriptionThatIsReplacedByASharingOneEndsWithoutAnError() {
-        try (NameLab lab = NameLab.ofThree()) {
+        try (NameSteps lab = NameSteps.ofThree()) {
             Listener before = lab.instance("a", NAME.id("s"));
             Listener after = lab.instance("a", SHARED.id("s"));
             lab.confirm("c", 0, 2);
@@ -172,9 +172,9 @@ class NameSubscribersTest {
 
     @Test
     void aSubscriptionFailsIfItsReplacementIsRefusedAfterTakingItsPlace() {
-        try (NameLab lab = NameLab.ofThree()) {
+        try (NameSteps lab = NameSteps.ofThree()) {
             lab.define("a", NAME);
-            TopicClient topics = lab.nodes.remoteClient("c").topics();
+            TopicClient topics = lab.remoteClient("c").topics();
             Listener before = new Listener(topics, NAME.id("s"));
             lab.isolate("c");
 
@@ -203,8 +203,8 @@ class NameSubscribersTest {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void aFailedSubscriptionRemovesItsNewQueueUnlessAnotherHasComeToIt(boolean replicated) {
-        try (NameLab lab = replicated ? NameLab.replicated() : NameLab.ofThree()) {
-            TopicClient topics = lab.nodes.remoteClient("b").topics();
+        try (NameSteps lab = replicated ? NameSteps.replicated() : NameSteps.ofThree()) {
+            TopicClient topics = lab.remoteClient("b").topics();
             assertThatThrownBy(() -> topics.subscribe(NAME, Payload.class, goneAfter(() -> {})))
                     .isInstanceOf(MpregUnavailableException.class);
             assertThat(lab.queues("a")).isEmpty();
@@ -218,7 +218,7 @@ class NameSubscribersTest {
 
     @Test
     void aSharerWithOtherPatternsTakesTheNameFromThoseThatWouldDiscardItsMessages() {
-        try (NameLab lab = NameLab.ofThree()) {
+        try (NameSteps lab = NameSteps.ofThree()) {
             SubscriptionSpec old =
                     SubscriptionSpec.of("u").durable("n").persistent(true).shared(true);
             List<Listener> before = List.of(lab.instance("a", old), lab.instance("b", old));
@@ -237,8 +237,8 @@ class NameSubscribersTest {
 
     @Test
     void aSharerThatChangesItsOwnPatternsGoesOn() {
-        try (NameLab lab = NameLab.ofThree()) {
-            TopicClient topics = lab.client("b").topics();
+        try (NameSteps lab = NameSteps.ofThree()) {
+            TopicClient topics = lab.application("b").topics();
             var unused =
                     new Listener(
                             topics,
@@ -257,9 +257,9 @@ class NameSubscribersTest {
     @Test
     void theRequestOfAClientThatIsGoneDisplacesNobody() {
         BatchedListener gone = goneAfter(() -> {});
-        try (NameLab lab = NameLab.ofThree()) {
+        try (NameSteps lab = NameSteps.ofThree()) {
             Listener present = lab.client("a", NAME);
-            TopicClient topics = lab.nodes.remoteClient("b").topics();
+            TopicClient topics = lab.remoteClient("b").topics();
 
             assertThatThrownBy(() -> topics.subscribe(NAME, Payload.class, gone))
                     .isInstanceOf(MpregUnavailableException.class);
@@ -270,14 +270,14 @@ class NameSubscribersTest {
 
     @Test
     void aNameChangesToMemoryAndBackOnOtherNodesWithItsMessages() {
-        try (NameLab lab = NameLab.ofThree()) {
+        try (NameSteps lab = NameSteps.ofThree()) {
             lab.define("a", NAME);
             lab.confirm("c", 0, 4);
             Listener inMemory = lab.client("b", NAME.persistent(false).credit(2));
             lab.confirm("c", 4, 6);
             assertThat(lab.queues("a")).isEmpty();
 
-            Listener onDisk = lab.nodes.blocking(() -> lab.client("c", NAME));
+            Listener onDisk = lab.blocking(() -> lab.client("c", NAME));
             lab.confirm("a", 6, 8);
 
             inMemory.assertDisplaced();
@@ -288,18 +288,17 @@ class NameSubscribersTest {
 
     @Test
     void aNewNameGetsTheBacklogsOfAllNodesOnceWhileTheyGoOnPublishing() {
-        try (NameLab lab = NameLab.ofThree()) {
+        try (NameSteps lab = NameSteps.ofThree()) {
             for (int n = 0; n < 200; n++) {
                 int number = n;
                 String node = n % 2 == 0 ? "b" : "c";
-                lab.nodes
-                        .network()
+                lab.network()
                         .time()
                         .schedule(
                                 Duration.ofMillis(n),
                                 () -> {
                                     var unused =
-                                            lab.client(node)
+                                            lab.application(node)
                                                     .topics()
                                                     .publishAsync(
                                                             Publication.on("t").payload(number));
@@ -307,8 +306,7 @@ class NameSubscribersTest {
             }
             lab.pass(50);
             Listener late =
-                    lab.nodes.blocking(
-                            () -> lab.instance("a", NAME.backlog(Duration.ofMinutes(1))));
+                    lab.blocking(() -> lab.instance("a", NAME.backlog(Duration.ofMinutes(1))));
             lab.pass(500);
 
             assertThat(late.numbers()).containsExactlyInAnyOrderElementsOf(numbers(0, 200));
@@ -319,9 +317,9 @@ class NameSubscribersTest {
 
     @Test
     void aMessageOfTheBacklogIsNotRepeatedByACopyThatReachesTheQueueLate() {
-        try (NameLab lab = NameLab.ofThree("mpreg.queue.owner-wait", "60s")) {
-            SimulatedNetwork network = lab.nodes.network();
-            TopicClient topics = lab.client("b").topics();
+        try (NameSteps lab = NameSteps.ofThree("mpreg.queue.owner-wait", "60s")) {
+            SimulatedNetwork network = lab.network();
+            TopicClient topics = lab.application("b").topics();
             for (int n : numbers(0, 100)) {
                 Runnable publish =
                         () -> {
@@ -341,8 +339,8 @@ class NameSubscribersTest {
 
     @Test
     void otherContentUnderTheIdOfAMessageOfTheBacklogIsDelivered() {
-        try (NameLab lab = NameLab.ofThree()) {
-            TopicClient topics = lab.client("b").topics();
+        try (NameSteps lab = NameSteps.ofThree()) {
+            TopicClient topics = lab.application("b").topics();
             Ulid id = topics.publish(Publication.on("t").payload(0)).messageId();
             Listener late = lab.instance("a", NAME.backlog(Duration.ofMinutes(1)));
             lab.pass(100);
@@ -368,13 +366,13 @@ class NameSubscribersTest {
 
     @Test
     void theEventsOfOtherNodesComeOnceAndNameTheirNode() {
-        try (NameLab lab = NameLab.ofThree()) {
+        try (NameSteps lab = NameSteps.ofThree()) {
             SubscriptionSpec events = SubscriptionSpec.of("mpreg.queue.#");
             Listener plain = lab.instance("a", events);
             Listener named = lab.instance("a", events.durable("n").persistent(true));
             for (String node : List.of("a", "b")) {
                 lab.at(node).create(QueueSpec.named(node));
-                lab.nodes.await(lab.at(node).sendAsync(node, QueueMessage.of(0)));
+                lab.await(lab.at(node).sendAsync(node, QueueMessage.of(0)));
             }
             lab.pass(200);
 
@@ -392,15 +390,15 @@ class NameSubscribersTest {
 
     @Test
     void aNameIsExplainedOnceAndIsNoLocalReceiverThatAPolicyPrefers() {
-        try (NameLab lab = NameLab.ofThree()) {
+        try (NameSteps lab = NameSteps.ofThree()) {
             Listener named = lab.client("a", NAME);
-            for (String node : lab.running) {
-                assertThat(lab.client(node).explain("t").receivers())
+            for (String node : lab.running()) {
+                assertThat(lab.application(node).explain("t").receivers())
                         .singleElement()
                         .matches(one -> one.why().contains("durable name 'n'"));
             }
             Listener plain = lab.client("b", SubscriptionSpec.of("t"));
-            lab.client("c").routing().put(RoutePolicy.of("near", "t").preferLocal(true));
+            lab.application("c").routing().put(RoutePolicy.of("near", "t").preferLocal(true));
             lab.confirm("c", 0, 1);
             lab.confirm("b", 1, 2);
 

@@ -1,7 +1,7 @@
 package io.mpreg.engine.queue.cluster;
 
-import static io.mpreg.engine.queue.cluster.OwnerLab.fails;
-import static io.mpreg.engine.queue.cluster.OwnerLab.numbers;
+import static io.mpreg.engine.queue.cluster.OwnerSteps.fails;
+import static io.mpreg.engine.queue.cluster.OwnerSteps.numbers;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.mpreg.api.ErrorCode;
@@ -30,8 +30,8 @@ import org.junit.jupiter.api.Test;
 class AbsentOwnerTest {
     private static final Publication KEPT =
             Publication.on("t").payload(7).guarantee(Guarantee.AT_LEAST_ONCE);
-    private final OwnerLab lab =
-            new OwnerLab(
+    private final OwnerSteps lab =
+            new OwnerSteps(
                     1, "mpreg.queue.park", "parks.#, other", "mpreg.queue.replace-after", "30s");
     private final DeferredOperations deferred =
             new DeferredOperations(Codecs.plain(), Clock.systemUTC());
@@ -44,35 +44,35 @@ class AbsentOwnerTest {
     @Test
     void requestsAreRefusedAlsoByANodeThatJoinsLater() {
         lab.create("a", "q", "t");
-        lab.kill("c");
-        lab.kill("a");
-        lab.start("c");
+        lab.lose("c");
+        lab.lose("a");
+        lab.rejoin("c");
         for (String id : List.of("b", "c")) {
             assertThat(fails(ErrorCode.UNAVAILABLE, () -> lab.at(id).send("q", 1)).details())
                     .containsEntry("node", "a")
                     .containsEntry("uncertain", false)
                     .containsKey("retryAfterMs");
             fails(ErrorCode.UNAVAILABLE, () -> lab.at(id).sendVia("t", 1));
-            fails(ErrorCode.UNAVAILABLE, () -> lab.nodes.client(id).topics().publish(KEPT));
+            fails(ErrorCode.UNAVAILABLE, () -> lab.client(id).topics().publish(KEPT));
             fails(ErrorCode.UNAVAILABLE, () -> lab.at(id).purge("q"));
             assertThat(lab.at(id).create(QueueSpec.named("q"))).isFalse();
-            assertThat(lab.nodes.client(id).explain("t").excluded())
+            assertThat(lab.client(id).explain("t").excluded())
                     .singleElement()
                     .matches(one -> one.reason().contains("away"));
         }
-        lab.start("a");
-        assertThat(lab.nodes.client("c").topics().publish(KEPT).queues()).containsExactly("q");
+        lab.rejoin("a");
+        assertThat(lab.client("c").topics().publish(KEPT).queues()).containsExactly("q");
         assertThat(lab.waiting("b", "q")).containsExactly(7);
     }
 
     @Test
     void aRequestWithoutAnAnswerIsReportedAsUncertain() {
         lab.create("a", "q");
-        lab.nodes.network().cutOneWay("a", "b");
+        lab.network().cutOneWay("a", "b");
         CompletionStage<SendReceipt> sent = lab.at("b").sendAsync("q", QueueMessage.of(1));
         assertThat(fails(ErrorCode.UNAVAILABLE, () -> lab.at("b").purge("q")))
                 .hasMessageContaining("may or may not");
-        assertThat(fails(ErrorCode.UNAVAILABLE, () -> lab.nodes.await(sent)).details())
+        assertThat(fails(ErrorCode.UNAVAILABLE, () -> lab.await(sent)).details())
                 .containsEntry("uncertain", true);
     }
 
@@ -80,11 +80,11 @@ class AbsentOwnerTest {
     void parkedMessagesSurviveTheirNodeAndKeepTheirOrder() {
         lab.create("a", "parks");
         lab.create("a", "q");
-        lab.kill("a");
+        lab.lose("a");
         assertThat(lab.send("b", "parks", 0, 600)).allMatch(SendReceipt::parked);
         assertThat(lab.at("b").send("q", QueueMessage.of(1).park(true)).parked()).isTrue();
-        lab.kill("b");
-        lab.start("b");
+        lab.lose("b");
+        lab.rejoin("b");
         lab.launch("a");
         List<SendReceipt> later =
                 numbers(600, 700).stream().map(n -> lab.at("b").send("parks", n)).toList();
@@ -98,8 +98,7 @@ class AbsentOwnerTest {
     @Test
     void aParkedMessageThatIsTooLargeForItsQueueBecomesUnroutableAndHoldsUpNoOther() {
         lab.at("a").create(QueueSpec.builder("q").replicas(3).build());
-        lab.nodes
-                .client("b")
+        lab.client("b")
                 .transactions()
                 .deliver(
                         Stream.of(0, "x".repeat(2 << 20), 1)
@@ -119,7 +118,7 @@ class AbsentOwnerTest {
     void aSendWhoseAnswerWasLostIsStoredOnce() {
         lab.create("a", "parks");
         List<Integer> got = lab.consume("a", ConsumerSpec.of("parks"));
-        lab.nodes.network().cutOneWay("a", "b");
+        lab.network().cutOneWay("a", "b");
         assertThat(lab.send("b", "parks", 0, 20)).allMatch(SendReceipt::parked);
         assertThat(got).hasSize(20);
         lab.heal();
@@ -130,7 +129,7 @@ class AbsentOwnerTest {
     @Test
     void aCommitReachesTheOwnerOrWaitsForRoomAndForItsReturn() {
         lab.at("a").create(QueueSpec.builder("q").maxDepth(2).build());
-        TransactionClient transactions = lab.nodes.client("b").transactions();
+        TransactionClient transactions = lab.client("b").transactions();
         Ulid id = deferred.nextId();
         transactions.prepare(
                 id,
@@ -144,9 +143,9 @@ class AbsentOwnerTest {
                         transactions.prepare(
                                 deferred.nextId(),
                                 List.of(deferred.send("q", QueueMessage.of(9)))));
-        lab.kill("a");
+        lab.lose("a");
         assertThat(transactions.deliver(List.of(deferred.send("q", QueueMessage.of(4))))).isEmpty();
-        lab.start("a");
+        lab.rejoin("a");
         List<Integer> got = lab.consume("c", ConsumerSpec.of("q"));
         lab.pass(2_000);
         assertThat(got).isEqualTo(numbers(0, 5));
@@ -156,10 +155,10 @@ class AbsentOwnerTest {
     void theQueueOfANodeThatStaysAwayStartsEmptyAndIsMergedLater() {
         lab.create("a", "q", "t");
         lab.send("a", "q", 0, 1);
-        lab.kill("a");
+        lab.lose("a");
         lab.pass(31_000);
-        lab.nodes.await(lab.at("c").sendViaAsync("t", QueueMessage.of(1), SendStrategy.FANOUT_ALL));
-        lab.start("a");
+        lab.await(lab.at("c").sendViaAsync("t", QueueMessage.of(1), SendStrategy.FANOUT_ALL));
+        lab.rejoin("a");
         assertThat(lab.waiting("c", "q")).containsExactly(1, 0);
     }
 
@@ -168,7 +167,7 @@ class AbsentOwnerTest {
         String early = MpregSchedule.QUEUES + "early";
         String late = MpregSchedule.QUEUES + "late";
         lab.create("a", early);
-        lab.kill("c");
+        lab.lose("c");
         lab.create("a", late);
         assertThat(lab.at("b").info(early).orElseThrow().settings().replicas()).isEqualTo(3);
         assertThat(lab.at("b").info(late).orElseThrow().settings().replicas()).isEqualTo(1);
@@ -181,13 +180,13 @@ class AbsentOwnerTest {
         lab.send("a", queue, 0, 1);
         lab.at("a").pause(queue);
         List<Integer> runs = lab.consume("b", ConsumerSpec.of(queue));
-        lab.kill("a");
+        lab.lose("a");
         lab.pass(5_000);
         lab.at("c").resume(queue);
         lab.send("c", queue, 1, 2);
         lab.pass(1_000);
         assertThat(runs).containsExactly(1);
-        lab.start("a");
+        lab.rejoin("a");
         lab.pass(5_000);
         assertThat(runs).containsExactly(1, 0);
     }
@@ -199,13 +198,10 @@ class AbsentOwnerTest {
         String cut = lab.owner("a", "q");
         String other = cut.equals("a") ? "b" : "a";
         lab.isolate(cut);
-        assertThat(fails(ErrorCode.UNAVAILABLE, () -> lab.nodes.client(cut).topics().publish(KEPT)))
+        assertThat(fails(ErrorCode.UNAVAILABLE, () -> lab.client(cut).topics().publish(KEPT)))
                 .hasMessageContaining("majority");
         fails(ErrorCode.UNAVAILABLE, () -> lab.at(cut).info("q"));
-        lab.nodes
-                .client(other)
-                .transactions()
-                .deliver(List.of(deferred.send("q", QueueMessage.of(1))));
+        lab.client(other).transactions().deliver(List.of(deferred.send("q", QueueMessage.of(1))));
         assertThat(lab.waiting(other, "q")).containsExactly(1);
     }
 }

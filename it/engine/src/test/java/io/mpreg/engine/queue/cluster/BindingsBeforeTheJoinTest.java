@@ -1,6 +1,6 @@
 package io.mpreg.engine.queue.cluster;
 
-import static io.mpreg.engine.queue.cluster.OwnerLab.fails;
+import static io.mpreg.engine.queue.cluster.OwnerSteps.fails;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.mpreg.api.ErrorCode;
@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 
 /** A starting node confirms no message that has missed a bound queue. */
 class BindingsBeforeTheJoinTest {
-    private final OwnerLab lab = new OwnerLab(1);
+    private final OwnerSteps lab = new OwnerSteps(1);
 
     @AfterEach
     void stop() {
@@ -36,7 +36,7 @@ class BindingsBeforeTheJoinTest {
     void messagesWaitInOrderForTheJoin() {
         lab.create("a", "q", "t");
         lab.launch("d");
-        var topics = lab.nodes.client("d").topics();
+        var topics = lab.client("d").topics();
         topics.publishAsync(kept(0));
         lab.at("d").sendViaAsync("t", QueueMessage.of(1), SendStrategy.FANOUT_ALL);
         topics.publishAsync(kept(2));
@@ -51,7 +51,7 @@ class BindingsBeforeTheJoinTest {
         lab.create("a", "q", "t");
         lab.launch("d");
         var row = new DeferredOperations(Codecs.plain(), Clock.systemUTC()).publish(kept(1));
-        assertThat(lab.nodes.client("d").transactions().deliver(List.of(row))).isEmpty();
+        assertThat(lab.client("d").transactions().deliver(List.of(row))).isEmpty();
         assertThat(lab.waiting("a", "q")).containsExactly(1);
     }
 
@@ -61,12 +61,12 @@ class BindingsBeforeTheJoinTest {
         lab.at("a").create(QueueSpec.builder("r").replicas(3).build());
         lab.at("a").bind(QueueBinding.of("r", "t"));
         lab.pass(1_500);
-        OwnerLab.IDS.forEach(lab.nodes::kill);
-        lab.start("b");
-        var topics = lab.nodes.client("b").topics();
+        OwnerSteps.IDS.forEach(lab::kill);
+        lab.rejoin("b");
+        var topics = lab.client("b").topics();
         assertThat(fails(ErrorCode.UNAVAILABLE, () -> topics.publish(kept(0))))
                 .hasMessageContaining("waits for its voters [a, c]");
-        lab.start("a");
+        lab.rejoin("a");
         assertThat(topics.publish(kept(1)).queues()).containsExactlyInAnyOrder("q", "r");
     }
 
@@ -74,10 +74,10 @@ class BindingsBeforeTheJoinTest {
     void aQueueThatWasDeletedMeanwhileIsForgotten() {
         lab.create("a", "q", "t");
         lab.pass(1_500);
-        lab.kill("b");
+        lab.lose("b");
         lab.at("a").delete("q");
         lab.launch("b");
-        assertThat(lab.nodes.client("b").topics().publish(kept(0)).queues()).isEmpty();
+        assertThat(lab.client("b").topics().publish(kept(0)).queues()).isEmpty();
         assertThat(lab.at("c").list()).isEmpty();
     }
 
@@ -85,13 +85,13 @@ class BindingsBeforeTheJoinTest {
     void theWaitingMessagesAreBoundedAndFailAtAStop() {
         lab.isolate("c");
         DefinitionGate gate =
-                new DefinitionGate(lab.nodes.node("c").cluster().orElseThrow().standing(), 10);
+                new DefinitionGate(lab.node("c").cluster().orElseThrow().standing(), 10);
         var held = gate.pass(10, () -> CompletableFuture.completedFuture(1));
         fails(ErrorCode.LIMIT_REACHED, () -> gate.pass(10, () -> held));
         assertThat(gate.refused()).isOne();
         assertThat(held).isNotDone();
 
-        lab.nodes.stop("c");
+        lab.stop("c");
 
         fails(ErrorCode.UNAVAILABLE, () -> held.getNow(0));
     }

@@ -1,7 +1,7 @@
 package io.mpreg.engine.queue.cluster;
 
-import static io.mpreg.engine.queue.cluster.OwnerLab.fails;
-import static io.mpreg.engine.queue.cluster.OwnerLab.numbers;
+import static io.mpreg.engine.queue.cluster.OwnerSteps.fails;
+import static io.mpreg.engine.queue.cluster.OwnerSteps.numbers;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.mpreg.api.ErrorCode;
@@ -49,13 +49,13 @@ class BoundCopiesTest {
 
     @Test
     void aPublicationAfterTheBindingReachesEachKindOfQueueFromEveryNodeInOrder() {
-        try (OwnerLab lab = new OwnerLab(1)) {
+        try (OwnerSteps lab = new OwnerSteps(1)) {
             lab.at("a").create(QueueSpec.named("plain"));
             lab.at("a").create(QueueSpec.builder("replicated").replicas(3).build());
             String temporary = lab.at("a").createTemporary(QueueType.FIFO).name();
             for (String queue : List.of("plain", "replicated", temporary)) {
-                for (String node : OwnerLab.IDS) {
-                    TopicClient topics = lab.nodes.client(node).topics();
+                for (String node : OwnerSteps.IDS) {
+                    TopicClient topics = lab.client(node).topics();
                     lab.at("a").bind(QueueBinding.of(queue, "t.#").all(true));
                     for (int n = 0; n < 40; n++) {
                         var unused = topics.publishAsync(n % 4 < 2 ? plain(n) : kept(n));
@@ -73,13 +73,13 @@ class BoundCopiesTest {
 
     @Test
     void aPlainPublicationThatWaitsBehindAGuaranteedOneIsCopiedToo() {
-        try (OwnerLab lab = new OwnerLab(1)) {
+        try (OwnerSteps lab = new OwnerSteps(1)) {
             lab.create("a", "q");
             lab.at("a").bind(QueueBinding.of("q", "t.#").all(true));
             lab.launch("d");
-            TopicClient topics = lab.nodes.client("d").topics();
+            TopicClient topics = lab.client("d").topics();
             var unused = topics.publishAsync(kept(0));
-            lab.nodes.await(topics.publishAsync(plain(1)));
+            lab.await(topics.publishAsync(plain(1)));
             lab.pass(300);
             assertThat(lab.waiting("a", "q")).containsExactly(0, 1);
         }
@@ -87,8 +87,8 @@ class BoundCopiesTest {
 
     @Test
     void aSelectorDecidesOnEveryNodeAndAfterARestart() {
-        try (OwnerLab lab =
-                new OwnerLab(
+        try (OwnerSteps lab =
+                new OwnerSteps(
                         1,
                         "mpreg.queue.bindings",
                         "odd t.# selector=(n = 1 OR (n = 3 AND 'a,)' <> '')) all=true, none t.b")) {
@@ -100,13 +100,13 @@ class BoundCopiesTest {
             fails(
                     ErrorCode.BAD_SELECTOR,
                     () -> lab.at("b").bind(QueueBinding.of("high", "t.#").selector("n >")));
-            lab.kill("b");
-            lab.start("b");
-            lab.nodes.settle();
+            lab.lose("b");
+            lab.rejoin("b");
+            lab.settle();
 
-            TopicClient topics = lab.nodes.client("b").topics();
+            TopicClient topics = lab.client("b").topics();
             for (int n = 0; n < 5; n++) {
-                lab.nodes.await(topics.publishAsync(n % 3 == 0 ? plain(n) : kept(n)));
+                lab.await(topics.publishAsync(n % 3 == 0 ? plain(n) : kept(n)));
             }
             assertThat(lab.at("c").sendVia("t.a", message(5), SendStrategy.ROUND_ROBIN).queues())
                     .containsExactly("high");
@@ -129,14 +129,14 @@ class BoundCopiesTest {
 
     @Test
     void theCopiesHaveTheirTermsAndSubscribersDoNotWait() {
-        try (OwnerLab lab = new OwnerLab(1)) {
+        try (OwnerSteps lab = new OwnerSteps(1)) {
             lab.at("a").create(QueueSpec.builder("q").type(QueueType.PRIORITY).build());
             lab.at("a")
                     .bind(
                             QueueBinding.of("q", "t.#")
                                     .all(true)
                                     .selector("n <> 9 OR JMSPriority = 9"));
-            TopicClient topics = lab.nodes.client("c").topics();
+            TopicClient topics = lab.client("c").topics();
             List<Integer> heard = new ArrayList<>();
             topics.subscribe("t.#", Integer.class, one -> heard.add(one.body()));
             Instant later = topics.publish(plain(9)).messageId().instant().plusSeconds(3);

@@ -1,6 +1,6 @@
 package io.mpreg.engine.queue.cluster;
 
-import static io.mpreg.engine.queue.cluster.OwnerLab.numbers;
+import static io.mpreg.engine.queue.cluster.OwnerSteps.numbers;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.mpreg.api.Ulid;
@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 
 /** Hand-overs to nodes that stop or crash. */
 class BrokenHandOverTest {
-    private final OwnerLab lab = new OwnerLab(1);
+    private final OwnerSteps lab = new OwnerSteps(1);
 
     @AfterEach
     void stop() {
@@ -30,11 +30,11 @@ class BrokenHandOverTest {
         List<Delivery<Integer>> open = new ArrayList<>();
         lab.at("a").<Integer>consume(ConsumerSpec.of("q"), Integer.class, open::add);
         lab.pass(100);
-        lab.nodes.node("b").queues().ownership().announceLeaving();
-        lab.nodes.node("c").queues().ownership().announceLeaving();
-        lab.nodes.node("a").queues().ownership().handOver();
+        lab.node("b").queues().ownership().announceLeaving();
+        lab.node("c").queues().ownership().announceLeaving();
+        lab.node("a").queues().ownership().handOver();
         assertThat(lab.holders("q")).containsExactly("a");
-        assertThat(lab.nodes.await(open.get(0).ack())).isTrue();
+        assertThat(lab.await(open.get(0).ack())).isTrue();
     }
 
     @Test
@@ -67,26 +67,26 @@ class BrokenHandOverTest {
 
     private void crashTheReceiver() {
         silenceOnArrival();
-        lab.nodes.stop("a");
-        assertThat(lab.nodes.node("b").queues().gauges()).containsKey("q");
-        lab.kill("b");
+        lab.stop("a");
+        assertThat(lab.node("b").queues().gauges()).containsKey("q");
+        lab.lose("b");
         lab.heal();
-        lab.start("b");
-        lab.start("a");
+        lab.rejoin("b");
+        lab.rejoin("a");
         lab.pass(7_000);
     }
 
     private void silenceOnArrival() {
-        if (lab.nodes.node("b").queues().gauges().containsKey("q")) {
-            lab.nodes.network().isolate("b");
+        if (lab.node("b").queues().gauges().containsKey("q")) {
+            lab.network().isolate("b");
         } else {
-            lab.nodes.network().time().schedule(Duration.ofNanos(200_000), this::silenceOnArrival);
+            lab.network().time().schedule(Duration.ofNanos(200_000), this::silenceOnArrival);
         }
     }
 
     @Test
     void aMergeKeepsDifferentMessagesWithOneId() {
-        try (OwnerLab apart = OwnerLab.serving()) {
+        try (OwnerSteps apart = OwnerSteps.serving()) {
             apart.isolate("c");
             apart.at("a").send("q", QueueMessage.of(1).messageId(new Ulid(1, 1)));
             apart.at("c").send("q", QueueMessage.of(2).messageId(new Ulid(1, 1)));

@@ -27,15 +27,15 @@ class ConfiguredBindingsTest {
                         "selector=n",
                         "selector=(n = (1)",
                         "selector=(n = 1) x")) {
-            assertThatThrownBy(() -> new OwnerLab(1, KEY, "q t.# " + option).close())
+            assertThatThrownBy(() -> new OwnerSteps(1, KEY, "q t.# " + option).close())
                     .hasMessageContaining(KEY + ": rule 'q t.# selector=");
         }
     }
 
     @Test
     void allMembersMakeOneQueueWithOneBinding() {
-        try (OwnerLab lab = new OwnerLab(1, KEY, "q t.#")) {
-            for (String id : OwnerLab.IDS) {
+        try (OwnerSteps lab = new OwnerSteps(1, KEY, "q t.#")) {
+            for (String id : OwnerSteps.IDS) {
                 assertThat(lab.route(id, "t.a", SendStrategy.FANOUT_ALL).queues())
                         .containsExactly("q");
             }
@@ -46,36 +46,35 @@ class ConfiguredBindingsTest {
 
     @Test
     void theFirstMessagesOfAMemberWaitForItsBindings() {
-        try (OwnerLab lab = new OwnerLab(1, KEY, "q t.#")) {
+        try (OwnerSteps lab = new OwnerSteps(1, KEY, "q t.#")) {
             lab.pass(1_000);
             lab.at("a").delete("q");
             lab.launch("d");
-            var topics = lab.nodes.client("d").topics();
+            var topics = lab.client("d").topics();
             var unused = topics.publishAsync(kept(0));
             var routed =
                     lab.at("d").sendViaAsync("t.b", QueueMessage.of(1), SendStrategy.FANOUT_ALL);
-            assertThat(lab.nodes.await(topics.publishAsync(kept(2))).queues()).containsExactly("q");
-            lab.nodes.await(routed);
+            assertThat(lab.await(topics.publishAsync(kept(2))).queues()).containsExactly("q");
+            lab.await(routed);
             assertThat(lab.waiting("a", "q")).containsExactly(0, 1, 2);
-            assertThat(lab.nodes.node("d").isReady()).isTrue();
+            assertThat(lab.node("d").isReady()).isTrue();
         }
     }
 
     @Test
     void aMemberConfirmsNothingWhileItCannotMakeTheQueue() {
-        try (OwnerLab lab = new OwnerLab(1, KEY, "q t.#", "mpreg.queue.replicas", "5")) {
+        try (OwnerSteps lab = new OwnerSteps(1, KEY, "q t.#", "mpreg.queue.replicas", "5")) {
             assertThat(
-                            OwnerLab.fails(
+                            OwnerSteps.fails(
                                     ErrorCode.UNAVAILABLE,
-                                    () -> lab.nodes.client("a").topics().publish(kept(0))))
+                                    () -> lab.client("a").topics().publish(kept(0))))
                     .hasMessageStartingWith(KEY + ": queue 'q' cannot be bound to 't.#'");
-            assertThat(lab.nodes.node("a").isReady()).isFalse();
-            lab.start("d");
-            lab.start("e");
+            assertThat(lab.node("a").isReady()).isFalse();
+            lab.rejoin("d");
+            lab.rejoin("e");
             lab.pass(3_000);
-            assertThat(lab.nodes.node("a").isReady()).isTrue();
-            assertThat(lab.nodes.client("a").topics().publish(kept(1)).queues())
-                    .containsExactly("q");
+            assertThat(lab.node("a").isReady()).isTrue();
+            assertThat(lab.client("a").topics().publish(kept(1)).queues()).containsExactly("q");
         }
     }
 }

@@ -1,9 +1,9 @@
 package io.mpreg.engine.queue.cluster;
 
 import static io.mpreg.engine.queue.cluster.MovingQueue.SPEC;
-import static io.mpreg.engine.queue.cluster.OwnerLab.IDS;
-import static io.mpreg.engine.queue.cluster.OwnerLab.fails;
-import static io.mpreg.engine.queue.cluster.OwnerLab.numbers;
+import static io.mpreg.engine.queue.cluster.OwnerSteps.IDS;
+import static io.mpreg.engine.queue.cluster.OwnerSteps.fails;
+import static io.mpreg.engine.queue.cluster.OwnerSteps.numbers;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.mpreg.api.ErrorCode;
@@ -37,7 +37,7 @@ class ConsumersAcrossMovesTest {
             AtomicInteger sent = new AtomicInteger();
             lab.repeat(
                     1_200, 15, () -> lab.at("c").sendAsync("q", broadcast(sent.getAndIncrement())));
-            lab.nodes.network().loss(0.2);
+            lab.network().loss(0.2);
             for (int i = 0; i < 6; i++) {
                 lab.move();
             }
@@ -59,7 +59,7 @@ class ConsumersAcrossMovesTest {
             Holder late = lab.hold("b", SPEC.id("late"));
             lab.move();
             assertThat(late.attempts()).isEmpty();
-            assertThat(lab.nodes.await(nameless.last().ack())).isTrue();
+            assertThat(lab.await(nameless.last().ack())).isTrue();
             assertThat(lab.consume("b", SPEC.id("away"))).containsExactly(0);
         }
     }
@@ -88,7 +88,7 @@ class ConsumersAcrossMovesTest {
             lab.at("b").send("q", broadcast(0));
             lab.pass(1_200);
             assertThat(near).containsExactly(0);
-            assertThat(lab.nodes.client("b").monitor().metrics().get("queue.cluster.unanswered"))
+            assertThat(lab.client("b").monitor().metrics().get("queue.cluster.unanswered"))
                     .hasToString("1");
         }
     }
@@ -100,7 +100,7 @@ class ConsumersAcrossMovesTest {
             Holder doomed = lab.hold("a", SPEC);
             Holder next = lab.hold("c", SPEC);
             Holder last = lab.hold("b", SPEC);
-            lab.nodes.kill("a");
+            lab.kill("a");
             lab.send("b", "q", 0, 1);
             lab.at("b").send("q", broadcast(1));
             lab.pass(1_000);
@@ -115,10 +115,10 @@ class ConsumersAcrossMovesTest {
         try (MovingQueue lab = new MovingQueue(Move.HAND_OVER)) {
             List<Integer> atB = lab.consume("b", SPEC.id("b"));
             List<Integer> atC = lab.consume("c", SPEC.id("c"));
-            lab.kill("a");
-            lab.nodes.await(lab.at("b").sendAsync("q", broadcast(0).park(true)));
+            lab.lose("a");
+            lab.await(lab.at("b").sendAsync("q", broadcast(0).park(true)));
             lab.launch("a");
-            while (lab.nodes.node("a").cluster().orElseThrow().members().size() < 3) {
+            while (lab.node("a").cluster().orElseThrow().members().size() < 3) {
                 lab.pass(1);
             }
             lab.delay("c", "a", 1_000);
@@ -149,7 +149,7 @@ class ConsumersAcrossMovesTest {
             Holder second = lab.hold("b", SPEC.exclusive(true));
             lab.heal();
             assertThat(first.consumer().ended()).isCompletedExceptionally();
-            fails(ErrorCode.CONFLICT, () -> lab.nodes.await(first.consumer().ended()));
+            fails(ErrorCode.CONFLICT, () -> lab.await(first.consumer().ended()));
             assertThat(second.consumer().ended()).isNotDone();
         }
     }

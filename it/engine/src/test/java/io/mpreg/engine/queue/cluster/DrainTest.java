@@ -1,7 +1,7 @@
 package io.mpreg.engine.queue.cluster;
 
-import static io.mpreg.engine.queue.cluster.OwnerLab.fails;
-import static io.mpreg.engine.queue.cluster.OwnerLab.numbers;
+import static io.mpreg.engine.queue.cluster.OwnerSteps.fails;
+import static io.mpreg.engine.queue.cluster.OwnerSteps.numbers;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.mpreg.api.ErrorCode;
@@ -35,15 +35,15 @@ import org.junit.jupiter.api.Test;
 /** An operator drains a node. */
 class DrainTest {
 
-    @AutoClose private final OwnerLab lab = new OwnerLab(1, "mpreg.queue.hand-over-time", "0s");
+    @AutoClose private final OwnerSteps lab = new OwnerSteps(1, "mpreg.queue.hand-over-time", "0s");
 
     @Test
     void aDrainedNodeHasNothingLeftUntilItResumes() {
-        LocalNode node = lab.nodes.node("a");
+        LocalNode node = lab.node("a");
         lab.create("a", "q");
         lab.send("a", "q", 0, 10);
         lab.at("a").create(QueueSpec.builder("r").replicas(3).build());
-        lab.nodes.client("a").replicas().place("r", OwnerLab.IDS, Optional.of("a"));
+        lab.client("a").replicas().place("r", OwnerSteps.IDS, Optional.of("a"));
         lab.pass(2_000);
         assertThat(node.departure().remains().groups()).hasSize(1);
 
@@ -57,7 +57,7 @@ class DrainTest {
         assertThat(node.isReady()).isFalse();
         assertThat(lab.waiting("a", "q")).isEqualTo(numbers(0, 10));
         assertThat(lab.owner("b", "later")).isNotEqualTo("a");
-        assertThat(fails(ErrorCode.CONFLICT, lab.nodes.node("b").departure()::drain))
+        assertThat(fails(ErrorCode.CONFLICT, lab.node("b").departure()::drain))
                 .hasMessageContaining("'a' is draining");
 
         node.departure().resume();
@@ -66,12 +66,12 @@ class DrainTest {
 
         assertThat(node.isReady()).isTrue();
         assertThat(lab.owner("b", "again")).isEqualTo("a");
-        lab.nodes.node("b").departure().drain();
+        lab.node("b").departure().drain();
     }
 
     @Test
     void aServerThatResumesEndsNoDrainButARestartDoes() {
-        LocalNode node = lab.nodes.node("a");
+        LocalNode node = lab.node("a");
         node.departure().drain();
         lab.pass(2_000);
         node.prepareToLeave();
@@ -79,12 +79,12 @@ class DrainTest {
         lab.create("a", "q");
         assertThat(lab.owner("b", "q")).isNotEqualTo("a");
 
-        lab.nodes.stop("a");
-        lab.start("a");
+        lab.stop("a");
+        lab.rejoin("a");
         lab.pass(2_000);
 
-        assertThat(lab.nodes.node("a").isReady()).isTrue();
-        lab.nodes.node("b").departure().drain();
+        assertThat(lab.node("a").isReady()).isTrue();
+        lab.node("b").departure().drain();
     }
 
     @Test
@@ -93,7 +93,7 @@ class DrainTest {
         lab.send("a", "q", 0, 2_100);
         lab.disk("b").capacity = 1;
 
-        lab.nodes.node("a").departure().drain();
+        lab.node("a").departure().drain();
         lab.pass(8_000);
 
         assertThat(lab.holders("q")).containsExactly("c");
@@ -108,15 +108,15 @@ class DrainTest {
         List<Delivery<Integer>> got = new ArrayList<>();
         Consumer consumer = lab.at("b").consume("q", Integer.class, got::add);
         lab.pass(100);
-        QueueHolds holds = lab.nodes.node("c").queues().holds();
+        QueueHolds holds = lab.node("c").queues().holds();
         HoldId id = new HoldId(new Ulid(1, 1), "c");
         HoldPart part = holds.locate(List.of(Acknowledgement.of(got.get(0)))).get(0);
-        lab.nodes.await(holds.hold(Caller.local("test"), id, part));
+        lab.await(holds.hold(Caller.local("test"), id, part));
         consumer.close();
 
-        lab.nodes.node("a").departure().drain();
+        lab.node("a").departure().drain();
         lab.pass(7_000);
-        lab.nodes.await(holds.settle(Caller.local("test"), id, part, HoldOutcome.ROLLBACK));
+        lab.await(holds.settle(Caller.local("test"), id, part, HoldOutcome.ROLLBACK));
         lab.pass(10_000);
 
         assertThat(lab.owner("c", "q")).isNotEqualTo("a");
@@ -129,22 +129,21 @@ class DrainTest {
                 numbers(0, 20).stream()
                         .map(n -> SubscriptionSpec.of("t").durable("d" + n).persistent(true))
                         .toList();
-        TopicClient topics = lab.nodes.client("a").topics();
+        TopicClient topics = lab.client("a").topics();
         names.forEach(name -> topics.subscribe(name, Integer.class, one -> {}).close());
         lab.pass(100);
 
-        lab.nodes.node("a").departure().drain();
+        lab.node("a").departure().drain();
         for (int n = 0; n < 30; n++) {
             topics.publish("t", n);
             lab.pass(100);
         }
-        assertThat(lab.nodes.node("a").departure().remains().queues()).isEmpty();
-        lab.kill("a");
+        assertThat(lab.node("a").departure().remains().queues()).isEmpty();
+        lab.lose("a");
 
         for (SubscriptionSpec name : names) {
             List<Integer> got = new ArrayList<>();
-            lab.nodes
-                    .client("b")
+            lab.client("b")
                     .topics()
                     .<Integer>subscribe(name, Integer.class, one -> got.add(one.body()));
             lab.pass(200);
@@ -155,28 +154,27 @@ class DrainTest {
     @Test
     void theLastNodeSaysWhyItsQueuesStay() {
         lab.create("a", "q");
-        lab.nodes.node("b").queues().ownership().announceLeaving();
-        lab.nodes.node("c").queues().ownership().announceLeaving();
+        lab.node("b").queues().ownership().announceLeaving();
+        lab.node("c").queues().ownership().announceLeaving();
 
-        lab.nodes.node("a").departure().drain();
+        lab.node("a").departure().drain();
         lab.pass(3_000);
 
-        assertThat(lab.nodes.node("a").departure().remains().queues())
+        assertThat(lab.node("a").departure().remains().queues())
                 .containsEntry("q", "no other node takes queues");
     }
 
     @Test
     void aNodeMayStopOnlyIfTheRegistryKeepsItsMajority() {
-        lab.nodes.node("a").departure().drain();
+        lab.node("a").departure().drain();
         lab.pass(4_000);
-        ClusterAdministration cluster =
-                ((SessionClient) lab.nodes.client("a")).clusterAdministration();
+        ClusterAdministration cluster = ((SessionClient) lab.client("a")).clusterAdministration();
         assertThat(cluster.reasonsToStay("a")).isEmpty();
         String leader = cluster.registry().leader().orElseThrow();
 
-        lab.nodes.kill(leader.equals("b") ? "c" : "b");
+        lab.kill(leader.equals("b") ? "c" : "b");
         for (int i = 0;
-                i < 5_000 && lab.nodes.node("a").cluster().orElseThrow().members().size() == 3;
+                i < 5_000 && lab.node("a").cluster().orElseThrow().members().size() == 3;
                 i++) {
             lab.pass(1);
         }
@@ -193,15 +191,15 @@ class DrainTest {
         lab.send("a", "p", 0, 3);
         // Node c leads the registry, so it learns of the switch before node b.
         List<ClusterRegistry> followers =
-                Stream.of("a", "b").map(id -> lab.nodes.node(id).registry().orElseThrow()).toList();
+                Stream.of("a", "b").map(id -> lab.node(id).registry().orElseThrow()).toList();
         followers.forEach(ClusterRegistry::leave);
         followers.forEach(ClusterRegistry::stay);
         lab.pass(3_000);
-        LocalNode node = lab.nodes.node("a");
+        LocalNode node = lab.node("a");
         crashAtTheSwitch();
         node.departure().drain();
         lab.pass(500);
-        lab.nodes.kill("b");
+        lab.kill("b");
         node.departure().resume();
         lab.pass(8_000);
 
@@ -213,8 +211,8 @@ class DrainTest {
     }
 
     private void crashAtTheSwitch() {
-        if (lab.nodes.node("c").queues().ownership().ownedBy("b").isEmpty()) {
-            lab.nodes.network().time().schedule(Duration.ofNanos(100_000), this::crashAtTheSwitch);
+        if (lab.node("c").queues().ownership().ownedBy("b").isEmpty()) {
+            lab.network().time().schedule(Duration.ofNanos(100_000), this::crashAtTheSwitch);
         } else {
             lab.crash("b");
         }
@@ -222,14 +220,14 @@ class DrainTest {
 
     @Test
     void aStopDuringADrainHandsTheRestOver() {
-        try (OwnerLab usual = new OwnerLab(1)) {
+        try (OwnerSteps usual = new OwnerSteps(1)) {
             usual.send("a", "q", 0, 3);
             usual.at("c").consume("q", Integer.class, unsettled -> {});
             usual.pass(100);
-            usual.nodes.node("a").departure().drain();
+            usual.node("a").departure().drain();
             usual.pass(1_000);
 
-            usual.nodes.stop("a");
+            usual.stop("a");
             usual.pass(1_000);
 
             assertThat(usual.disk("a").size()).isZero();

@@ -2,8 +2,8 @@ package io.mpreg.engine.queue.cluster;
 
 import static io.mpreg.api.stream.StreamPosition.FIRST;
 import static io.mpreg.api.stream.StreamPosition.offset;
-import static io.mpreg.engine.queue.cluster.OwnerLab.fails;
-import static io.mpreg.engine.queue.cluster.OwnerLab.numbers;
+import static io.mpreg.engine.queue.cluster.OwnerSteps.fails;
+import static io.mpreg.engine.queue.cluster.OwnerSteps.numbers;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.mpreg.api.ErrorCode;
@@ -32,7 +32,7 @@ class ForwardedStreamTest {
 
     private static final ConsumerSpec AUDIT = ConsumerSpec.of("s").group("audit").autoAck(true);
 
-    private final OwnerLab lab = new OwnerLab(1);
+    private final OwnerSteps lab = new OwnerSteps(1);
     private final QueueClient b = lab.at("b");
     private final List<Delivery<Integer>> got = new ArrayList<>();
 
@@ -119,8 +119,8 @@ class ForwardedStreamTest {
                 lab.at(other).<Integer>consume(AUDIT.from(FIRST), Integer.class, got::add);
         lab.pass(1_000);
 
-        lab.kill(owner);
-        lab.start(owner);
+        lab.lose(owner);
+        lab.rejoin(owner);
         lab.send(other, "s", 3, 5);
         lab.pass(3_000);
 
@@ -132,14 +132,14 @@ class ForwardedStreamTest {
     @Test
     void aSendWhoseAnswerWasLostIsAppendedOnceAlsoAfterARestart() {
         create(1);
-        lab.nodes.network().cutOneWay("a", "b");
+        lab.network().cutOneWay("a", "b");
         numbers(0, 20).stream()
                 .map(n -> b.sendAsync("s", QueueMessage.of(n).park(true)))
                 .toList()
-                .forEach(sent -> assertThat(lab.nodes.await(sent)).matches(SendReceipt::parked));
+                .forEach(sent -> assertThat(lab.await(sent)).matches(SendReceipt::parked));
         lab.send("c", "s", 20, 320);
-        lab.kill("a");
-        lab.start("a");
+        lab.lose("a");
+        lab.rejoin("a");
         lab.heal();
 
         assertThat(lab.disk("b").size()).isZero();
@@ -149,10 +149,10 @@ class ForwardedStreamTest {
     @Test
     void aConsumerThatStartedWithoutAnOwnerEndsIfItsPositionIsRefused() {
         lab.create("a", "s");
-        lab.kill("a");
+        lab.lose("a");
         Consumer consumer = b.<Integer>consume(AUDIT.from(FIRST), Integer.class, got::add);
         assertThat(consumer.start()).isEmpty();
-        lab.start("a");
+        lab.rejoin("a");
         lab.pass(1_000);
         assertThat(
                         fails(

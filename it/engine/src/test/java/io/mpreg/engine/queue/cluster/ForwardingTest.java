@@ -1,7 +1,7 @@
 package io.mpreg.engine.queue.cluster;
 
-import static io.mpreg.engine.queue.cluster.OwnerLab.fails;
-import static io.mpreg.engine.queue.cluster.OwnerLab.numbers;
+import static io.mpreg.engine.queue.cluster.OwnerSteps.fails;
+import static io.mpreg.engine.queue.cluster.OwnerSteps.numbers;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.mpreg.api.ErrorCode;
@@ -40,7 +40,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** Operations on a queue of another node. */
 class ForwardingTest {
-    private final OwnerLab lab = new OwnerLab(1, "mpreg.queue.no-match", "dead_letter");
+    private final OwnerSteps lab = new OwnerSteps(1, "mpreg.queue.no-match", "dead_letter");
     private final QueueClient b = lab.at("b");
 
     @AfterEach
@@ -51,7 +51,7 @@ class ForwardingTest {
     @Test
     void nodesThatCreateOneNameAtOnceGetOneQueue() {
         var sends =
-                OwnerLab.IDS.stream()
+                OwnerSteps.IDS.stream()
                         .map(id -> lab.at(id).sendAsync("q", QueueMessage.of(1)))
                         .toList();
         while (!sends.stream().allMatch(one -> one.toCompletableFuture().isDone())) {
@@ -79,7 +79,7 @@ class ForwardingTest {
                             },
                             task -> new Thread(task).start());
             lab.create("a", name);
-            assertThat(lab.nodes.blocking(browsed::join)).isEmpty();
+            assertThat(lab.blocking(browsed::join)).isEmpty();
             a.delete(name);
         }
     }
@@ -164,7 +164,7 @@ class ForwardingTest {
         assertThat(b.deadLetter("q", ids.get(1)).orElseThrow().reason()).isEqualTo("bad");
         fails(ErrorCode.NOT_FOUND, () -> b.redrive("q", RedriveSpec.all().to("none")));
         assertThat(
-                        lab.nodes.await(
+                        lab.await(
                                 b.redriveAsync(
                                         "q",
                                         RedriveSpec.of(ids.subList(0, 2))
@@ -172,14 +172,14 @@ class ForwardingTest {
                                                 .ratePerSecond(5))))
                 .isEqualTo(2);
         assertThat(lab.waiting("b", "other")).containsExactly(0, 1);
-        lab.kill("c");
+        lab.lose("c");
         fails(ErrorCode.UNAVAILABLE, () -> b.redrive("q", RedriveSpec.all().to("other")));
         assertThat(b.purgeDeadLetters("q")).isOne();
     }
 
     @Test
     void allStrategiesReachQueuesAnywhere() {
-        OwnerLab.IDS.forEach(id -> lab.create(id, id, "t.*"));
+        OwnerSteps.IDS.forEach(id -> lab.create(id, id, "t.*"));
         b.bind(new QueueBinding("c", List.of("t.*"), 5, 1, true));
         assertThat(lab.route("a", "t.x", SendStrategy.FANOUT_ALL).queues())
                 .containsExactly("c", "a", "b");
@@ -190,7 +190,7 @@ class ForwardingTest {
         lab.send("a", "a", 0, 100);
         lab.pass(1_100);
         assertThat(routed(20, SendStrategy.LOAD_BALANCED)).containsOnly("b");
-        lab.kill("c");
+        lab.lose("c");
         assertThat(routed(6, SendStrategy.ROUND_ROBIN)).containsOnly("a", "b");
         assertThat(b.unbind("a", List.of())).isOne();
         assertThat(routed(2, SendStrategy.ROUND_ROBIN)).containsOnly("b");
@@ -207,8 +207,7 @@ class ForwardingTest {
         DeferredOperations deferred =
                 new DeferredOperations(Codecs.plain(), java.time.Clock.systemUTC());
         assertThat(
-                        lab.nodes
-                                .client("c")
+                        lab.client("c")
                                 .transactions()
                                 .deliver(
                                         List.of(
@@ -217,17 +216,16 @@ class ForwardingTest {
                                                         QueueMessage.of(1),
                                                         SendStrategy.FANOUT_ALL))))
                 .isEmpty();
-        OwnerLab.IDS.forEach(id -> lab.route(id, "t", SendStrategy.FANOUT_ALL));
+        OwnerSteps.IDS.forEach(id -> lab.route(id, "t", SendStrategy.FANOUT_ALL));
         assertThat(b.deadLetters("unroutable", 9)).hasSize(4);
     }
 
     @Test
     void theOwnerJudgesTheCaller() {
-        try (OwnerLab secured = new OwnerLab(1, "mpreg.transport.secured", "true")) {
+        try (OwnerSteps secured = new OwnerSteps(1, "mpreg.transport.secured", "true")) {
             BiFunction<String, String, QueueClient> as =
                     (node, user) ->
-                            secured.nodes
-                                    .node(node)
+                            secured.node(node)
                                     .queues()
                                     .client(
                                             new ClientContext(
@@ -237,10 +235,10 @@ class ForwardingTest {
                                                             Set.of(),
                                                             Caller.Origin.REMOTE),
                                                     Codecs.plain(),
-                                                    secured.nodes.node(node).gate(),
+                                                    secured.node(node).gate(),
                                                     Runnable::run));
             as.apply("a", "ann").create(QueueSpec.named("q"));
-            secured.nodes.stop("a");
+            secured.stop("a");
             fails(ErrorCode.FORBIDDEN, () -> as.apply("c", "bob").delete("q"));
             assertThat(as.apply("c", "ann").delete("q")).isTrue();
         }
@@ -248,8 +246,8 @@ class ForwardingTest {
 
     @Test
     void theGuaranteeIsTheSendersThenTheBindingsThenTheNodes() {
-        try (OwnerLab other =
-                new OwnerLab(
+        try (OwnerSteps other =
+                new OwnerSteps(
                         1,
                         "mpreg.queue.guarantee",
                         "exactly_once",
@@ -257,8 +255,8 @@ class ForwardingTest {
                         "round_robin")) {
             other.create("a", "q");
             other.at("b").bind(QueueBinding.of("q", "t").guarantee(Guarantee.BROADCAST));
-            other.kill("a");
-            other.start("a");
+            other.lose("a");
+            other.rejoin("a");
             List<Integer> one = other.consume("b", ConsumerSpec.of("q"));
             List<Integer> two = other.consume("c", ConsumerSpec.of("q"));
             QueueClient c = other.at("c");
@@ -274,8 +272,7 @@ class ForwardingTest {
                             .sendVia("t", QueueMessage.of(4), SendStrategy.FANOUT_ALL)
                             .byDefaultStrategy();
             other.create("a", "z", "t");
-            other.nodes
-                    .client("b")
+            other.client("b")
                     .transactions()
                     .deliver(List.of(DeferredOperation.fromBytes(row.toBytes())));
             other.pass(50);
@@ -288,8 +285,7 @@ class ForwardingTest {
     @Test
     void theEventsOfAQueueReachAllNodes() {
         List<String> events = new ArrayList<>();
-        lab.nodes
-                .client("c")
+        lab.client("c")
                 .topics()
                 .subscribe("mpreg.queue.#", Payload.class, event -> events.add(event.topic()));
         lab.create("a", "q", "t");

@@ -55,7 +55,7 @@ class HoldSimulationTest {
                 "holds in changes of replicas",
                 SEEDS,
                 (seed, report) -> {
-                    try (OwnerLab lab = new OwnerLab(seed, "mpreg.queue.replace-after", "0s")) {
+                    try (OwnerSteps lab = new OwnerSteps(seed, "mpreg.queue.replace-after", "0s")) {
                         Load load = new Load(lab, new SplittableRandom(seed), 1, report);
                         load.changeReplicas(3);
                         load.changeReplicas(1);
@@ -65,8 +65,8 @@ class HoldSimulationTest {
     }
 
     private static void run(long seed, int replicas, SeedRun report) {
-        try (OwnerLab lab =
-                new OwnerLab(seed, "mpreg.queue.replace-after", replicas == 1 ? "2s" : "0s")) {
+        try (OwnerSteps lab =
+                new OwnerSteps(seed, "mpreg.queue.replace-after", replicas == 1 ? "2s" : "0s")) {
             Load load = new Load(lab, new SplittableRandom(seed), replicas, report);
             for (int i = 0; i < FAULTS; i++) {
                 load.strike();
@@ -85,7 +85,7 @@ class HoldSimulationTest {
     }
 
     private static final class Load {
-        private final OwnerLab lab;
+        private final OwnerSteps lab;
         private final SplittableRandom random;
         private final SeedRun report;
         private final Set<String> working = new TreeSet<>();
@@ -95,7 +95,7 @@ class HoldSimulationTest {
         private final List<Integer> unmarked = new ArrayList<>();
         private int sent;
 
-        Load(OwnerLab lab, SplittableRandom random, int replicas, SeedRun report) {
+        Load(OwnerSteps lab, SplittableRandom random, int replicas, SeedRun report) {
             this.lab = lab;
             this.random = random;
             this.report = report;
@@ -106,12 +106,12 @@ class HoldSimulationTest {
                                     .maxRetries(1_000)
                                     .ackTimeout(Duration.ofSeconds(4))
                                     .build());
-            OwnerLab.IDS.forEach(this::join);
+            OwnerSteps.IDS.forEach(this::join);
             tick();
         }
 
         private String anyNode() {
-            return OwnerLab.IDS.get(random.nextInt(3));
+            return OwnerSteps.IDS.get(random.nextInt(3));
         }
 
         private void join(String node) {
@@ -134,10 +134,10 @@ class HoldSimulationTest {
         private void tick() {
             for (Note note : List.copyOf(notes)) {
                 if (working.contains(note.id.node()) && random.nextInt(3) == 0) {
-                    advance(note, lab.nodes.node(note.id.node()).queues().holds());
+                    advance(note, lab.node(note.id.node()).queues().holds());
                 }
             }
-            lab.nodes.network().time().schedule(Duration.ofMillis(random.nextInt(60)), this::tick);
+            lab.network().time().schedule(Duration.ofMillis(random.nextInt(60)), this::tick);
         }
 
         private void advance(Note note, QueueHolds holds) {
@@ -198,18 +198,18 @@ class HoldSimulationTest {
         private void begin(Fault fault, String node) {
             switch (fault) {
                 case RESTART -> {
-                    lab.nodes.node(node).prepareToLeave();
+                    lab.node(node).prepareToLeave();
                     working.remove(node);
-                    lab.nodes.stop(node);
+                    lab.stop(node);
                 }
                 case KILL -> {
                     working.remove(node);
-                    lab.nodes.kill(node);
+                    lab.kill(node);
                 }
-                case CUT -> lab.nodes.network().isolate(node);
+                case CUT -> lab.network().isolate(node);
                 case PAUSE -> {
                     working.remove(node);
-                    lab.nodes.network().pause(node);
+                    lab.network().pause(node);
                 }
             }
         }
@@ -227,9 +227,9 @@ class HoldSimulationTest {
                     lab.launch(node);
                     join(node);
                 }
-                case CUT -> lab.nodes.network().heal();
+                case CUT -> lab.network().heal();
                 case PAUSE -> {
-                    lab.nodes.network().resume(node);
+                    lab.network().resume(node);
                     working.add(node);
                 }
             }
@@ -240,11 +240,11 @@ class HoldSimulationTest {
                 lab.pass(1_000);
             }
             lab.pass(1_000);
-            assertThat(committed).containsExactlyInAnyOrderElementsOf(OwnerLab.numbers(0, sent));
+            assertThat(committed).containsExactlyInAnyOrderElementsOf(OwnerSteps.numbers(0, sent));
             assertThat(notes).isEmpty();
             assertThat(unmarked).as("delivered again without a mark").isEmpty();
-            for (String node : OwnerLab.IDS) {
-                assertThat(lab.nodes.node(node).queues().holds().list("q")).isEmpty();
+            for (String node : OwnerSteps.IDS) {
+                assertThat(lab.node(node).queues().holds().list("q")).isEmpty();
             }
             assertThat(lab.at("a").info("q").orElseThrow().stats())
                     .matches(stats -> stats.depth() + stats.inFlight() == 0);

@@ -1,6 +1,6 @@
 package io.mpreg.engine.queue.cluster;
 
-import static io.mpreg.engine.queue.cluster.OwnerLab.fails;
+import static io.mpreg.engine.queue.cluster.OwnerSteps.fails;
 import static io.mpreg.engine.queue.spi.hold.HoldOutcome.COMMIT;
 import static io.mpreg.engine.queue.spi.hold.HoldOutcome.ROLLBACK;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -29,7 +29,7 @@ class HoldsInAClusterTest {
     private static final Caller CALLER = Caller.local("test");
     private static final HoldId ID = new HoldId(new Ulid(1, 1), "c");
 
-    private final OwnerLab lab = new OwnerLab(1, "mpreg.queue.replace-after", "8s");
+    private final OwnerSteps lab = new OwnerSteps(1, "mpreg.queue.replace-after", "8s");
     private final List<Delivery<Integer>> got = new ArrayList<>();
 
     @AfterEach
@@ -38,7 +38,7 @@ class HoldsInAClusterTest {
     }
 
     private QueueHolds holds(String node) {
-        return lab.nodes.node(node).queues().holds();
+        return lab.node(node).queues().holds();
     }
 
     /** Delivers the numbers 0 and 1, and holds the first. */
@@ -52,12 +52,12 @@ class HoldsInAClusterTest {
         lab.at("b").consume("q", Integer.class, got::add);
         lab.pass(100);
         HoldPart part = holds("c").locate(List.of(Acknowledgement.of(got.get(0)))).get(0);
-        lab.nodes.await(holds("c").hold(CALLER, ID, part));
+        lab.await(holds("c").hold(CALLER, ID, part));
         return part;
     }
 
     private void settle(String coordinator, HoldPart part, HoldOutcome outcome) {
-        lab.nodes.await(holds(coordinator).settle(CALLER, ID, part, outcome));
+        lab.await(holds(coordinator).settle(CALLER, ID, part, outcome));
     }
 
     private List<Integer> bodies() {
@@ -65,16 +65,15 @@ class HoldsInAClusterTest {
     }
 
     private void stopInOrder(String node) {
-        lab.nodes.node(node).prepareToLeave();
-        lab.nodes.stop(node);
+        lab.node(node).prepareToLeave();
+        lab.stop(node);
         lab.pass(2_000);
     }
 
     @Test
     void aHandOverWaitsForASettlement() {
         HoldPart part = holdFirst(1);
-        lab.nodes
-                .network()
+        lab.network()
                 .time()
                 .schedule(Duration.ofSeconds(3), () -> holds("c").settle(CALLER, ID, part, COMMIT));
         stopInOrder("a");
@@ -90,7 +89,7 @@ class HoldsInAClusterTest {
         assertThat(fails(ErrorCode.UNAVAILABLE, () -> settle("c", part, ROLLBACK)))
                 .hasMessageContaining("node 'a'");
 
-        lab.start("a");
+        lab.rejoin("a");
         lab.pass(1_000);
         assertThat(bodies()).containsExactly(0, 1, 1);
         settle("c", part, ROLLBACK);
@@ -119,32 +118,32 @@ class HoldsInAClusterTest {
 
     private void snapshotAndKillAll() {
         lab.pass(35_000);
-        OwnerLab.IDS.forEach(lab.nodes::kill);
-        OwnerLab.IDS.forEach(lab::launch);
+        OwnerSteps.IDS.forEach(lab::kill);
+        OwnerSteps.IDS.forEach(lab::launch);
         lab.pass(6_000);
     }
 
     @Test
     void aQueueThatCouldNotMoveGoesOnWhereItIs() {
         holdFirst(1);
-        lab.nodes.node("a").queues().ownership().handOver();
+        lab.node("a").queues().ownership().handOver();
         lab.send("c", "q", 2, 3);
         lab.pass(100);
         assertThat(lab.at("c").info("q").orElseThrow().paused()).isFalse();
         HoldPart next = holds("c").locate(List.of(Acknowledgement.of(got.get(2)))).get(0);
-        lab.nodes.await(holds("c").hold(CALLER, ID, next));
+        lab.await(holds("c").hold(CALLER, ID, next));
         assertThat(lab.at("c").info("q").orElseThrow().stats().held()).isEqualTo(2);
     }
 
     @Test
     void aNewHomeDoesNotAnswerForTheHoldsOfTheOldOneWhoseMergeWaitsForThem() {
         HoldPart part = holdFirst(1);
-        lab.kill("a");
+        lab.lose("a");
         lab.pass(12_000);
         assertThat(lab.owner("c", "q")).isNotEqualTo("a");
         fails(ErrorCode.UNAVAILABLE, () -> settle("c", part, COMMIT));
 
-        lab.start("a");
+        lab.rejoin("a");
         lab.pass(3_000);
         assertThat(holds("a").list("q")).hasSize(1);
         settle("c", part, COMMIT);
@@ -156,9 +155,9 @@ class HoldsInAClusterTest {
     @Test
     void aForgottenNodeBlocksNoSettlement() {
         HoldPart part = holdFirst(1);
-        lab.kill("a");
+        lab.lose("a");
         lab.pass(6_000);
-        lab.nodes.node("b").repair().orElseThrow().forget("a");
+        lab.node("b").repair().orElseThrow().forget("a");
         lab.pass(500);
         settle("c", part, COMMIT);
     }
@@ -168,14 +167,14 @@ class HoldsInAClusterTest {
         HoldPart part = holdFirst(3);
         String leader = lab.owner("c", "q");
         String other = leader.equals("c") ? "a" : "c";
-        lab.nodes.network().isolate(leader);
+        lab.network().isolate(leader);
         // This transaction is unknown there, but the next leader could know it.
         var unknown = holds(leader).settle(CALLER, new HoldId(new Ulid(2, 2), "c"), part, COMMIT);
         lab.pass(6_000);
         assertThat(!unknown.isDone() || unknown.isCompletedExceptionally()).isTrue();
         assertThat(lab.at(other).info("q").orElseThrow().stats().held()).isOne();
 
-        lab.nodes.await(holds(other).hold(CALLER, ID, part));
+        lab.await(holds(other).hold(CALLER, ID, part));
         settle(other, part, COMMIT);
         lab.heal();
         assertThat(lab.at(other).info("q").orElseThrow().stats().held()).isZero();

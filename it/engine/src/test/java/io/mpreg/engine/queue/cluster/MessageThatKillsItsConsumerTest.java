@@ -40,8 +40,7 @@ class MessageThatKillsItsConsumerTest {
     /** Connects a consumer that takes all messages, and answers nothing. */
     private Session connect(String node) {
         Session session =
-                lab.nodes
-                        .node(node)
+                lab.node(node)
                         .sessions()
                         .open(new Caller("test", "", Set.of(), Caller.Origin.REMOTE), new Mute());
         session.frame(
@@ -81,8 +80,8 @@ class MessageThatKillsItsConsumerTest {
     void soDoesTheDeathOfTheConsumersNode() {
         for (int i = 0; i < 2; i++) {
             lab.hold("b", SPEC);
-            lab.kill("b");
-            lab.start("b");
+            lab.lose("b");
+            lab.rejoin("b");
         }
         assertOnlyTheFirstIsDead();
     }
@@ -93,10 +92,10 @@ class MessageThatKillsItsConsumerTest {
         connect("b").closed("", CloseCode.GOING_AWAY);
         connect("b");
         lab.hold("b", SPEC);
-        lab.nodes.stop("b");
-        lab.start("b");
+        lab.stop("b");
+        lab.rejoin("b");
         Session cut = connect("a");
-        lab.nodes.node("a").prepareToLeave();
+        lab.node("a").prepareToLeave();
         cut.closed("the server has closed the connection");
         lab.pass(500);
         assertThat(lab.hold("c", SPEC).attempts()).containsExactly("0/1", "1/1", "2/1");
@@ -105,10 +104,10 @@ class MessageThatKillsItsConsumerTest {
     @Test
     void norDoesAnOwnerThatStopsAndKeepsItsQueue() {
         MovingQueue.Holder holder = lab.hold("b", SPEC);
-        List.of("b", "c").forEach(id -> lab.nodes.node(id).queues().ownership().announceLeaving());
+        List.of("b", "c").forEach(id -> lab.node(id).queues().ownership().announceLeaving());
         lab.pass(100);
-        lab.nodes.stop("a");
-        lab.start("a");
+        lab.stop("a");
+        lab.rejoin("a");
         assertThat(lab.at("a").info("q").orElseThrow().leader()).contains("a");
         assertThat(holder.attempts()).containsExactly("0/1", "1/1", "2/1", "0/1", "1/1", "2/1");
     }

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** The queue {@code q} among three nodes. It starts on node a, and moves in either way. */
-public final class MovingQueue extends OwnerLab {
+public final class MovingQueue extends OwnerSteps {
 
     public static final ConsumerSpec SPEC = ConsumerSpec.of("q");
 
@@ -58,7 +58,7 @@ public final class MovingQueue extends OwnerLab {
         if (move == Move.NEW_LEADER) {
             lead(IDS.get((IDS.indexOf(before) + 1) % IDS.size()));
         } else {
-            QueueEngine engine = nodes.node(before).queues();
+            QueueEngine engine = node(before).queues();
             engine.ownership().handOver();
             engine.ownership().stay();
             pass(1_000);
@@ -69,27 +69,27 @@ public final class MovingQueue extends OwnerLab {
     /** Moves the queue from a to b, and returns while node c cannot reach b yet. */
     public void moveBehindTheBackOfC() {
         if (move == Move.NEW_LEADER) {
-            nodes.client("b").replicas().place("q", IDS, Optional.of("b"));
+            client("b").replicas().place("q", IDS, Optional.of("b"));
             delay("c", "b", 2_500);
         } else {
-            nodes.node("c").queues().ownership().announceLeaving();
+            node("c").queues().ownership().announceLeaving();
             pass(100);
-            nodes.node("a").queues().ownership().handOver();
+            node("a").queues().ownership().handOver();
             delay("c", "b", 2_500);
         }
-        while (!nodes.node("b").queues().gauges().containsKey("q")) {
+        while (!node("b").queues().gauges().containsKey("q")) {
             pass(1);
         }
     }
 
     /** Holds the frames of one direction back, too briefly for a change of the view. */
     public void delay(String from, String to, long millis) {
-        nodes.network().cutOneWay(from, to);
-        repeat(1, millis, nodes.network()::heal);
+        network().cutOneWay(from, to);
+        repeat(1, millis, network()::heal);
     }
 
     private void lead(String id) {
-        nodes.client(id).replicas().place("q", IDS, Optional.of(id));
+        client(id).replicas().place("q", IDS, Optional.of(id));
         pass(3_000);
         for (int i = 0; i < 30 && !owner("c", "q").equals(id); i++) {
             pass(1_000);
@@ -106,7 +106,7 @@ public final class MovingQueue extends OwnerLab {
     /** Runs a task a number of times while the time passes. */
     public void repeat(int times, long millis, Runnable task) {
         for (int i = 1; i <= times; i++) {
-            nodes.network().time().schedule(Duration.ofMillis(i * millis), task);
+            network().time().schedule(Duration.ofMillis(i * millis), task);
         }
     }
 }

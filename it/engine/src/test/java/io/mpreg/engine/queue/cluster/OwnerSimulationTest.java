@@ -34,7 +34,7 @@ class OwnerSimulationTest {
                 SEEDS,
                 (seed, report) -> {
                     try (Load load = new Load(seed, seed % 2 == 0 ? 1 : 3, false)) {
-                        OwnerLab.IDS.forEach(id -> load.inject(Fault.RESTART, id));
+                        OwnerSteps.IDS.forEach(id -> load.inject(Fault.RESTART, id));
                         load.finish(report);
                         assertThat(load.failed).isEmpty();
                         load.assertOnceAndInOrder();
@@ -65,24 +65,24 @@ class OwnerSimulationTest {
                     try (Load load = new Load(seed, 1, seed % 2 == 0)) {
                         // A queue that both sides of a cut create, and a kill at about the time of
                         // its merge.
-                        load.lab.nodes.network().isolate("c");
+                        load.lab.network().isolate("c");
                         load.lab.pass(5_000);
                         load.lab.send("a", "twice", 0, 20);
                         load.lab.send("c", "twice", 20, 40);
-                        load.lab.nodes.network().heal();
+                        load.lab.network().heal();
                         load.lab.pass(1_000 + load.random.nextInt(20));
                         load.inject(Fault.KILL, load.anyNode());
                         load.injectRandomFaults();
                         load.finish(report);
                         assertThat(load.lab.holders("twice")).hasSize(1);
                         assertThat(load.lab.waiting("b", "twice"))
-                                .containsAll(OwnerLab.numbers(0, 40));
+                                .containsAll(OwnerSteps.numbers(0, 40));
                     }
                 });
     }
 
     private static final class Load implements AutoCloseable {
-        final OwnerLab lab;
+        final OwnerSteps lab;
         final SplittableRandom random;
         final List<Throwable> failed = new ArrayList<>();
         private final Set<String> sending = new TreeSet<>();
@@ -103,7 +103,7 @@ class OwnerSimulationTest {
 
         Load(long seed, int replicas, boolean park) {
             lab =
-                    new OwnerLab(
+                    new OwnerSteps(
                             seed,
                             "mpreg.queue.park",
                             String.valueOf(park),
@@ -111,12 +111,12 @@ class OwnerSimulationTest {
                             "serve");
             random = new SplittableRandom(seed);
             lab.at(anyNode()).create(QueueSpec.builder("q").replicas(replicas).build());
-            OwnerLab.IDS.forEach(this::join);
+            OwnerSteps.IDS.forEach(this::join);
             tick();
         }
 
         String anyNode() {
-            return OwnerLab.IDS.get(random.nextInt(3));
+            return OwnerSteps.IDS.get(random.nextInt(3));
         }
 
         private void join(String id) {
@@ -151,7 +151,7 @@ class OwnerSimulationTest {
 
         private void tick() {
             burst();
-            lab.nodes.network().time().schedule(Duration.ofMillis(random.nextInt(400)), this::tick);
+            lab.network().time().schedule(Duration.ofMillis(random.nextInt(400)), this::tick);
         }
 
         private void burst() {
@@ -181,21 +181,21 @@ class OwnerSimulationTest {
         /* Each fault strikes amid sends. */
         void inject(Fault fault, String id) {
             for (int i = 0; i < 20; i++) {
-                lab.nodes.network().time().schedule(Duration.ofMillis(i), this::burst);
+                lab.network().time().schedule(Duration.ofMillis(i), this::burst);
             }
             lab.pass(random.nextInt(6));
             sending.remove(id);
             switch (fault) {
                 case RESTART -> {
-                    lab.nodes.node(id).prepareToLeave();
-                    lab.nodes.stop(id);
+                    lab.node(id).prepareToLeave();
+                    lab.stop(id);
                 }
-                case KILL -> lab.nodes.kill(id);
+                case KILL -> lab.kill(id);
                 case CUT -> {
-                    lab.nodes.network().isolate(id);
+                    lab.network().isolate(id);
                     sending.add(id);
                 }
-                case PAUSE -> lab.nodes.network().pause(id);
+                case PAUSE -> lab.network().pause(id);
             }
             stale = fault == Fault.CUT || fault == Fault.PAUSE ? id : "";
             lab.pass(random.nextInt(5_000));
@@ -204,9 +204,9 @@ class OwnerSimulationTest {
                     lab.launch(id);
                     join(id);
                 }
-                case CUT -> lab.nodes.network().heal();
+                case CUT -> lab.network().heal();
                 case PAUSE -> {
-                    lab.nodes.network().resume(id);
+                    lab.network().resume(id);
                     sending.add(id);
                 }
             }

@@ -35,7 +35,7 @@ class PauseOfARejectionTest {
             lab.at("a").send("q", QueueMessage.of(0).orderingKey("k"));
             lab.at("a").send("q", QueueMessage.of(1).orderingKey("k"));
             lab.pass(50);
-            lab.nodes.await(holder.deliveries().get(0).nack(LATER));
+            lab.await(holder.deliveries().get(0).nack(LATER));
             lab.move();
             lab.move();
             lab.pass(10_000);
@@ -55,7 +55,7 @@ class PauseOfARejectionTest {
             Holder holder = lab.hold("c", SPEC.id("k"));
             lab.at("a").send("q", NEWS);
             lab.pass(50);
-            lab.nodes.await(holder.deliveries().get(0).nack(LATER));
+            lab.await(holder.deliveries().get(0).nack(LATER));
             lab.move();
             lab.move();
             assertThat(holder.attempts()).containsExactly("0/1");
@@ -100,7 +100,7 @@ class PauseOfARejectionTest {
             Holder first = lab.hold("c", SPEC.id("k"));
             lab.at("a").send("q", NEWS);
             lab.pass(50);
-            lab.nodes.await(first.deliveries().get(0).nack(LATER));
+            lab.await(first.deliveries().get(0).nack(LATER));
             FrontEnd.lost(first.consumer());
             Holder second = lab.hold("b", SPEC.id("k"));
             assertThat(second.attempts()).isEmpty();

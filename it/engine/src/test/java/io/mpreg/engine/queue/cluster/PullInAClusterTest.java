@@ -1,7 +1,7 @@
 package io.mpreg.engine.queue.cluster;
 
-import static io.mpreg.engine.queue.cluster.OwnerLab.fails;
-import static io.mpreg.engine.queue.cluster.OwnerLab.numbers;
+import static io.mpreg.engine.queue.cluster.OwnerSteps.fails;
+import static io.mpreg.engine.queue.cluster.OwnerSteps.numbers;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.time.Duration.ZERO;
 import static java.time.Duration.ofMinutes;
@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Test;
 /** Takes at the owner of a queue and at other nodes, while the owner changes. */
 class PullInAClusterTest {
     private static final ConsumerSpec SPEC = ConsumerSpec.of("q");
-    private final OwnerLab lab = new OwnerLab(1);
+    private final OwnerSteps lab = new OwnerSteps(1);
 
     @AfterEach
     void stop() {
@@ -49,7 +49,7 @@ class PullInAClusterTest {
     }
 
     private List<Integer> bodies(CompletableFuture<List<Delivery<Integer>>> take) {
-        return lab.nodes.await(take).stream().map(Delivery::body).toList();
+        return lab.await(take).stream().map(Delivery::body).toList();
     }
 
     private void send(String node, int number) {
@@ -109,9 +109,7 @@ class PullInAClusterTest {
         lab.send("c", "q", 7, 9);
         StringBuilder frames = new StringBuilder();
         var session =
-                lab.nodes
-                        .node("b")
-                        .connect("page", frame -> frames.append(new String(frame, UTF_8)));
+                lab.node("b").connect("page", frame -> frames.append(new String(frame, UTF_8)));
         for (String request :
                 List.of(
                         "{'op':'queue.pull','id':'1','consumer':'p','queue':'q','autoAck':true}",
@@ -135,7 +133,7 @@ class PullInAClusterTest {
         int cancelled = 0;
         for (int i = 0; i < 1_000 && got.size() < 40; i++) {
             var take = begin(consumer, 1 + random.nextInt(3), ofSeconds(1));
-            lab.nodes.advance(Duration.ofNanos(random.nextInt(3) * random.nextLong(4_000_000)));
+            lab.advance(Duration.ofNanos(random.nextInt(3) * random.nextLong(4_000_000)));
             if (take.cancel(false)) {
                 cancelled++;
             } else {
@@ -158,19 +156,16 @@ class PullInAClusterTest {
         PullConsumer<Integer> eager = open("b", SPEC.selector("n = 1"));
         var patient = begin(open("c", SPEC.selector("n = 2")), 1, ofMinutes(5));
         List<CompletableFuture<List<Delivery<Integer>>>> during = new ArrayList<>();
-        lab.nodes
-                .network()
+        lab.network()
                 .group("timer")
                 .platform()
                 .timers()
                 .schedule(ofSeconds(1), () -> during.add(begin(eager, 1, ZERO)));
-        lab.nodes.stop("a");
+        lab.stop("a");
         assertThat(bodies(during.get(0))).containsExactly(1);
         send("c", 2);
         assertThat(bodies(patient)).containsExactly(2);
-        assertThat(lab.nodes.await(begin(slow, 1, ZERO)))
-                .singleElement()
-                .matches(Delivery::redelivered);
+        assertThat(lab.await(begin(slow, 1, ZERO))).singleElement().matches(Delivery::redelivered);
     }
 
     @Test
@@ -178,12 +173,12 @@ class PullInAClusterTest {
         lab.create("a", "q");
         send("c", 0);
         PullConsumer<Integer> consumer = open("b", SPEC);
-        lab.kill("a");
+        lab.lose("a");
         fails(ErrorCode.UNAVAILABLE, () -> bodies(begin(consumer, 1, ZERO)));
         fails(ErrorCode.BAD_SELECTOR, () -> open("b", SPEC.selector("n =")));
         var patient = begin(consumer, 1, ofMinutes(5));
         lab.pass(1_000);
-        lab.start("a");
+        lab.rejoin("a");
         assertThat(bodies(patient)).containsExactly(0);
         var doomed = begin(consumer, 1, ofMinutes(5));
         lab.at("c").delete("q");
@@ -195,11 +190,11 @@ class PullInAClusterTest {
         lab.at("a").create(QueueSpec.builder("q").replicas(3).build());
         send("a", 0);
         String leader = lab.owner("a", "q");
-        List<String> others = OwnerLab.IDS.stream().filter(id -> !id.equals(leader)).toList();
+        List<String> others = OwnerSteps.IDS.stream().filter(id -> !id.equals(leader)).toList();
         PullConsumer<Integer> deposed = open(leader, SPEC.selector("n = 2"));
         PullConsumer<Integer> consumer = open(others.get(0), SPEC);
-        Delivery<Integer> first = lab.nodes.await(begin(consumer, 1, ZERO)).get(0);
-        lab.nodes.await(first.nack(Refusal.deadLetter("seen")));
+        Delivery<Integer> first = lab.await(begin(consumer, 1, ZERO)).get(0);
+        lab.await(first.nack(Refusal.deadLetter("seen")));
         var patient = begin(consumer, 1, ofMinutes(5));
         lab.isolate(leader);
         send(others.get(1), 1);

@@ -1,7 +1,7 @@
 package io.mpreg.engine.queue.cluster;
 
-import static io.mpreg.engine.queue.cluster.OwnerLab.fails;
-import static io.mpreg.engine.queue.cluster.OwnerLab.numbers;
+import static io.mpreg.engine.queue.cluster.OwnerSteps.fails;
+import static io.mpreg.engine.queue.cluster.OwnerSteps.numbers;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.mpreg.api.ErrorCode;
@@ -41,7 +41,7 @@ import org.junit.jupiter.api.Test;
 /** Hand-overs and merges. */
 class QueueMovesTest {
     private static final ConsumerSpec SPEC = ConsumerSpec.of("q");
-    private final OwnerLab lab = new OwnerLab(1);
+    private final OwnerSteps lab = new OwnerSteps(1);
     private final QueueClient a = lab.at("a");
     private final QueueClient c = lab.at("c");
 
@@ -70,11 +70,11 @@ class QueueMovesTest {
         lab.pass(20);
         a.pause("q");
         QueueSettings settings = a.info("q").orElseThrow().settings();
-        lab.nodes.stop("a");
+        lab.stop("a");
         assertThat(lab.disk("a").size()).isZero();
         assertThat(lab.owner("c", "q")).isEqualTo("b");
-        lab.kill("b");
-        lab.start("b");
+        lab.lose("b");
+        lab.rejoin("b");
         assertThat(c.info("q").orElseThrow())
                 .matches(info -> info.paused() && info.settings().equals(settings));
         assertThat(c.deadLetters("q", 9)).extracting(DeadLetter::reason).containsExactly("bad");
@@ -100,7 +100,7 @@ class QueueMovesTest {
         a.send("q", QueueMessage.of(1).guarantee(Guarantee.BROADCAST));
         FrontEnd.lost(away);
         lab.pass(20);
-        lab.nodes.stop("a");
+        lab.stop("a");
         lab.pass(500);
         assertThat(lab.consume("c", SPEC.id("away"))).containsExactly(1);
         assertThat(present).containsExactly(1);
@@ -111,11 +111,10 @@ class QueueMovesTest {
     void aRestartedNodeKnowsItsFormerQueuesBeforeItJoins() {
         lab.create("a", "q", "t");
         lab.send("a", "q", 0, 5_000);
-        lab.nodes.stop("a");
+        lab.stop("a");
         lab.launch("a");
         assertThat(
-                        lab.nodes
-                                .client("a")
+                        lab.client("a")
                                 .topics()
                                 .publish(
                                         Publication.on("t")
@@ -126,7 +125,7 @@ class QueueMovesTest {
         assertThat(lab.waiting("b", "q")).isEqualTo(numbers(0, 5_001));
         c.delete("q");
         lab.pass(1_500);
-        lab.kill("a");
+        lab.lose("a");
         lab.launch("a");
         assertThat(lab.at("a").list()).isEmpty();
     }
@@ -136,9 +135,9 @@ class QueueMovesTest {
         lab.create("a", "q");
         lab.send("a", "q", 0, 3_000);
         lab.disk("b").capacity = 1;
-        lab.nodes.stop("a");
+        lab.stop("a");
         assertThat(lab.disk("a").size()).isBetween(1, 2_999);
-        lab.start("a");
+        lab.rejoin("a");
         lab.disk("b").capacity = Integer.MAX_VALUE;
         lab.pass(6_000);
         assertThat(lab.waiting("b", "q")).isEqualTo(numbers(0, 3_000));
@@ -147,9 +146,9 @@ class QueueMovesTest {
 
     @Test
     void withoutTimeForAHandOverTheQueueWaitsForItsNode() {
-        try (OwnerLab staying = new OwnerLab(1, "mpreg.queue.hand-over-time", "0")) {
+        try (OwnerSteps staying = new OwnerSteps(1, "mpreg.queue.hand-over-time", "0")) {
             staying.create("a", "q");
-            staying.nodes.stop("a");
+            staying.stop("a");
             assertThat(fails(ErrorCode.UNAVAILABLE, () -> staying.at("b").send("q", 1)))
                     .hasMessageContaining("node 'a', is away");
         }
@@ -157,7 +156,7 @@ class QueueMovesTest {
 
     @Test
     void aProvisionalQueueMergesIntoThatOfTheMajority() {
-        try (OwnerLab apart = OwnerLab.serving()) {
+        try (OwnerSteps apart = OwnerSteps.serving()) {
             apart.isolate("c");
             apart.create("c", "q", "left");
             apart.send("c", "q", 4, 7);
@@ -177,9 +176,9 @@ class QueueMovesTest {
 
     @Test
     void theQueuesThatEachNodeOfThePreviousReleaseHadBecomeOne() {
-        OwnerLab.IDS.forEach(lab.nodes::kill);
-        for (String id : OwnerLab.IDS) {
-            QueueStore store = lab.disk(id).open(lab.nodes.network().time());
+        OwnerSteps.IDS.forEach(lab::kill);
+        for (String id : OwnerSteps.IDS) {
+            QueueStore store = lab.disk(id).open(lab.network().time());
             store.save(
                     new StoredQueue(
                             1,
@@ -189,13 +188,13 @@ class QueueMovesTest {
                             List.of(new StoredQueue.StoredGroup(0, Optional.of(""))),
                             List.of(),
                             ""));
-            int n = OwnerLab.IDS.indexOf(id);
+            int n = OwnerSteps.IDS.indexOf(id);
             store.putAndDrive(
                     new StoredMessage(
                             new StoredHead(
                                     1,
                                     new Ulid(1, n),
-                                    lab.nodes.network().time().millis(),
+                                    lab.network().time().millis(),
                                     DeliveryTerms.PLAIN,
                                     1),
                             new MessageContent(
@@ -211,8 +210,8 @@ class QueueMovesTest {
 
     @Test
     void aQueueWithoutReplicasMergesIntoAReplicatedOne() {
-        try (OwnerLab apart = OwnerLab.serving()) {
-            apart.start("d");
+        try (OwnerSteps apart = OwnerSteps.serving()) {
+            apart.rejoin("d");
             apart.isolate("d");
             apart.send("d", "q", 0, 3);
             apart.at("a").create(QueueSpec.builder("q").replicas(3).build());
@@ -226,24 +225,24 @@ class QueueMovesTest {
     void afterAFullStopTheNodesKnowWhichOneHasTheQueue() {
         lab.create("a", "q");
         lab.send("a", "q", 0, 3);
-        for (String id : OwnerLab.IDS) {
-            lab.nodes.stop(id);
+        for (String id : OwnerSteps.IDS) {
+            lab.stop(id);
             lab.pass(100);
         }
-        lab.start("a");
-        lab.start("b");
+        lab.rejoin("a");
+        lab.rejoin("b");
         fails(ErrorCode.UNAVAILABLE, () -> lab.at("a").send("q", 9));
-        assertThat(lab.nodes.node("a").registry().orElseThrow().obstacle())
+        assertThat(lab.node("a").registry().orElseThrow().obstacle())
                 .contains("waits for its voters [c]");
-        lab.start("c");
+        lab.rejoin("c");
         assertThat(lab.waiting("a", "q")).containsExactly(0, 1, 2);
     }
 
     @Test
     void aSuccessorThatStopsTooIsPassedOver() {
         lab.create("a", "q");
-        lab.nodes.node("b").queues().ownership().handOver();
-        lab.nodes.stop("a");
+        lab.node("b").queues().ownership().handOver();
+        lab.stop("a");
         assertThat(lab.owner("b", "q")).isEqualTo("c");
     }
 }

@@ -1,9 +1,9 @@
 package io.mpreg.engine.queue.cluster;
 
 import static io.mpreg.engine.queue.cluster.MovingQueue.SPEC;
-import static io.mpreg.engine.queue.cluster.OwnerLab.IDS;
-import static io.mpreg.engine.queue.cluster.OwnerLab.fails;
-import static io.mpreg.engine.queue.cluster.OwnerLab.numbers;
+import static io.mpreg.engine.queue.cluster.OwnerSteps.IDS;
+import static io.mpreg.engine.queue.cluster.OwnerSteps.fails;
+import static io.mpreg.engine.queue.cluster.OwnerSteps.numbers;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.mpreg.api.ErrorCode;
@@ -43,7 +43,7 @@ class RedriveAcrossMovesTest {
             CompletionStage<Integer> first = lab.at("b").redriveAsync("q", ALL.ratePerSecond(10));
             lab.pass(1_000);
             lab.move();
-            MpregException stop = fails(ErrorCode.UNAVAILABLE, () -> lab.nodes.await(first));
+            MpregException stop = fails(ErrorCode.UNAVAILABLE, () -> lab.await(first));
             int done = got.size();
             assertThat(done).isBetween(10, 39);
             assertThat(stop.details().get("redriven")).hasToString("" + done);
@@ -60,11 +60,11 @@ class RedriveAcrossMovesTest {
             List<Integer> got = prepare(lab);
             CompletionStage<Integer> first = lab.at("a").redriveAsync("q", ALL);
             // The sends reach the target, but their receipts do not come back.
-            lab.nodes.network().cutOneWay("c", "a");
+            lab.network().cutOneWay("c", "a");
             lab.pass(100);
             assertThat(got).isNotEmpty();
-            lab.kill("a");
-            lab.nodes.network().heal();
+            lab.lose("a");
+            lab.network().heal();
             lab.pass(6_000);
             assertThat(first).isNotCompleted();
             lab.at("b").redrive("q", ALL);
@@ -77,7 +77,7 @@ class RedriveAcrossMovesTest {
     @Test
     void aPurgeDuringAChangeOfTheLeaderEndsWhole() {
         try (MovingQueue lab = new MovingQueue(Move.NEW_LEADER)) {
-            lab.nodes.client("b").replicas().place("q", IDS, Optional.of("b"));
+            lab.client("b").replicas().place("q", IDS, Optional.of("b"));
             for (int i = 0; i < 2_000; i++) {
                 assertThat(lab.at("c").purge("q")).isZero();
             }

@@ -1,6 +1,6 @@
 package io.mpreg.engine.queue.cluster;
 
-import static io.mpreg.engine.queue.cluster.OwnerLab.fails;
+import static io.mpreg.engine.queue.cluster.OwnerSteps.fails;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.mpreg.api.ErrorCode;
@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
  * Moves from a plain queue on node a to one on node c, and edits of a queue that changes its home.
  */
 class RepairsAcrossNodesTest {
-    private final OwnerLab lab = new OwnerLab(1);
+    private final OwnerSteps lab = new OwnerSteps(1);
 
     @BeforeEach
     void create() {
@@ -42,7 +42,7 @@ class RepairsAcrossNodesTest {
     }
 
     private MessageAdministration at(String id) {
-        LocalNode node = lab.nodes.node(id);
+        LocalNode node = lab.node(id);
         return node.queues()
                 .administration(
                         new ClientContext(
@@ -64,10 +64,10 @@ class RepairsAcrossNodesTest {
 
     /** Kills node a after it has noted a move, with one direction of its link to c cut. */
     private void interruptMove(String cutFrom, String cutTo) {
-        lab.nodes.network().cutOneWay(cutFrom, cutTo);
+        lab.network().cutOneWay(cutFrom, cutTo);
         move("a", "q", "to");
-        lab.kill("a");
-        lab.nodes.network().heal();
+        lab.lose("a");
+        lab.network().heal();
     }
 
     @Test
@@ -84,7 +84,7 @@ class RepairsAcrossNodesTest {
         lab.at("a").send("q", QueueMessage.of(1).messageId(id));
         interruptMove("a", "c");
         assertThat(lab.waiting("c", "to")).containsExactly(0);
-        lab.start("a");
+        lab.rejoin("a");
         lab.pass(5_000);
         assertThat(lab.waiting("c", "to")).containsExactly(0, 1);
     }
@@ -94,7 +94,7 @@ class RepairsAcrossNodesTest {
         Ulid id = lab.at("a").send("q", 0).messageId();
         interruptMove("c", "a");
         lab.pass(60_000);
-        lab.start("a");
+        lab.rejoin("a");
         lab.pass(3_000);
         assertThat(at("a").why("q").reason()).isEqualTo(Reason.MOVE_INTERRUPTED);
         lab.at("a").send("q", 1);
@@ -110,12 +110,12 @@ class RepairsAcrossNodesTest {
     void aTargetThatHasForgottenTheKeyRefusesTheRepetition() {
         lab.at("c").configure(QueueSpec.builder("to").dedupeWindow(Duration.ofMillis(100)).build());
         lab.at("a").send("q", 0);
-        lab.nodes.network().cutOneWay("c", "a");
+        lab.network().cutOneWay("c", "a");
         move("a", "q", "to");
         assertThat(lab.at("c").purge("to")).isOne();
-        lab.kill("c");
-        lab.nodes.network().heal();
-        lab.start("c");
+        lab.lose("c");
+        lab.network().heal();
+        lab.rejoin("c");
         lab.pass(10_000);
         assertThat(lab.waiting("c", "to")).isEmpty();
         assertThat(at("a").why("q").reason()).isEqualTo(Reason.MOVE_INTERRUPTED);
@@ -127,8 +127,8 @@ class RepairsAcrossNodesTest {
         edit(id);
         at("a").release("q", List.of(id));
         interruptMove("a", "c");
-        lab.start("a");
-        lab.nodes.stop("a");
+        lab.rejoin("a");
+        lab.stop("a");
         lab.pass(5_000);
         assertThat(lab.owner("c", "q")).isEqualTo("b");
         assertThat(lab.waiting("c", "q")).isEmpty();

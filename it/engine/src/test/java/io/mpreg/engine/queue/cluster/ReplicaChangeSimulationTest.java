@@ -42,7 +42,7 @@ class ReplicaChangeSimulationTest {
     }
 
     private static final class Run implements AutoCloseable {
-        final OwnerLab lab;
+        final OwnerSteps lab;
         final SplittableRandom random;
         final Map<Integer, SendReceipt> confirmed = new TreeMap<>();
         private final List<String> ids;
@@ -56,10 +56,10 @@ class ReplicaChangeSimulationTest {
         private int sent;
 
         Run(long seed) {
-            lab = new OwnerLab(seed);
+            lab = new OwnerSteps(seed);
             random = new SplittableRandom(seed);
             ids = IDS.subList(0, seed % 3 == 0 ? 5 : 3);
-            ids.stream().skip(3).forEach(lab::start);
+            ids.stream().skip(3).forEach(lab::rejoin);
             stream = seed % 2 == 0;
             client = ids.get(random.nextInt(ids.size()));
             QueueSpec.Builder spec = QueueSpec.builder("q");
@@ -83,7 +83,7 @@ class ReplicaChangeSimulationTest {
         }
 
         private void after(long millis, Runnable task) {
-            lab.nodes.network().time().schedule(Duration.ofMillis(millis), task);
+            lab.network().time().schedule(Duration.ofMillis(millis), task);
         }
 
         private void tick(int left) {
@@ -104,12 +104,7 @@ class ReplicaChangeSimulationTest {
             Runnable[] watch = new Runnable[1];
             watch[0] =
                     () -> {
-                        if (lab.nodes
-                                .node(client)
-                                .queues()
-                                .ownership()
-                                .replicaChange("q")
-                                .isEmpty()) {
+                        if (lab.node(client).queues().ownership().replicaChange("q").isEmpty()) {
                             after(1, watch[0]);
                             return;
                         }
@@ -119,8 +114,7 @@ class ReplicaChangeSimulationTest {
                                 random.nextInt(random.nextBoolean() ? 20 : 60),
                                 () -> {
                                     report.count(
-                                            lab.nodes
-                                                            .node(client)
+                                            lab.node(client)
                                                             .queues()
                                                             .ownership()
                                                             .replicaChange("q")
@@ -128,7 +122,7 @@ class ReplicaChangeSimulationTest {
                                                     ? "kills during a change"
                                                     : "kills after one",
                                             1);
-                                    lab.nodes.kill(victim);
+                                    lab.kill(victim);
                                     struck[0] = true;
                                 });
                     };
@@ -137,20 +131,14 @@ class ReplicaChangeSimulationTest {
             lab.pass(200 + random.nextInt(3_000));
             assertThat(struck[0]).isTrue();
             sending = false;
-            lab.start(victim);
+            lab.rejoin(victim);
             for (int i = 0;
-                    i < 120
-                            && lab.nodes
-                                    .node(client)
-                                    .queues()
-                                    .ownership()
-                                    .replicaChange("q")
-                                    .isPresent();
+                    i < 120 && lab.node(client).queues().ownership().replicaChange("q").isPresent();
                     i++) {
                 lab.pass(500);
             }
             lab.pass(5_000);
-            assertThat(lab.nodes.node(client).queues().ownership().replicaChange("q")).isEmpty();
+            assertThat(lab.node(client).queues().ownership().replicaChange("q")).isEmpty();
             assertThat(lab.at(client).info("q").orElseThrow().settings().replicas())
                     .isEqualTo(replicas);
         }
@@ -159,16 +147,16 @@ class ReplicaChangeSimulationTest {
             String owner = lab.owner(client, "q");
             List<String> others = ids.stream().filter(id -> !id.equals(client)).toList();
             String victim = others.get(random.nextInt(others.size()));
-            lab.nodes.node(owner).departure().drain();
+            lab.node(owner).departure().drain();
             sending = true;
             tick(40);
             lab.pass(random.nextInt(30));
-            boolean done = lab.nodes.node(owner).departure().remains().queues().isEmpty();
+            boolean done = lab.node(owner).departure().remains().queues().isEmpty();
             report.count(done ? "kills after a drain" : "kills during a drain", 1);
-            lab.nodes.kill(victim);
+            lab.kill(victim);
             lab.pass(200 + random.nextInt(3_000));
-            lab.start(victim);
-            NodeDeparture departure = lab.nodes.node(owner).departure();
+            lab.rejoin(victim);
+            NodeDeparture departure = lab.node(owner).departure();
             departure.drain();
             for (int i = 0; i < 120 && !departure.remains().queues().isEmpty(); i++) {
                 lab.pass(500);
@@ -186,22 +174,13 @@ class ReplicaChangeSimulationTest {
                 confirmed.forEach(
                         (n, receipt) -> assertThat(receipt.offset()).hasValue(late.indexOf(n)));
             }
-            assertThat(
-                            ids.stream()
-                                    .filter(
-                                            id ->
-                                                    lab.nodes
-                                                            .node(id)
-                                                            .queues()
-                                                            .gauges()
-                                                            .containsKey("q")))
+            assertThat(ids.stream().filter(id -> lab.node(id).queues().gauges().containsKey("q")))
                     .hasSize(1);
             assertThat(
                             ids.stream()
                                     .filter(
                                             id ->
-                                                    lab.nodes
-                                                            .node(id)
+                                                    lab.node(id)
                                                             .queues()
                                                             .ownership()
                                                             .unmoved()

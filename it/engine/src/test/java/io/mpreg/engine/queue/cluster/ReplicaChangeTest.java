@@ -1,7 +1,7 @@
 package io.mpreg.engine.queue.cluster;
 
-import static io.mpreg.engine.queue.cluster.OwnerLab.fails;
-import static io.mpreg.engine.queue.cluster.OwnerLab.numbers;
+import static io.mpreg.engine.queue.cluster.OwnerSteps.fails;
+import static io.mpreg.engine.queue.cluster.OwnerSteps.numbers;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.mpreg.api.ErrorCode;
@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 /** An existing queue gains and loses replicas. */
 class ReplicaChangeTest {
 
-    @AutoClose private final OwnerLab lab = new OwnerLab(1);
+    @AutoClose private final OwnerSteps lab = new OwnerSteps(1);
 
     private int replicas(String id, int wanted) {
         return lab.at(id).configure(QueueSpec.builder("q").replicas(wanted).build()).replicas();
@@ -83,8 +83,8 @@ class ReplicaChangeTest {
         assertThat(replicas("b", 3)).isEqualTo(3);
         lab.pass(500);
         String leader = lab.owner("a", "q");
-        lab.kill(leader);
-        lab.start(leader);
+        lab.lose(leader);
+        lab.rejoin(leader);
         lab.pass(3_000);
         assertThat(lab.send("c", "q", 15, 16).get(0).offset()).hasValue(15);
 
@@ -123,7 +123,7 @@ class ReplicaChangeTest {
                 .hasMessageContaining("DISK");
 
         assertThat(lab.at("a").info("q").orElseThrow().settings().maxRetries()).isNotEqualTo(77);
-        assertThat(lab.nodes.node("a").queues().ownership().replicaChange("q")).isEmpty();
+        assertThat(lab.node("a").queues().ownership().replicaChange("q")).isEmpty();
     }
 
     @Test
@@ -133,13 +133,13 @@ class ReplicaChangeTest {
         assertThat(lab.at("b").create(QueueSpec.builder("q").replicas(3).build())).isFalse();
         String owner = lab.owner("a", "q");
         String other = owner.equals("a") ? "b" : "a";
-        lab.kill(owner);
+        lab.lose(owner);
         lab.pass(4_000);
 
         assertThat(replicas(other, 3)).isEqualTo(1);
-        assertThat(lab.nodes.node(other).queues().ownership().replicaChange("q")).isPresent();
+        assertThat(lab.node(other).queues().ownership().replicaChange("q")).isPresent();
         assertThat(replicas(other, 1)).isEqualTo(1);
-        lab.start(owner);
+        lab.rejoin(owner);
         lab.pass(4_000);
 
         assertThat(lab.at(other).info("q").orElseThrow().settings().replicas()).isEqualTo(1);
@@ -155,7 +155,7 @@ class ReplicaChangeTest {
 
         assertThat(replicas("c", 3)).as("after the wait of the request").isOne();
         lab.send("c", "q", 1, 2);
-        assertThat(lab.nodes.await(got.get(0).ack())).isTrue();
+        assertThat(lab.await(got.get(0).ack())).isTrue();
         lab.pass(1_000);
 
         assertThat(lab.at("c").info("q").orElseThrow().settings().replicas()).isEqualTo(3);
@@ -191,9 +191,9 @@ class ReplicaChangeTest {
         lab.send("a", "q", 0, 5);
         Delivery<Integer> open = copyUpToADelivery();
 
-        lab.nodes.node("a").departure().drain();
+        lab.node("a").departure().drain();
         lab.pass(100);
-        lab.nodes.await(open.ack());
+        lab.await(open.ack());
         lab.pass(8_000);
 
         assertThat(lab.at("c").info("q").orElseThrow().settings().replicas()).isEqualTo(3);
@@ -203,7 +203,7 @@ class ReplicaChangeTest {
 
     @Test
     void aCopyWaitsForMemory() {
-        try (OwnerLab small = new OwnerLab(1, "mpreg.node.memory", "4MiB")) {
+        try (OwnerSteps small = new OwnerSteps(1, "mpreg.node.memory", "4MiB")) {
             for (int i = 0; i < 9; i++) {
                 small.send("a", "q", 0, 1_000);
             }
@@ -211,8 +211,7 @@ class ReplicaChangeTest {
 
             assertThat(small.at("b").configure(three).replicas()).isOne();
             assertThat(
-                            small.nodes
-                                    .node("b")
+                            small.node("b")
                                     .queues()
                                     .ownership()
                                     .replicaChange("q")
@@ -230,7 +229,7 @@ class ReplicaChangeTest {
     void anEditDuringTheCopyIsKept() {
         Ulid id = lab.send("a", "q", 0, 2).get(1).messageId();
         Delivery<Integer> open = copyUpToADelivery();
-        LocalNode node = lab.nodes.node("a");
+        LocalNode node = lab.node("a");
         ClientContext operator =
                 new ClientContext(
                         Caller.local("test"), new PayloadCodec(), node.gate(), Runnable::run);
@@ -239,7 +238,7 @@ class ReplicaChangeTest {
                 .administration(operator)
                 .messages()
                 .edit("q", id, same -> same, Optional.of(Payload.json("11")));
-        lab.nodes.await(open.ack());
+        lab.await(open.ack());
         lab.pass(5_000);
 
         assertThat(lab.at("c").info("q").orElseThrow().settings().replicas()).isEqualTo(3);

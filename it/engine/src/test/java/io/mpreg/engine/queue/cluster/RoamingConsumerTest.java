@@ -1,7 +1,7 @@
 package io.mpreg.engine.queue.cluster;
 
-import static io.mpreg.engine.queue.cluster.OwnerLab.fails;
-import static io.mpreg.engine.queue.cluster.OwnerLab.numbers;
+import static io.mpreg.engine.queue.cluster.OwnerSteps.fails;
+import static io.mpreg.engine.queue.cluster.OwnerSteps.numbers;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.mpreg.api.ErrorCode;
@@ -28,8 +28,8 @@ import org.junit.jupiter.api.Test;
 /** Consumers on node b of a queue on node a. */
 class RoamingConsumerTest {
     private static final ConsumerSpec SPEC = ConsumerSpec.of("q");
-    private final OwnerLab lab =
-            new OwnerLab(
+    private final OwnerSteps lab =
+            new OwnerSteps(
                     1,
                     "mpreg.queue.ack-timeout",
                     "1s",
@@ -66,24 +66,24 @@ class RoamingConsumerTest {
         assertThat(held).hasSize(2);
         consumer.request(2);
         lab.pass(20);
-        assertThat(lab.nodes.await(FrontEnd.ackAll(List.of(held.get(0), held.get(0)))).stream())
+        assertThat(lab.await(FrontEnd.ackAll(List.of(held.get(0), held.get(0)))).stream())
                 .containsExactly(0);
         fails(
                 ErrorCode.BAD_REQUEST,
                 () ->
                         held.get(1)
                                 .nack(new Refusal(Refusal.Action.RELEASE, Duration.ofDays(1), "")));
-        assertThat(lab.nodes.await(held.get(1).nack(Refusal.delay(Duration.ofDays(1), "later"))))
+        assertThat(lab.await(held.get(1).nack(Refusal.delay(Duration.ofDays(1), "later"))))
                 .isTrue();
-        assertThat(lab.nodes.await(held.get(2).extend(Duration.ofDays(1)))).isTrue();
+        assertThat(lab.await(held.get(2).extend(Duration.ofDays(1)))).isTrue();
         lab.pass(1_200);
         assertThat(held)
                 .extracting(one -> one.body() + "/" + one.attempt())
                 .containsExactly("0/1", "1/1", "2/1", "3/1", "3/2");
         assertThat(held).extracting(Delivery::id).doesNotHaveDuplicates();
-        assertThat(lab.nodes.await(held.get(3).keepAlive(Duration.ofDays(1)))).isFalse();
+        assertThat(lab.await(held.get(3).keepAlive(Duration.ofDays(1)))).isFalse();
         consumer.close();
-        assertThat(lab.nodes.await(held.get(2).ack())).isTrue();
+        assertThat(lab.await(held.get(2).ack())).isTrue();
         FrontEnd.lost(consumer);
         lab.pass(20);
         assertThat(lab.waiting("a", "q")).containsExactly(3, 1);
@@ -97,8 +97,8 @@ class RoamingConsumerTest {
         lab.send("c", "q", 2, 3);
         hold(SPEC);
         assertThat(held).extracting(Delivery::queue).containsExactly("near", "near", "q");
-        assertThat(lab.nodes.await(held.get(1).ack())).isTrue();
-        assertThat(lab.nodes.await(FrontEnd.ackAll(held)).stream()).containsExactly(0, 2);
+        assertThat(lab.await(held.get(1).ack())).isTrue();
+        assertThat(lab.await(FrontEnd.ackAll(held)).stream()).containsExactly(0, 2);
         assertThat(stats().acknowledged()).isEqualTo(1);
         assertThat(lab.at("b").info("near").orElseThrow().stats().acknowledged()).isEqualTo(2);
     }
@@ -107,8 +107,7 @@ class RoamingConsumerTest {
     void aDeliveryThatWaitsForItsListenerNeitherTimesOutNorOutlivesTheConsumer() {
         lab.send("a", "q", 0, 3);
         Consumer busy =
-                lab.nodes
-                        .node("b")
+                lab.node("b")
                         .client("busy", Codecs.plain(), task -> {})
                         .queues()
                         .consume("q", Integer.class, held::add);
@@ -161,7 +160,7 @@ class RoamingConsumerTest {
                                 one.topic().equals(Optional.of("t"))
                                         && one.headers().get("h").equals(Optional.of("v")));
         lab.at("c").delete("q");
-        fails(ErrorCode.NOT_FOUND, () -> lab.nodes.await(second.ended()));
+        fails(ErrorCode.NOT_FOUND, () -> lab.await(second.ended()));
         fails(ErrorCode.NOT_FOUND, () -> hold(SPEC));
     }
 
@@ -170,7 +169,7 @@ class RoamingConsumerTest {
         lab.at("a").configure(QueueSpec.builder("q").ackTimeout(Duration.ofDays(1)).build());
         lab.send("a", "q", 0, 5);
         hold(SPEC);
-        lab.kill("b");
+        lab.lose("b");
         assertThat(lab.consume("c", SPEC)).isEqualTo(numbers(0, 5));
     }
 
@@ -178,11 +177,11 @@ class RoamingConsumerTest {
     void consumersWaitForTheOwnersReturn() {
         lab.send("a", "q", 0, 1);
         hold(SPEC);
-        lab.kill("a");
-        assertThat(lab.nodes.await(held.get(0).ack())).isFalse();
+        lab.lose("a");
+        assertThat(lab.await(held.get(0).ack())).isFalse();
         List<Integer> late = lab.consume("c", SPEC.group("late"));
         fails(ErrorCode.UNAVAILABLE, () -> hold(SPEC.exclusive(true)));
-        lab.start("a");
+        lab.rejoin("a");
         lab.send("a", "q", 1, 2);
         lab.pass(20);
         assertThat(held).extracting(Delivery::body).containsExactly(0, 0, 1);

@@ -1,6 +1,6 @@
 package io.mpreg.engine.queue.cluster;
 
-import static io.mpreg.engine.queue.cluster.OwnerLab.fails;
+import static io.mpreg.engine.queue.cluster.OwnerSteps.fails;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.mpreg.api.ErrorCode;
@@ -18,7 +18,7 @@ class RoutedSendToAnAbsentQueueTest {
 
     @Test
     void theSendFailsAndItsRepetitionReachesEachQueueOnce() {
-        try (OwnerLab lab = new OwnerLab(1)) {
+        try (OwnerSteps lab = new OwnerSteps(1)) {
             lab.create("a", "near", "t");
             lab.create("c", "far", "t");
             lab.isolate("c");

@@ -17,7 +17,7 @@ class SharedStreamGroupsTest {
     private static final QueueSpec STREAM =
             QueueSpec.builder("s").retainTime(Duration.ofDays(1)).build();
 
-    private final OwnerLab lab = new OwnerLab(1);
+    private final OwnerSteps lab = new OwnerSteps(1);
 
     @AfterEach
     void stop() {
@@ -35,9 +35,9 @@ class SharedStreamGroupsTest {
         lab.pass(3_000);
         lab.isolate("a");
         assertThat(lab.at("a").deleteGroup("s", "g")).isTrue();
-        lab.kill("a");
+        lab.lose("a");
         lab.heal();
-        lab.start("a");
+        lab.rejoin("a");
         lab.pass(5_000);
         assertThat(groups()).isEmpty();
 

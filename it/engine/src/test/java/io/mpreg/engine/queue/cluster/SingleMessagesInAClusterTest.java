@@ -1,7 +1,7 @@
 package io.mpreg.engine.queue.cluster;
 
-import static io.mpreg.engine.queue.cluster.OwnerLab.numbers;
-import static io.mpreg.engine.queue.replica.ReplicaLab.QUEUE;
+import static io.mpreg.engine.queue.cluster.OwnerSteps.numbers;
+import static io.mpreg.engine.queue.replica.ReplicaSteps.QUEUE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.mpreg.api.Payload;
@@ -16,7 +16,7 @@ import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.node.LocalNode;
 import io.mpreg.engine.queue.MessageAdministration;
-import io.mpreg.engine.queue.replica.ReplicaLab;
+import io.mpreg.engine.queue.replica.ReplicaSteps;
 import io.mpreg.engine.queue.spi.message.MessageState;
 import io.mpreg.engine.session.PayloadCodec;
 import java.time.Duration;
@@ -33,7 +33,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Repairs of a replicated queue outlast its leader, and a move between nodes doubles nothing. */
 class SingleMessagesInAClusterTest {
-    private final ReplicaLab lab = new ReplicaLab(1, Map.of()).start("a", "b", "c");
+    private final ReplicaSteps lab = new ReplicaSteps(1, Map.of()).start("a", "b", "c");
 
     @BeforeEach
     void create() {
@@ -47,7 +47,7 @@ class SingleMessagesInAClusterTest {
     }
 
     private MessageAdministration atLeader() {
-        LocalNode node = lab.nodes.node(lab.leader());
+        LocalNode node = lab.node(lab.leader());
         return node.queues()
                 .administration(
                         new ClientContext(
@@ -68,7 +68,7 @@ class SingleMessagesInAClusterTest {
                                                 QUEUE,
                                                 QueueMessage.of(n).orderingKey("k").delay(delay)))
                         .toList();
-        return sends.stream().map(sent -> lab.nodes.await(sent).messageId()).toList();
+        return sends.stream().map(sent -> lab.await(sent).messageId()).toList();
     }
 
     private List<Integer> consume(String node, String queue) {
@@ -97,11 +97,11 @@ class SingleMessagesInAClusterTest {
             Ulid filler = lab.queues(follower).send(QUEUE, "x".repeat(4_000)).messageId();
             lab.queues(follower).remove(QUEUE, List.of(filler));
         }
-        List.of("a", "b", "c").forEach(lab::kill);
+        List.of("a", "b", "c").forEach(lab::cutPower);
         lab.start("a", "b", "c").awaitHealth();
 
         List<Integer> got = consume(follower, QUEUE);
-        lab.advance(2_000);
+        lab.pass(2_000);
         assertThat(got).containsExactly(11, 2);
     }
 
@@ -113,15 +113,15 @@ class SingleMessagesInAClusterTest {
         assertThat(lab.queues(other).info("to").orElseThrow().leader()).contains(other);
         send(100, Duration.ZERO);
         List<Integer> moved = consume(other, "to");
-        lab.advance(500);
+        lab.pass(500);
 
-        lab.nodes.network().cutOneWay(other, leader);
+        lab.network().cutOneWay(other, leader);
         atLeader().move(QUEUE, MessageState.READY, RedriveSpec.all().to("to"), false).begin();
         lab.until("the first batch arrives", 5, () -> !moved.isEmpty());
-        lab.kill(leader);
-        lab.advance(5_000);
+        lab.cutPower(leader);
+        lab.pass(5_000);
         List<Integer> stayed = consume(other, QUEUE);
-        lab.advance(20_000);
+        lab.pass(20_000);
 
         assertThat(moved).isEqualTo(numbers(0, 64));
         assertThat(stayed).isEqualTo(numbers(64, 100));
@@ -136,13 +136,13 @@ class SingleMessagesInAClusterTest {
         String other = lab.follower();
         send(3, Duration.ZERO);
         atLeader().move(QUEUE, MessageState.READY, RedriveSpec.all().to("to"), false).begin();
-        lab.advance(millis);
-        lab.kill(lab.leader());
-        lab.advance(10_000);
+        lab.pass(millis);
+        lab.cutPower(lab.leader());
+        lab.pass(10_000);
 
         List<Integer> found = consume(other, "to");
         List<Integer> stayed = consume(other, QUEUE);
-        lab.advance(500);
+        lab.pass(500);
         found.addAll(stayed);
         assertThat(found).containsExactly(0, 1, 2);
     }

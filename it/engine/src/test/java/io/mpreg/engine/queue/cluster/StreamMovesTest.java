@@ -1,6 +1,6 @@
 package io.mpreg.engine.queue.cluster;
 
-import static io.mpreg.engine.queue.cluster.OwnerLab.numbers;
+import static io.mpreg.engine.queue.cluster.OwnerSteps.numbers;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.mpreg.api.Guarantee;
@@ -44,23 +44,23 @@ class StreamMovesTest {
 
     @Test
     void aHandOverKeepsOffsetsCursorsRetentionAndDeadLetters() {
-        try (OwnerLab lab = new OwnerLab(1)) {
+        try (OwnerSteps lab = new OwnerSteps(1)) {
             QueueClient c = lab.at("c");
             fill(lab);
             long epoch = firstEpoch(lab);
             List<StreamMessage> messages = messages(c);
             StreamInfo info = info(c);
 
-            lab.nodes.stop("a");
+            lab.stop("a");
             assertThat(lab.disk("a").logs()).isEmpty();
             assertThat(
-                            lab.nodes.node("b").queues().gauges().get("q").stream()
+                            lab.node("b").queues().gauges().get("q").stream()
                                     .orElseThrow()
                                     .missedHere()
                                     .values())
                     .allMatch(missed -> missed == 0);
-            lab.kill("b");
-            lab.start("b");
+            lab.lose("b");
+            lab.rejoin("b");
 
             assertThat(lab.owner("c", "q")).isEqualTo("b");
             assertThat(c.info("q").orElseThrow().settings().retainBytes()).hasValue(1L << 30);
@@ -74,13 +74,12 @@ class StreamMovesTest {
 
     @Test
     void aStreamServesDuringItsCopyAndLosesNoSend() {
-        try (OwnerLab lab = new OwnerLab(1)) {
+        try (OwnerSteps lab = new OwnerSteps(1)) {
             fill(lab);
             List<CompletableFuture<SendReceipt>> sends = new ArrayList<>();
             for (int i = 0; i < 100; i++) {
                 QueueMessage message = QueueMessage.of(i);
-                lab.nodes
-                        .network()
+                lab.network()
                         .time()
                         .schedule(
                                 Duration.ofMillis(i),
@@ -91,7 +90,7 @@ class StreamMovesTest {
                                                         .toCompletableFuture()));
             }
 
-            lab.nodes.stop("a");
+            lab.stop("a");
             lab.pass(2_000);
 
             List<StreamMessage> all = messages(lab.at("c"));
@@ -115,13 +114,12 @@ class StreamMovesTest {
 
     /** Returns false if the hand-over has fewer messages between its two nodes. */
     private static boolean breakOff(Fault fault, int step) {
-        try (OwnerLab lab = new OwnerLab(1, "mpreg.queue.hand-over-time", "1s")) {
+        try (OwnerSteps lab = new OwnerSteps(1, "mpreg.queue.hand-over-time", "1s")) {
             fill(lab);
             List<StreamMessage> messages = messages(lab.at("a"));
             StreamInfo info = info(lab.at("a"));
             AtomicInteger left = new AtomicInteger(step);
-            lab.nodes
-                    .network()
+            lab.network()
                     .intercept(
                             (from, to, message) -> {
                                 boolean counts =
@@ -134,15 +132,15 @@ class StreamMovesTest {
                                 return message;
                             });
 
-            lab.nodes.stop("a");
+            lab.stop("a");
             boolean happened = left.getAndSet(-1) < 0;
             if (happened && fault == Fault.RECEIVER_DIES) {
-                lab.nodes.kill("b");
+                lab.kill("b");
                 lab.launch("b");
             }
-            lab.nodes.network().heal();
-            lab.start("a");
-            lab.nodes.settle();
+            lab.network().heal();
+            lab.rejoin("a");
+            lab.settle();
             for (int i = 0; i < 100 && logs(lab).size() > 1; i++) {
                 lab.pass(500);
             }
@@ -161,27 +159,27 @@ class StreamMovesTest {
         }
     }
 
-    private static List<String> logs(OwnerLab lab) {
-        return OwnerLab.IDS.stream().flatMap(id -> lab.disk(id).logs().stream()).toList();
+    private static List<String> logs(OwnerSteps lab) {
+        return OwnerSteps.IDS.stream().flatMap(id -> lab.disk(id).logs().stream()).toList();
     }
 
-    private static void cause(OwnerLab lab, Fault fault) {
+    private static void cause(OwnerSteps lab, Fault fault) {
         switch (fault) {
             case SENDER_DIES -> lab.crash("a");
             case RECEIVER_DIES -> lab.crash("b");
-            case CUT -> lab.nodes.network().cut("a", "b");
+            case CUT -> lab.network().cut("a", "b");
         }
     }
 
     @Test
     void aStreamWhoseReceiverIsFullStaysWithItsCursors() {
-        try (OwnerLab lab = new OwnerLab(1, "mpreg.queue.hand-over-time", "1s")) {
+        try (OwnerSteps lab = new OwnerSteps(1, "mpreg.queue.hand-over-time", "1s")) {
             fill(lab);
             StreamInfo info = info(lab.at("a"));
             lab.disk("b").capacity = 0;
 
-            lab.nodes.stop("a");
-            lab.start("a");
+            lab.stop("a");
+            lab.rejoin("a");
             lab.pass(6_000);
 
             assertThat(lab.holders("q")).containsExactly("a");
@@ -192,7 +190,7 @@ class StreamMovesTest {
 
     @Test
     void aMergeAppendsTheOtherPartWithNewOffsets() {
-        try (OwnerLab lab = OwnerLab.serving()) {
+        try (OwnerSteps lab = OwnerSteps.serving()) {
             lab.isolate("c");
             lab.at("c").create(STREAM);
             lab.at("c").send("q", once(3));
@@ -212,7 +210,7 @@ class StreamMovesTest {
 
     @Test
     void aMergeThatIsRefusedGoesOnLaterAndItsPartKeepsItsCursors() {
-        try (OwnerLab lab = OwnerLab.serving()) {
+        try (OwnerSteps lab = OwnerSteps.serving()) {
             lab.isolate("c");
             lab.at("c").create(STREAM);
             lab.send("c", "q", 0, 10);
@@ -221,7 +219,7 @@ class StreamMovesTest {
             lab.disk("a").capacity = 0;
 
             lab.heal();
-            assertThat(lab.nodes.node("c").queues().gauges().get("q").stream().orElseThrow().info())
+            assertThat(lab.node("c").queues().gauges().get("q").stream().orElseThrow().info())
                     .matches(info -> info.nextOffset() == 10 && info.groups().get(0).offset() == 4);
             lab.disk("a").capacity = Integer.MAX_VALUE;
             lab.pass(6_000);
@@ -233,7 +231,7 @@ class StreamMovesTest {
 
     @Test
     void aMergeWhoseConfirmationIsLostAppendsNothingTwice() {
-        try (OwnerLab lab = OwnerLab.serving()) {
+        try (OwnerSteps lab = OwnerSteps.serving()) {
             lab.isolate("c");
             lab.at("c").create(STREAM);
             lab.send("c", "q", 0, 10);
@@ -241,9 +239,9 @@ class StreamMovesTest {
             HeapQueueDisk unmerged = lab.disk("c").copy();
             lab.heal();
 
-            lab.kill("c");
+            lab.lose("c");
             lab.disk("c", unmerged);
-            lab.start("c");
+            lab.rejoin("c");
             lab.pass(6_000);
 
             assertThat(lab.holders("q")).containsExactly("a");
@@ -253,21 +251,21 @@ class StreamMovesTest {
 
     @Test
     void aPartThatWentOnAfterItsHandOverMergesOnlyItsOwnMessages() {
-        try (OwnerLab lab = new OwnerLab(1)) {
+        try (OwnerSteps lab = new OwnerSteps(1)) {
             lab.at("a").create(STREAM);
             lab.send("a", "q", 0, 3_000);
             HeapQueueDisk shorter = lab.disk("a").copy();
             lab.send("a", "q", 5_000, 5_005);
             HeapQueueDisk longer = lab.disk("a").copy();
-            lab.kill("a");
+            lab.lose("a");
             lab.disk("a", shorter);
-            lab.start("a");
+            lab.rejoin("a");
             lab.pass(2_000);
-            lab.nodes.stop("a");
+            lab.stop("a");
             lab.send("c", "q", 3_000, 5_000);
 
             lab.disk("a", longer);
-            lab.start("a");
+            lab.rejoin("a");
             lab.pass(6_000);
 
             assertThat(lab.holders("q")).containsExactly("b");
@@ -277,7 +275,7 @@ class StreamMovesTest {
 
     @Test
     void aStreamMergesIntoAReplicatedQueue() {
-        try (OwnerLab lab = OwnerLab.serving()) {
+        try (OwnerSteps lab = OwnerSteps.serving()) {
             lab.at("a").create(QueueSpec.builder("other").replicas(3).build());
             lab.isolate("c");
             lab.at("c").create(STREAM);
@@ -294,7 +292,7 @@ class StreamMovesTest {
 
     @Test
     void aDeletedStreamGivesItsLaterMessagesToTheStreamThatHasItsName() {
-        try (OwnerLab lab = OwnerLab.serving()) {
+        try (OwnerSteps lab = OwnerSteps.serving()) {
             lab.at("c").create(STREAM);
             lab.send("c", "q", 100, 103);
             lab.pass(20_000);
@@ -312,7 +310,7 @@ class StreamMovesTest {
     }
 
     /* The group "g" has buried offset 6, and still has 8 and those from 11 on before it. */
-    private static void fill(OwnerLab lab) {
+    private static void fill(OwnerSteps lab) {
         QueueClient a = lab.at("a");
         a.create(STREAM);
         lab.send("a", "q", 0, 5);
@@ -340,7 +338,7 @@ class StreamMovesTest {
         lab.pass(100);
     }
 
-    private static void assertGroupsGoOn(OwnerLab lab) {
+    private static void assertGroupsGoOn(OwnerSteps lab) {
 
         assertThat(lab.at("c").deadLetters("q", 9))
                 .extracting(DeadLetter::reason)
@@ -356,7 +354,7 @@ class StreamMovesTest {
         assertThat(offsets).containsExactly(8L, 11L, 12L, 13L, 14L, 15L);
     }
 
-    private static long firstEpoch(OwnerLab lab) {
+    private static long firstEpoch(OwnerSteps lab) {
         List<Long> epochs = new ArrayList<>();
         Consumer consumer =
                 lab.at("c")

@@ -1,6 +1,6 @@
 package io.mpreg.engine.queue.cluster;
 
-import static io.mpreg.engine.queue.cluster.OwnerLab.fails;
+import static io.mpreg.engine.queue.cluster.OwnerSteps.fails;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.mpreg.api.ErrorCode;
@@ -62,11 +62,11 @@ class TemporaryCopiesTest {
 
     @Test
     void itTakesNoShareUnderAnyStrategyLimitOrPolicy() {
-        try (OwnerLab lab = new OwnerLab(1, "mpreg.queue.max-fan-out", "1")) {
+        try (OwnerSteps lab = new OwnerSteps(1, "mpreg.queue.max-fan-out", "1")) {
             String name = bound(lab.at("a"), 100).name();
             fails(ErrorCode.NOT_FOUND, () -> lab.route("a", "t.a", SendStrategy.FANOUT_ALL));
             lab.create("c", "work", "t.#");
-            lab.nodes.client("a").routing().put(RoutePolicy.of("near", "t.#").preferLocal(true));
+            lab.client("a").routing().put(RoutePolicy.of("near", "t.#").preferLocal(true));
             for (SendStrategy strategy : SendStrategy.values()) {
                 for (String node : List.of("a", "b")) {
                     assertThat(lab.route(node, "t.a", strategy).queues())
@@ -80,7 +80,7 @@ class TemporaryCopiesTest {
 
     @Test
     void aSendWithoutAMatchIsADeadLetterAllTheSame() {
-        try (OwnerLab lab = new OwnerLab(1, "mpreg.queue.no-match", "DEAD_LETTER")) {
+        try (OwnerSteps lab = new OwnerSteps(1, "mpreg.queue.no-match", "DEAD_LETTER")) {
             String name = bound(lab.at("a"), 100).name();
             lab.route("b", "t.a", SendStrategy.ROUND_ROBIN);
             assertThat(lab.at("a").deadLetters("unroutable", 9)).hasSize(1);

@@ -1,7 +1,7 @@
 package io.mpreg.engine.queue.cluster;
 
-import static io.mpreg.engine.queue.cluster.OwnerLab.fails;
-import static io.mpreg.engine.queue.cluster.OwnerLab.numbers;
+import static io.mpreg.engine.queue.cluster.OwnerSteps.fails;
+import static io.mpreg.engine.queue.cluster.OwnerSteps.numbers;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.mpreg.api.ErrorCode;
@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 
 /** A temporary queue of node a, as the members of its cluster see it. */
 class TemporaryQueuesTest {
-    private final OwnerLab lab = new OwnerLab(1);
+    private final OwnerSteps lab = new OwnerSteps(1);
     private final TemporaryQueue queue = lab.at("a").createTemporary(QueueType.PRIORITY);
     private final String name = queue.name();
 
@@ -32,9 +32,8 @@ class TemporaryQueuesTest {
     }
 
     private PublishReceipt publish(String node, int number) {
-        return lab.nodes.await(
-                lab.nodes
-                        .client(node)
+        return lab.await(
+                lab.client(node)
                         .topics()
                         .publishAsync(
                                 Publication.on("t.a")
@@ -54,13 +53,13 @@ class TemporaryQueuesTest {
     void everyMemberSendsToItAtOnceAndOnlyItsClientUsesIt() {
         lab.send("b", name, 0, 3);
         lab.send("c", name, 3, 5);
-        lab.nodes.client("a").queues().send(name, 5);
-        lab.start("d");
+        lab.client("a").queues().send(name, 5);
+        lab.rejoin("d");
         lab.send("d", name, 6, 7);
         assertThat(lab.at("c").info(name).orElseThrow().settings().durability())
                 .isEqualTo(Durability.MEMORY);
 
-        QueueClient neighbour = lab.nodes.client("a").queues();
+        QueueClient neighbour = lab.client("a").queues();
         fails(ErrorCode.FORBIDDEN, () -> neighbour.consume(name, Integer.class, any -> {}));
         fails(ErrorCode.FORBIDDEN, () -> neighbour.bind(QueueBinding.of(name, "t.#")));
         fails(ErrorCode.FORBIDDEN, () -> neighbour.unbind(name, List.of()));
@@ -79,7 +78,7 @@ class TemporaryQueuesTest {
 
         assertThat(publish("b", 1).queues()).isEmpty();
         assertThat(queue.ended()).isCompleted();
-        fails(ErrorCode.NOT_FOUND, () -> lab.nodes.await(consumer.ended()));
+        fails(ErrorCode.NOT_FOUND, () -> lab.await(consumer.ended()));
         hasEndedFor("a", "b");
         fails(ErrorCode.FORBIDDEN, () -> lab.at("a").create(QueueSpec.named(name)));
         assertThat(lab.at("a").delete(name)).isFalse();
@@ -89,7 +88,7 @@ class TemporaryQueuesTest {
     @Test
     void anOperatorDeletesItFromAnotherMember() {
         assertThat(lab.at("b").delete(name)).isTrue();
-        fails(ErrorCode.NOT_FOUND, () -> lab.nodes.await(queue.ended()));
+        fails(ErrorCode.NOT_FOUND, () -> lab.await(queue.ended()));
         hasEndedFor("a", "c");
     }
 
@@ -99,13 +98,13 @@ class TemporaryQueuesTest {
         publish("c", 0);
         lab.crash("a");
         assertThat(publish("c", 1).queues()).isEmpty();
-        lab.kill("a");
-        lab.nodes.settle();
+        lab.lose("a");
+        lab.settle();
         hasEndedFor("b");
 
-        lab.nodes.network().heal();
-        lab.start("a");
-        lab.nodes.settle();
+        lab.network().heal();
+        lab.rejoin("a");
+        lab.settle();
         hasEndedFor("a", "b");
         assertThat(lab.disk("a").size()).isZero();
     }
@@ -113,7 +112,7 @@ class TemporaryQueuesTest {
     @Test
     void itEndsWithAnOrderlyStopInsteadOfMoving() {
         lab.send("b", name, 0, 1);
-        lab.nodes.stop("a");
+        lab.stop("a");
         lab.pass(3_000);
         assertThat(queue.ended()).isCompletedExceptionally();
         hasEndedFor("b", "c");
@@ -142,9 +141,9 @@ class TemporaryQueuesTest {
         assertThat(queue.ended()).isCompleted();
         lab.at("a").createTemporary(QueueType.FIFO);
 
-        lab.nodes.node("a").left("another");
+        lab.node("a").left("another");
         assertThat(lab.at("a").list()).hasSize(1_000);
-        lab.nodes.node("a").left("test");
+        lab.node("a").left("test");
         assertThat(lab.at("a").list()).isEmpty();
     }
 }

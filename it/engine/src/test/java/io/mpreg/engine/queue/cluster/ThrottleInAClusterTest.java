@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 class ThrottleInAClusterTest {
     private static final ConsumerSpec Q = ConsumerSpec.of("q").prefetch(100);
 
-    private final OwnerLab lab = new OwnerLab(1);
+    private final OwnerSteps lab = new OwnerSteps(1);
     private final List<Long> times = new ArrayList<>();
 
     @AfterEach
@@ -31,7 +31,7 @@ class ThrottleInAClusterTest {
                 Q,
                 Integer.class,
                 delivery -> {
-                    times.add(lab.nodes.network().time().nanos());
+                    times.add(lab.network().time().nanos());
                     if (acks) {
                         delivery.ack();
                     }
@@ -49,7 +49,7 @@ class ThrottleInAClusterTest {
         lab.create("a", "q");
         lab.at("b").configure(QueueSpec.builder("q").ratePerSecond(10).maxInFlight(25).build());
         lab.send("c", "q", 0, 40);
-        OwnerLab.IDS.forEach(id -> consume(lab.at(id), false));
+        OwnerSteps.IDS.forEach(id -> consume(lab.at(id), false));
         lab.pass(4_000);
         assertThat(times).hasSize(25);
         assertSpacedBy(100);
@@ -62,13 +62,13 @@ class ThrottleInAClusterTest {
         consume(lab.at("b"), true);
         consume(lab.at("c"), true);
         lab.pass(200);
-        lab.nodes.stop("a");
+        lab.stop("a");
         lab.pass(6_000);
         assertThat(times).hasSize(2);
-        lab.start("a");
+        lab.rejoin("a");
         String owner = lab.owner("a", "q");
-        lab.nodes.kill(owner);
-        lab.start(owner);
+        lab.kill(owner);
+        lab.rejoin(owner);
         lab.pass(12_000);
         assertThat(times).hasSizeGreaterThan(2);
         assertSpacedBy(5_000);
@@ -82,7 +82,7 @@ class ThrottleInAClusterTest {
         String leader = lab.owner("a", "q");
         consume(lab.at(leader.equals("a") ? "b" : "a"), true);
         lab.pass(200);
-        lab.kill(leader);
+        lab.lose(leader);
         lab.pass(15_000);
         assertThat(times).hasSize(2);
         assertSpacedBy(10_000);
@@ -102,7 +102,7 @@ class ThrottleInAClusterTest {
                         task.run();
                     }
                 };
-        consume(lab.nodes.node("b").client("test", Codecs.plain(), threads).queues(), false);
+        consume(lab.node("b").client("test", Codecs.plain(), threads).queues(), false);
         lab.pass(5_000);
         stalls.set(false);
         stalled.forEach(Runnable::run);

@@ -1,6 +1,6 @@
 package io.mpreg.engine.queue.cluster;
 
-import static io.mpreg.engine.queue.cluster.OwnerLab.fails;
+import static io.mpreg.engine.queue.cluster.OwnerSteps.fails;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.mpreg.api.ErrorCode;
@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class UnusedQueueTest {
     private static final ConsumerSpec Q = ConsumerSpec.of("q");
 
-    private final OwnerLab lab = new OwnerLab(1);
+    private final OwnerSteps lab = new OwnerSteps(1);
 
     @AfterEach
     void stop() {
@@ -45,12 +45,12 @@ class UnusedQueueTest {
         lab.at("a").bind(QueueBinding.of("q", "news"));
         String other = lab.owner("a", "q").equals("b") ? "c" : "b";
         lab.consume(other, Q);
-        assertThat(lab.nodes.client("a").explain("news").receivers()).hasSize(1);
+        assertThat(lab.client("a").explain("news").receivers()).hasSize(1);
         assertThat(existsAfter(15_000, "a")).isTrue();
-        lab.kill(other);
+        lab.lose(other);
         assertThat(existsAfter(5_000, "a")).isTrue();
         assertThat(existsAfter(9_000, "a")).isFalse();
-        assertThat(lab.nodes.client("a").explain("news").receivers()).isEmpty();
+        assertThat(lab.client("a").explain("news").receivers()).isEmpty();
     }
 
     @Test
@@ -73,10 +73,10 @@ class UnusedQueueTest {
     void theTimeBeginsAgainAfterARestartAndAMove() {
         lab.at("a").create(ending().build());
         lab.pass(7_000);
-        lab.kill("a");
-        lab.start("a");
+        lab.lose("a");
+        lab.rejoin("a");
         assertThat(existsAfter(5_000, "b")).isTrue();
-        lab.nodes.stop("a");
+        lab.stop("a");
         assertThat(existsAfter(8_000, "b")).isTrue();
         assertThat(existsAfter(6_000, "b")).isFalse();
     }
@@ -98,7 +98,7 @@ class UnusedQueueTest {
     void aMemoryQueueEndsAlthoughItsOwnerHasCrashedWithTheConsumer() {
         lab.at("a").create(ending().durability(Durability.MEMORY).build());
         lab.consume("a", Q);
-        lab.kill("a");
+        lab.lose("a");
         assertThat(existsAfter(22_000, "b")).isFalse();
     }
 

@@ -1,6 +1,6 @@
 package io.mpreg.engine.queue.replica;
 
-import static io.mpreg.engine.queue.replica.ReplicaLab.QUEUE;
+import static io.mpreg.engine.queue.replica.ReplicaSteps.QUEUE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.mpreg.api.Guarantee;
@@ -23,7 +23,7 @@ class ErrorInAReplicaTest {
 
     private static final int ENTRY = 3;
 
-    private final ReplicaLab lab = new ReplicaLab(1, Map.of()).start("a", "b", "c");
+    private final ReplicaSteps lab = new ReplicaSteps(1, Map.of()).start("a", "b", "c");
 
     @BeforeEach
     void create() {
@@ -33,22 +33,22 @@ class ErrorInAReplicaTest {
 
     @AfterEach
     void stop() {
-        lab.errors.clear();
+        lab.log.errors.clear();
         lab.close();
     }
 
     private void send(String from, int n) {
-        lab.nodes.await(lab.queues(from).sendAsync(QUEUE, QueueMessage.of(n)));
+        lab.await(lab.queues(from).sendAsync(QUEUE, QueueMessage.of(n)));
     }
 
     private void assertOneCleanFailure() {
-        lab.advance(3_000);
-        assertThat(lab.errors)
+        lab.pass(3_000);
+        assertThat(lab.log.errors)
                 .filteredOn(line -> line.contains("MPREG-3001"))
                 .singleElement()
                 .asString()
                 .contains("starts again in 1 s", "OutOfMemoryError");
-        lab.errors.clear();
+        lab.log.errors.clear();
     }
 
     private void restart(String node) {
@@ -63,11 +63,11 @@ class ErrorInAReplicaTest {
         List<Delivery<Integer>> got = new ArrayList<>();
         lab.queues(leader).<Integer>consume(QUEUE, Integer.class, got::add);
         IntStream.range(0, 3).forEach(n -> send(leader, n));
-        lab.advance(1_000);
-        lab.kill(follower);
-        got.forEach(delivery -> lab.nodes.await(delivery.ack()));
+        lab.pass(1_000);
+        lab.cutPower(follower);
+        got.forEach(delivery -> lab.await(delivery.ack()));
 
-        lab.disks.get(follower).runOutOfMemory(ENTRY, 2);
+        lab.disks().replicas.get(follower).runOutOfMemory(ENTRY, 2);
         lab.start(follower).awaitHealth();
         restart(follower);
         assertOneCleanFailure();
@@ -76,12 +76,12 @@ class ErrorInAReplicaTest {
     @Test
     void anEntryWithAMessageFailsOnce() {
         String follower = lab.follower();
-        lab.disks.get(follower).runOutOfMemory(ENTRY, 1);
+        lab.disks().replicas.get(follower).runOutOfMemory(ENTRY, 1);
         send(lab.leader(), 1);
 
         assertOneCleanFailure();
         lab.awaitHealth();
-        assertThat(lab.errors).isEmpty();
+        assertThat(lab.log.errors).isEmpty();
         restart(follower);
     }
 
@@ -92,14 +92,14 @@ class ErrorInAReplicaTest {
         int rounds = 8;
         for (int n = 1; n <= rounds; n++) {
             String node = onLeader ? lab.leader() : lab.follower();
-            HeapDisk disk = lab.disks.get(node);
+            HeapDisk disk = lab.disks().replicas.get(node);
             var sent =
                     lab.queues(lab.leader())
                             .sendAsync(QUEUE, QueueMessage.of(n).guarantee(Guarantee.EXACTLY_ONCE));
             disk.runOutOfMemory(0, n);
             lab.until("the error", 10, () -> !disk.awaitsError());
             assertOneCleanFailure();
-            lab.nodes.await(sent);
+            lab.await(sent);
             restart(node);
         }
         assertThat(lab.queues("a").browse(QUEUE, 100)).hasSize(rounds);

@@ -1,6 +1,6 @@
 package io.mpreg.engine.queue.replica;
 
-import static io.mpreg.engine.queue.replica.ReplicaLab.QUEUE;
+import static io.mpreg.engine.queue.replica.ReplicaSteps.QUEUE;
 
 import io.mpreg.api.MpregClient;
 import io.mpreg.api.queue.Consumer;
@@ -40,25 +40,25 @@ class FaultRun {
 
     final QueueAudit audit = new QueueAudit();
     final List<String> faults = new ArrayList<>();
-    final ReplicaLab lab;
+    final ReplicaSteps lab;
     private final Random random;
     private final SimulatedNetwork network;
     private final Map<MpregClient, Consumer> consumers = new HashMap<>();
     private String paused = "";
 
-    FaultRun(ReplicaLab lab, QueueSpec.Builder queue) {
+    FaultRun(ReplicaSteps lab, QueueSpec.Builder queue) {
         this.lab = lab;
         random = lab.random;
-        network = lab.nodes.network();
+        network = lab.network();
         NODES.forEach(this::start);
-        lab.advance(200);
+        lab.pass(200);
         lab.queues("a").create(queue.replicas(3).maxRetries(1_000).backoff(Duration.ZERO).build());
         lab.awaitHealth();
         network.loss(random.nextBoolean() ? 0 : 0.02);
     }
 
     private void start(String id) {
-        lab.start(id, Duration.ofHours(NODES.indexOf(id) - 1L));
+        lab.launch(id, Duration.ofHours(NODES.indexOf(id) - 1L));
     }
 
     void strikeAny() {
@@ -69,17 +69,17 @@ class FaultRun {
         String victim = random.nextBoolean() ? lab.leader() : any();
         faults.add(fault + " " + victim);
         switch (fault) {
-            case KILL -> lab.kill(victim);
+            case KILL -> lab.cutPower(victim);
             case KILL_IN_A_WRITE -> killInAWrite(victim);
-            case KILL_ALL -> NODES.forEach(lab::kill);
+            case KILL_ALL -> NODES.forEach(lab::cutPower);
             case STOP -> lab.stop(victim);
             case LOSE_DISK -> {
                 lab.awaitHealth();
-                lab.kill(victim);
-                lab.disks.remove(victim);
+                lab.cutPower(victim);
+                lab.disks().replicas.remove(victim);
             }
             case GONE_FOR_GOOD -> {
-                lab.kill(victim);
+                lab.cutPower(victim);
                 load(12_000);
             }
             case ISOLATE -> network.isolate(victim);
@@ -113,7 +113,8 @@ class FaultRun {
     }
 
     private void killInAWrite(String victim) {
-        lab.disks
+        lab.disks()
+                .replicas
                 .get(victim)
                 .losePowerAfter(
                         random.nextInt(100),
@@ -122,18 +123,18 @@ class FaultRun {
                             network.kill(victim);
                         });
         load(2_000);
-        lab.kill(victim);
+        lab.cutPower(victim);
         paused = "";
     }
 
     void repair() {
         if (!paused.isEmpty()) {
             network.resume(paused);
-            lab.advance(10);
+            lab.pass(10);
             paused = "";
         }
         network.heal();
-        NODES.stream().filter(id -> !lab.running.containsKey(id)).forEach(this::start);
+        NODES.stream().filter(id -> !lab.running().contains(id)).forEach(this::start);
     }
 
     String any() {
@@ -143,16 +144,16 @@ class FaultRun {
     /* It ends while messages are under way. */
     void load(int millis) {
         for (int passed = 0; passed < millis; passed += 100) {
-            lab.advance(100);
+            lab.pass(100);
             for (int i = random.nextInt(6); i > 0; i--) {
                 send(any());
             }
         }
-        lab.nodes.advance(Duration.ofNanos(random.nextInt(4_000_000)));
+        lab.advance(Duration.ofNanos(random.nextInt(4_000_000)));
     }
 
     private void send(String id) {
-        if (!lab.running.containsKey(id) || id.equals(paused)) {
+        if (!lab.running().contains(id) || id.equals(paused)) {
             return;
         }
         String key = "k" + random.nextInt(3);
@@ -177,22 +178,19 @@ class FaultRun {
 
     /* Without consumers a backlog grows, which snapshots must carry. */
     void consume(boolean wanted) {
-        consumers.keySet().retainAll(lab.running.values());
+        consumers.keySet().retainAll(lab.running().stream().map(lab::application).toList());
 
-        lab.running.forEach(
-                (id, client) -> {
-                    if (!wanted) {
-                        Optional.ofNullable(consumers.remove(client)).ifPresent(Consumer::close);
-                    } else if (!consumers.containsKey(client)) {
-                        consumers.put(
-                                client,
-                                client.queues()
-                                        .consume(
-                                                QUEUE,
-                                                Integer.class,
-                                                delivery -> receive(id, delivery)));
-                    }
-                });
+        for (String id : lab.running()) {
+            MpregClient client = lab.application(id);
+            if (!wanted) {
+                Optional.ofNullable(consumers.remove(client)).ifPresent(Consumer::close);
+            } else if (!consumers.containsKey(client)) {
+                consumers.put(
+                        client,
+                        client.queues()
+                                .consume(QUEUE, Integer.class, delivery -> receive(id, delivery)));
+            }
+        }
     }
 
     private void receive(String id, Delivery<Integer> delivery) {
@@ -217,7 +215,7 @@ class FaultRun {
         lab.awaitHealth();
         consume(true);
         load(500);
-        lab.advance(5_000);
+        lab.pass(5_000);
         lab.until(
                 "an empty queue after " + faults,
                 60,

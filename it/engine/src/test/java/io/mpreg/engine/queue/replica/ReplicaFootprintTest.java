@@ -1,6 +1,6 @@
 package io.mpreg.engine.queue.replica;
 
-import static io.mpreg.engine.queue.replica.ReplicaLab.QUEUE;
+import static io.mpreg.engine.queue.replica.ReplicaSteps.QUEUE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.mpreg.api.Payload;
@@ -13,6 +13,7 @@ import io.mpreg.api.queue.SendReceipt;
 import io.mpreg.api.stream.StreamPosition;
 import io.mpreg.engine.cluster.SimulatedNetwork;
 import io.mpreg.engine.journal.SimDisk;
+import io.mpreg.engine.node.ConfigKeys;
 import io.mpreg.engine.node.LocalNode;
 import io.mpreg.engine.node.SimulatedNodes;
 import io.mpreg.engine.queue.MemoryStore;
@@ -114,14 +115,15 @@ class ReplicaFootprintTest {
     @Test
     void aDeepQueueLivesInTheJournals(@TempDir Path data) {
         try (SimulatedNodes nodes =
-                ReplicaLab.configured(
+                new SimulatedNodes(
                                 1,
                                 data,
-                                Map.of(
-                                        "mpreg.journal.segment-size",
-                                        "1MiB",
-                                        "mpreg.queue.memory",
-                                        "0"))
+                                ConfigKeys.settings(
+                                        Map.of(
+                                                "mpreg.journal.segment-size",
+                                                "1MiB",
+                                                "mpreg.queue.memory",
+                                                "0")))
                         .start("a", "b", "c")) {
             assertThat(data.resolve("a/replicas")).doesNotExist();
             QueueClient queues = nodes.client("a").queues();
@@ -159,7 +161,10 @@ class ReplicaFootprintTest {
     @Test
     void aStreamLivesInTheFilesOfEachReplica(@TempDir Path data) {
         try (SimulatedNodes nodes =
-                ReplicaLab.configured(1, data, Map.of("mpreg.journal.segment-size", "1MiB"))
+                new SimulatedNodes(
+                                1,
+                                data,
+                                ConfigKeys.settings(Map.of("mpreg.journal.segment-size", "1MiB")))
                         .start("a", "b", "c")) {
             QueueClient queues = nodes.client("a").queues();
             queues.create(QueueSpec.builder(QUEUE).replicas(3).retainBytes(1 << 30).build());

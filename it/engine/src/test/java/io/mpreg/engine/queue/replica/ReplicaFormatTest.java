@@ -1,6 +1,6 @@
 package io.mpreg.engine.queue.replica;
 
-import static io.mpreg.engine.queue.replica.ReplicaLab.QUEUE;
+import static io.mpreg.engine.queue.replica.ReplicaSteps.QUEUE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -29,8 +29,8 @@ class ReplicaFormatTest {
 
     @Test
     void replicasOfTheFirstVersionOpen() throws IOException {
-        try (ReplicaLab lab = new ReplicaLab(1, Map.of())) {
-            lab.disks.putAll(Map.of("a", sample("a"), "d", sample("d")));
+        try (ReplicaSteps lab = new ReplicaSteps(1, Map.of())) {
+            lab.disks().replicas.putAll(Map.of("a", sample("a"), "d", sample("d")));
             QueueClient queues = lab.queues(lab.start("a", "d").leader());
             assertThat(lab.group().nodes()).containsExactlyInAnyOrder("a", "b", "d");
             assertThat(queues.info(QUEUE).orElseThrow().paused()).isTrue();
@@ -38,13 +38,13 @@ class ReplicaFormatTest {
             for (String key : List.of("snapshot", "log")) {
                 QueueMessage again =
                         QueueMessage.of("again").guarantee(Guarantee.EXACTLY_ONCE).dedupeId(key);
-                assertThat(lab.nodes.await(queues.sendAsync(QUEUE, again)).duplicate()).isTrue();
+                assertThat(lab.await(queues.sendAsync(QUEUE, again)).duplicate()).isTrue();
             }
             List<String> bodies = new ArrayList<>();
             queues.resume(QUEUE);
             queues.<String>consume(
                     ConsumerSpec.of(QUEUE), String.class, one -> bodies.add(one.body()));
-            lab.advance(500);
+            lab.pass(500);
             assertThat(bodies).containsExactly("snapshot", "log");
         }
     }

@@ -1,6 +1,6 @@
 package io.mpreg.engine.queue.replica;
 
-import static io.mpreg.engine.queue.replica.ReplicaLab.QUEUE;
+import static io.mpreg.engine.queue.replica.ReplicaSteps.QUEUE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -22,8 +22,8 @@ import org.junit.jupiter.api.Test;
 class ReplicaPlacementTest {
     private static final int MESSAGES = 100;
 
-    private final ReplicaLab lab =
-            new ReplicaLab(
+    private final ReplicaSteps lab =
+            new ReplicaSteps(
                             2,
                             Map.of("mpreg.queue.replicas", "3", "mpreg.queue.replace-after", "20s"))
                     .start("a", "b", "c");
@@ -32,8 +32,7 @@ class ReplicaPlacementTest {
     void fill() {
         lab.queues("a").create(QueueSpec.named(QUEUE));
         for (int i = 0; i < MESSAGES; i++) {
-            lab.nodes.await(
-                    lab.queues(lab.leader()).sendAsync(QUEUE, QueueMessage.of("x".repeat(500))));
+            lab.await(lab.queues(lab.leader()).sendAsync(QUEUE, QueueMessage.of("x".repeat(500))));
         }
     }
 
@@ -50,36 +49,39 @@ class ReplicaPlacementTest {
         lab.awaitHealth();
         assertThat(lab.group().nodes()).containsExactly("d", "e", "f");
         assertThat(lab.leader()).isEqualTo("e");
-        assertThat(Stream.of("a", "b", "c")).allMatch(id -> lab.disks.get(id).liveBytes() == 0);
+        assertThat(Stream.of("a", "b", "c"))
+                .allMatch(id -> lab.disks().replicas.get(id).liveBytes() == 0);
     }
 
     @Test
     void aNodeThatIsGoneForGoodIsReplacedAndDropsItsReplicaIfItReturns() {
-        lab.start("d").kill("a");
-        lab.advance(15_000);
+        lab.start("d").cutPower("a");
+        lab.pass(15_000);
         assertThat(lab.group().behind()).containsExactly("a");
         lab.awaitHealth();
         assertThat(lab.group().nodes()).containsExactly("b", "c", "d");
-        lab.start("a").advance(1_000);
-        assertThat(lab.disks.get("a").liveBytes()).isZero();
+        lab.start("a").pass(1_000);
+        assertThat(lab.disks().replicas.get("a").liveBytes()).isZero();
     }
 
     @Test
     void aCommandReplacesADeadNodeAtOnce() {
-        lab.start("d").kill("b");
-        lab.advance(4_000);
+        lab.start("d").cutPower("b");
+        lab.pass(4_000);
         assertThat(lab.replicas().replace("b")).isEqualTo(1);
-        lab.advance(5_000);
+        lab.pass(5_000);
         assertThat(lab.group().nodes()).containsExactly("a", "c", "d");
     }
 
     @Test
     void everyNodeInTurnMayLoseItsDisk() {
         for (String id : List.of("a", "b", "c")) {
-            lab.kill(id);
-            lab.disks.remove(id);
+            lab.cutPower(id);
+            lab.disks().replicas.remove(id);
             lab.start(id).awaitHealth();
-            assertThat(lab.disks.get(id).liveBytes()).as(id).isGreaterThan(MESSAGES * 500);
+            assertThat(lab.disks().replicas.get(id).liveBytes())
+                    .as(id)
+                    .isGreaterThan(MESSAGES * 500);
         }
     }
 
@@ -89,7 +91,7 @@ class ReplicaPlacementTest {
         assertThat(lab.start("d").replicas().rebalance()).isPositive();
         lab.awaitHealth();
         List<ReplicaGroup> groups = lab.replicas().groups();
-        for (String id : lab.running.keySet()) {
+        for (String id : lab.running()) {
             assertThat(groups).filteredOn(group -> group.nodes().contains(id)).hasSize(6);
             assertThat(groups)
                     .filteredOn(group -> group.leader().orElseThrow().equals(id))
@@ -101,7 +103,7 @@ class ReplicaPlacementTest {
     @Test
     void aMoveEndsIfItsTargetDies() {
         lab.start("d").replicas().place(QUEUE, List.of("a", "b", "d"), Optional.empty());
-        lab.kill("d");
+        lab.cutPower("d");
         lab.awaitHealth();
         assertThat(lab.group().nodes()).containsExactly("a", "b", "c");
     }
@@ -126,22 +128,22 @@ class ReplicaPlacementTest {
     @Test
     void aFollowerThatIsRestoredFromABackupCatchesUp() {
         String id = lab.follower();
-        HeapDisk backup = lab.disks.get(id).afterCrash(lab.random);
+        HeapDisk backup = lab.disks().replicas.get(id).afterCrash(lab.random);
         lab.queues(lab.leader()).pause(QUEUE);
-        lab.advance(100);
-        lab.kill(id);
-        lab.disks.put(id, backup);
+        lab.pass(100);
+        lab.cutPower(id);
+        lab.disks().replicas.put(id, backup);
         lab.start(id).awaitHealth();
     }
 
     @Test
     void aPausedServerGivesUpItsLeadershipUntilItResumes() {
         String id = lab.leader();
-        lab.nodes.node(id).prepareToLeave();
-        lab.advance(100);
+        lab.node(id).prepareToLeave();
+        lab.pass(100);
         assertThat(lab.group().leader().orElseThrow()).isNotEqualTo(id);
-        lab.nodes.node(id).stay();
-        lab.advance(1_000);
+        lab.node(id).stay();
+        lab.pass(1_000);
         lab.replicas().place(QUEUE, List.of("a", "b", "c"), Optional.of(id));
         lab.awaitHealth();
         assertThat(lab.leader()).isEqualTo(id);

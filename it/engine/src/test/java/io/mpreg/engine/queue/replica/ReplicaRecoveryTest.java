@@ -1,6 +1,6 @@
 package io.mpreg.engine.queue.replica;
 
-import static io.mpreg.engine.queue.replica.ReplicaLab.QUEUE;
+import static io.mpreg.engine.queue.replica.ReplicaSteps.QUEUE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.mpreg.api.Guarantee;
@@ -24,70 +24,70 @@ import org.junit.jupiter.api.Test;
 
 /** Faults that kept a group of replicas from getting well again. */
 class ReplicaRecoveryTest {
-    private static ReplicaLab threeReplicas() {
-        ReplicaLab lab = new ReplicaLab(1, Map.of()).start("a", "b", "c");
+    private static ReplicaSteps threeReplicas() {
+        ReplicaSteps lab = new ReplicaSteps(1, Map.of()).start("a", "b", "c");
         lab.queues("a").create(QueueSpec.builder(QUEUE).replicas(3).build());
         lab.awaitHealth();
         return lab;
     }
 
-    private static void send(ReplicaLab lab, String node, String text) {
-        lab.nodes.await(lab.queues(node).sendAsync(QUEUE, QueueMessage.of(text)));
+    private static void send(ReplicaSteps lab, String node, String text) {
+        lab.await(lab.queues(node).sendAsync(QUEUE, QueueMessage.of(text)));
     }
 
     @Test
     void aSuspendedNodeWithTheLongestLogPassesItOn() {
-        try (ReplicaLab lab = threeReplicas()) {
+        try (ReplicaSteps lab = threeReplicas()) {
             assertThat(lab.leader()).isEqualTo("a");
-            lab.nodes.node("c").prepareToLeave();
-            lab.nodes.network().cut("a", "b");
+            lab.node("c").prepareToLeave();
+            lab.network().cut("a", "b");
             send(lab, "a", "only on a and c");
-            lab.kill("a");
+            lab.cutPower("a");
             lab.until("b as leader", 5, () -> lab.group().leader().equals(Optional.of("b")));
             List<String> bodies = new ArrayList<>();
             lab.queues("b")
                     .<String>consume(
                             ConsumerSpec.of(QUEUE), String.class, one -> bodies.add(one.body()));
-            lab.advance(500);
+            lab.pass(500);
             assertThat(bodies).containsExactly("only on a and c");
         }
     }
 
     @Test
     void oldFailuresDoNotDelayARestart() {
-        try (ReplicaLab lab = threeReplicas()) {
-            HeapDisk disk = lab.disks.get(lab.follower());
+        try (ReplicaSteps lab = threeReplicas()) {
+            HeapDisk disk = lab.disks().replicas.get(lab.follower());
             disk.failing(true);
             send(lab, lab.leader(), "long failure");
-            lab.advance(20_000);
+            lab.pass(20_000);
             disk.failing(false);
-            lab.advance(80_000);
+            lab.pass(80_000);
 
             disk.failing(true);
             send(lab, lab.leader(), "short failure");
-            lab.advance(100);
+            lab.pass(100);
             disk.failing(false);
-            lab.advance(5_000);
-            lab.errors.clear();
+            lab.pass(5_000);
+            lab.log.errors.clear();
             assertThat(lab.group().behind()).isEmpty();
         }
     }
 
     @Test
     void aSuspendedNodeTakesNoLeadershipAfterAFailureOfItsReplica() {
-        try (ReplicaLab lab = threeReplicas()) {
-            lab.nodes.node("b").prepareToLeave();
-            lab.nodes.node("c").prepareToLeave();
-            lab.disks.get("c").failing(true);
+        try (ReplicaSteps lab = threeReplicas()) {
+            lab.node("b").prepareToLeave();
+            lab.node("c").prepareToLeave();
+            lab.disks().replicas.get("c").failing(true);
             send(lab, "a", "failure");
-            lab.advance(100);
-            lab.disks.get("c").failing(false);
-            lab.advance(5_000);
-            lab.errors.clear();
-            lab.kill("a");
-            lab.advance(6_000);
+            lab.pass(100);
+            lab.disks().replicas.get("c").failing(false);
+            lab.pass(5_000);
+            lab.log.errors.clear();
+            lab.cutPower("a");
+            lab.pass(6_000);
             assertThat(lab.group().leader()).isEmpty();
-            lab.nodes.node("c").stay();
+            lab.node("c").stay();
             assertThat(lab.leader()).isEqualTo("c");
         }
     }
@@ -115,21 +115,21 @@ class ReplicaRecoveryTest {
 
     @Test
     void mergedDeduplicationKeysSurviveAnElection() {
-        try (ReplicaLab lab =
-                new ReplicaLab(1, Map.of("mpreg.cluster.without-majority", "serve"))
+        try (ReplicaSteps lab =
+                new ReplicaSteps(1, Map.of("mpreg.cluster.without-majority", "serve"))
                         .start("a", "b", "c", "d")) {
-            lab.nodes.network().isolate("d");
-            lab.advance(8_000);
+            lab.network().isolate("d");
+            lab.pass(8_000);
             lab.queues("a").create(QueueSpec.builder(QUEUE).replicas(3).build());
             QueueMessage once = QueueMessage.of(1).guarantee(Guarantee.EXACTLY_ONCE).dedupeId("k");
-            lab.nodes.await(lab.queues("d").sendAsync(QUEUE, once));
+            lab.await(lab.queues("d").sendAsync(QUEUE, once));
             lab.queues("d").consume(QUEUE, Integer.class, one -> one.ack());
-            lab.advance(500);
-            lab.nodes.network().heal();
-            lab.advance(15_000);
+            lab.pass(500);
+            lab.network().heal();
+            lab.pass(15_000);
 
-            lab.kill(lab.leader());
-            assertThat(lab.nodes.await(lab.queues(lab.leader()).sendAsync(QUEUE, once)).duplicate())
+            lab.cutPower(lab.leader());
+            assertThat(lab.await(lab.queues(lab.leader()).sendAsync(QUEUE, once)).duplicate())
                     .isTrue();
         }
     }

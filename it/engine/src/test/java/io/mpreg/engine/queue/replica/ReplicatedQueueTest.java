@@ -1,6 +1,6 @@
 package io.mpreg.engine.queue.replica;
 
-import static io.mpreg.engine.queue.replica.ReplicaLab.QUEUE;
+import static io.mpreg.engine.queue.replica.ReplicaSteps.QUEUE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -37,8 +37,8 @@ import org.junit.jupiter.api.Test;
 
 /** The promises of a replicated queue, one fault at a time. */
 class ReplicatedQueueTest {
-    private final ReplicaLab lab =
-            new ReplicaLab(
+    private final ReplicaSteps lab =
+            new ReplicaSteps(
                             1,
                             Map.of(
                                     "mpreg.queue.replicas",
@@ -65,7 +65,7 @@ class ReplicatedQueueTest {
     }
 
     private SendReceipt send(QueueMessage message) {
-        return lab.nodes.await(leader().sendAsync(QUEUE, message));
+        return lab.await(leader().sendAsync(QUEUE, message));
     }
 
     private void send(String... texts) {
@@ -75,7 +75,7 @@ class ReplicatedQueueTest {
     private List<String> consume(ConsumerSpec spec) {
         deliveries.clear();
         leader().<String>consume(spec, String.class, deliveries::add);
-        lab.advance(500);
+        lab.pass(500);
         return deliveries.stream().map(Delivery::body).toList();
     }
 
@@ -84,8 +84,8 @@ class ReplicatedQueueTest {
     }
 
     private void restartAllFromSnapshots() {
-        lab.advance(45_000);
-        List.of("a", "b", "c").forEach(lab::kill);
+        lab.pass(45_000);
+        List.of("a", "b", "c").forEach(lab::cutPower);
         lab.start("a", "b", "c").awaitHealth();
     }
 
@@ -137,9 +137,9 @@ class ReplicatedQueueTest {
     void aSendDuringTheDeathOfTheLeaderIsConfirmedWithinFiveSeconds() {
         send("before");
         QueueClient other = lab.queues(lab.follower());
-        lab.kill(lab.leader());
+        lab.cutPower(lab.leader());
         CompletionStage<SendReceipt> sent = other.sendAsync(QUEUE, QueueMessage.of("during"));
-        lab.advance(5_000);
+        lab.pass(5_000);
         assertThat(sent).isCompleted();
         assertThat(consume()).containsExactly("before", "during");
     }
@@ -148,8 +148,8 @@ class ReplicatedQueueTest {
     void anOrderlyStopNeedsNoElectionTimeout() {
         lab.awaitHealth();
         lab.stop(lab.leader());
-        lab.advance(100);
-        assertThat(lab.group().leader().orElseThrow()).isIn(lab.running.keySet());
+        lab.pass(100);
+        assertThat(lab.group().leader().orElseThrow()).isIn(lab.running());
     }
 
     @Test
@@ -157,15 +157,15 @@ class ReplicatedQueueTest {
         send("kept");
         QueueClient minority = leader();
         QueueClient majority = lab.queues(lab.follower());
-        lab.nodes.network().isolate(lab.leader());
+        lab.network().isolate(lab.leader());
         CompletionStage<SendReceipt> sent = minority.sendAsync(QUEUE, QueueMessage.of("refused"));
         assertThatThrownBy(() -> minority.purge(QUEUE))
                 .isInstanceOfSatisfying(
                         MpregUnavailableException.class,
                         refusal -> assertThat(refusal.details()).containsKey("uncertain"));
-        assertRefused(ErrorCode.UNAVAILABLE, "", () -> lab.nodes.await(sent));
-        lab.nodes.await(majority.sendAsync(QUEUE, QueueMessage.of("taken")));
-        lab.nodes.network().heal();
+        assertRefused(ErrorCode.UNAVAILABLE, "", () -> lab.await(sent));
+        lab.await(majority.sendAsync(QUEUE, QueueMessage.of("taken")));
+        lab.network().heal();
         lab.awaitHealth();
         assertThat(consume()).containsExactly("kept", "taken");
     }
@@ -177,9 +177,9 @@ class ReplicatedQueueTest {
         send("dead", "failed");
         consume();
         leader().pause(QUEUE);
-        lab.nodes.await(deliveries.get(0).ack());
-        lab.nodes.await(deliveries.get(1).nack(Refusal.deadLetter("poison")));
-        lab.nodes.await(deliveries.get(2).nack("later"));
+        lab.await(deliveries.get(0).ack());
+        lab.await(deliveries.get(1).nack(Refusal.deadLetter("poison")));
+        lab.await(deliveries.get(2).nack("later"));
         leader().configure(QueueSpec.builder(QUEUE).maxDepth(77).build());
         leader().bind(QueueBinding.of(QUEUE, "shop.#"));
         restartAllFromSnapshots();
@@ -188,17 +188,17 @@ class ReplicatedQueueTest {
                 .matches(info -> info.settings().maxDepth() == 77);
         assertThat(send(once).duplicate()).isTrue();
         assertThat(
-                        lab.nodes.await(
+                        lab.await(
                                 leader().redriveAsync(
                                                 QUEUE,
                                                 RedriveSpec.of(
                                                         List.of(deliveries.get(1).messageId())))))
                 .isEqualTo(1);
-        lab.nodes.await(
+        lab.await(
                 leader().sendViaAsync(
                                 "shop.new", QueueMessage.of("routed"), SendStrategy.FANOUT_ALL));
         leader().resume(QUEUE);
-        lab.kill(lab.leader());
+        lab.cutPower(lab.leader());
         assertThat(consume()).containsExactly("failed", "dead", "routed");
         assertThat(deliveries.get(0).attempt()).isEqualTo(2);
         assertThat(leader().deadLetters(QUEUE, 10)).isEmpty();
@@ -212,8 +212,8 @@ class ReplicatedQueueTest {
         consume(shipping);
         send("order");
         send(QueueMessage.of("news").guarantee(Guarantee.BROADCAST));
-        lab.advance(100);
-        lab.kill(lab.leader());
+        lab.pass(100);
+        lab.cutPower(lab.leader());
         assertThat(consume(billing)).isEmpty();
         assertThat(consume(shipping)).containsExactlyInAnyOrder("order", "news");
     }
@@ -222,7 +222,7 @@ class ReplicatedQueueTest {
     void aDelayOutlastsALeaderWithAnotherClock() {
         String ahead = lab.follower();
         lab.stop(ahead);
-        lab.start(ahead, Duration.ofHours(1));
+        lab.launch(ahead, Duration.ofHours(1));
         lab.awaitHealth();
         send(
                 QueueMessage.of("later")
@@ -232,7 +232,7 @@ class ReplicatedQueueTest {
         lab.awaitHealth();
         assertThat(lab.leader()).isEqualTo(ahead);
         assertThat(consume()).isEmpty();
-        lab.advance(20_000);
+        lab.pass(20_000);
         assertThat(deliveries).hasSize(1);
     }
 
@@ -240,7 +240,7 @@ class ReplicatedQueueTest {
     void aDeletedQueueDoesNotComeBackWithANodeThatWasAway() {
         send("old");
         String away = lab.follower();
-        lab.kill(away);
+        lab.cutPower(away);
         assertThat(leader().delete(QUEUE)).isTrue();
         lab.start(away).awaitHealth();
         assertThat(lab.replicas().groups()).flatMap(ReplicaGroup::queues).isEmpty();
@@ -251,7 +251,7 @@ class ReplicatedQueueTest {
     @Test
     void queuesCanBeCreatedWhileANodeIsAway() {
         lab.stop("c");
-        lab.advance(200);
+        lab.pass(200);
         assertThat(lab.queues("a").create(QueueSpec.named("orders.b"))).isTrue();
         assertThat(lab.group().queues()).containsExactly(QUEUE, "orders.b");
     }
@@ -260,38 +260,38 @@ class ReplicatedQueueTest {
     void aFullDiskRefusesSendsUntilConsumersHaveMadeRoom() {
         String small = lab.follower();
         IntStream.range(0, 10).forEach(i -> send("x".repeat(10_000)));
-        lab.disks.get(small).capacity(50_000);
-        lab.advance(1_000);
+        lab.disks().replicas.get(small).capacity(50_000);
+        lab.pass(1_000);
         assertRefused(ErrorCode.STORAGE_FULL, "node '" + small + "'", () -> send("more"));
         assertThat(consume(ConsumerSpec.of(QUEUE).autoAck(true))).hasSize(10);
-        lab.advance(3_000);
+        lab.pass(3_000);
         send("more");
-        lab.advance(45_000);
-        assertThat(lab.disks.values()).allMatch(disk -> disk.liveBytes() < 2_000);
+        lab.pass(45_000);
+        assertThat(lab.disks().replicas.values()).allMatch(disk -> disk.liveBytes() < 2_000);
         assertRefused(ErrorCode.PAYLOAD_TOO_LARGE, "segment-size", () -> send("x".repeat(20_000)));
     }
 
     @Test
     void aLeaderWhoseDiskFailsGivesWayAndReturns() {
         String first = lab.leader();
-        lab.disks.get(first).failing(true);
+        lab.disks().replicas.get(first).failing(true);
         send("order");
         assertThat(lab.leader()).isNotEqualTo(first);
-        lab.disks.get(first).failing(false);
+        lab.disks().replicas.get(first).failing(false);
         lab.awaitHealth();
         assertThat(consume()).containsExactly("order");
-        assertThat(lab.errors).anyMatch(line -> line.contains("MPREG-3001"));
-        lab.errors.clear();
+        assertThat(lab.log.errors).anyMatch(line -> line.contains("MPREG-3001"));
+        lab.log.errors.clear();
     }
 
     @Test
     void manyMessagesShareALogEntry() {
-        HeapDisk disk = lab.disks.get(lab.follower());
+        HeapDisk disk = lab.disks().replicas.get(lab.follower());
         long before = disk.flushes();
         IntStream.range(0, 300)
                 .mapToObj(i -> leader().sendAsync(QUEUE, QueueMessage.of(i)))
                 .toList()
-                .forEach(lab.nodes::await);
+                .forEach(lab::await);
         assertThat(disk.flushes() - before).isLessThan(10);
     }
 
@@ -309,7 +309,7 @@ class ReplicatedQueueTest {
                         .mapToObj(
                                 i -> lab.queues("a").sendAsync(names.get(i % names.size()), large))
                         .toList();
-        lab.advance(500);
+        lab.pass(500);
         assertThat(sent).allSatisfy(one -> assertThat(one).isCompleted());
     }
 }

@@ -32,7 +32,7 @@ class ReplicatedRecordsTest {
 
     private static final List<String> ABC = List.of("a", "b", "c");
 
-    private final ReplicaLab lab = new ReplicaLab(1, Map.of());
+    private final ReplicaSteps lab = new ReplicaSteps(1, Map.of());
     private int ids;
 
     @AfterEach
@@ -41,15 +41,14 @@ class ReplicatedRecordsTest {
     }
 
     private NodeQueueClient own(String id) {
-        LocalNode node = lab.nodes.node(id);
+        LocalNode node = lab.node(id);
         return node.queues()
                 .client(new ClientContext(Caller.NODE, Codecs.plain(), node.gate(), Runnable::run));
     }
 
     private void form(List<String> nodes) {
         lab.start(nodes.toArray(String[]::new));
-        lab.nodes.blocking(
-                () -> own(nodes.get(0)).create(QueueSpec.builder(QUEUE).replicas(3).build()));
+        lab.blocking(() -> own(nodes.get(0)).create(QueueSpec.builder(QUEUE).replicas(3).build()));
     }
 
     private Optional<String> serving(List<String> among) {
@@ -72,7 +71,7 @@ class ReplicatedRecordsTest {
     }
 
     private long append(RecordQueue records, String text) {
-        return lab.nodes.await(records.append(item(text)));
+        return lab.await(records.append(item(text)));
     }
 
     private static List<String> found(RecordQueue records) {
@@ -87,21 +86,21 @@ class ReplicatedRecordsTest {
         String first = leader(ABC);
         RecordQueue old = records(ABC);
         Item one = item("one");
-        long kept = lab.nodes.await(old.append(one));
+        long kept = lab.await(old.append(one));
         for (int i = 0; i < 20; i++) {
             long ref = append(old, "x".repeat(4_000));
-            lab.nodes.await(old.remove(ref));
-            lab.nodes.await(old.remove(ref));
+            lab.await(old.remove(ref));
+            lab.await(old.remove(ref));
         }
         append(old, "two");
         assertThat(old.read(kept)).isEqualTo(one);
 
-        lab.nodes.network().isolate(first);
+        lab.network().isolate(first);
         CompletableFuture<Long> unconfirmed = old.append(item("lost"));
         RecordQueue next = records(ABC.stream().filter(id -> !id.equals(first)).toList());
         assertThat(old.isCurrent()).isFalse();
-        lab.nodes.network().heal();
-        lab.advance(10_000);
+        lab.network().heal();
+        lab.pass(10_000);
 
         assertThat(found(next)).containsExactly("one", "two");
         assertThatThrownBy(unconfirmed::join).hasMessageContaining("no longer leads");
@@ -125,34 +124,34 @@ class ReplicatedRecordsTest {
 
     @Test
     void aRecordOf16MiBReachesTheReplicas() {
-        ABC.forEach(id -> lab.disks.put(id, new HeapDisk((32 << 20) - 4_352)));
+        ABC.forEach(id -> lab.disks().replicas.put(id, new HeapDisk((32 << 20) - 4_352)));
         form(ABC);
         String first = leader(ABC);
         append(records(ABC), "x".repeat(16 << 20));
 
-        lab.kill(first);
+        lab.cutPower(first);
 
-        RecordQueue next = records(List.copyOf(lab.running.keySet()));
+        RecordQueue next = records(List.copyOf(lab.running()));
         assertThat(next.read(next.recovered()[0]).payload().size()).isEqualTo(16 << 20);
     }
 
     @Test
     void whenTwoClustersMergeANewPeriodHasTheRecordsOfBoth() {
         List<String> def = List.of("d", "e", "f");
-        lab.nodes.network().seeds("a");
+        lab.network().seeds("a");
         form(ABC);
-        ABC.forEach(one -> def.forEach(other -> lab.nodes.network().cut(one, other)));
-        lab.nodes.network().seeds("d");
+        ABC.forEach(one -> def.forEach(other -> lab.network().cut(one, other)));
+        lab.network().seeds("d");
         form(def);
         List<RecordQueue> both = List.of(records(ABC), records(def));
         for (RecordQueue records : both) {
             append(records, "request " + both.indexOf(records));
-            lab.nodes.await(records.remove(append(records, "removed")));
+            lab.await(records.remove(append(records, "removed")));
             append(records, "step " + both.indexOf(records));
         }
 
-        lab.nodes.network().heal();
-        lab.advance(60_000);
+        lab.network().heal();
+        lab.pass(60_000);
 
         assertThat(both).noneMatch(RecordQueue::isCurrent);
         assertThat(found(records(Stream.concat(ABC.stream(), def.stream()).toList())))

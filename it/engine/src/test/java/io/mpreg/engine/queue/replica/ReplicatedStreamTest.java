@@ -1,6 +1,6 @@
 package io.mpreg.engine.queue.replica;
 
-import static io.mpreg.engine.queue.replica.ReplicaLab.QUEUE;
+import static io.mpreg.engine.queue.replica.ReplicaSteps.QUEUE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -30,7 +30,7 @@ class ReplicatedStreamTest {
     private static final List<String> NODES = List.of("a", "b", "c");
     private static final String PADDING = "x".repeat(4_000);
 
-    private final ReplicaLab lab = new ReplicaLab(1, Map.of()).start("a", "b", "c");
+    private final ReplicaSteps lab = new ReplicaSteps(1, Map.of()).start("a", "b", "c");
 
     @AfterEach
     void stop() {
@@ -63,7 +63,7 @@ class ReplicatedStreamTest {
         List<CompletionStage<SendReceipt>> sent = new ArrayList<>();
         names.forEach(name -> sent.add(queues.sendAsync(QUEUE, message(name))));
         return sent.stream()
-                .mapToLong(one -> lab.nodes.await(one).offset().orElseThrow())
+                .mapToLong(one -> lab.await(one).offset().orElseThrow())
                 .max()
                 .orElseThrow();
     }
@@ -91,7 +91,7 @@ class ReplicatedStreamTest {
     }
 
     private SimDisk disk(String node) {
-        return lab.disks.get(node).streamDisk();
+        return lab.disks().replicas.get(node).streamDisk();
     }
 
     private long storedBytes(String node) {
@@ -100,11 +100,11 @@ class ReplicatedStreamTest {
 
     /* The entries below the last snapshot are gone afterwards. */
     private void awaitSnapshots() {
-        lab.advance(45_000);
+        lab.pass(45_000);
     }
 
     private void restartAll() {
-        NODES.forEach(lab::kill);
+        NODES.forEach(lab::cutPower);
         lab.start("a", "b", "c").awaitHealth();
     }
 
@@ -112,12 +112,12 @@ class ReplicatedStreamTest {
     void cursorsAndKeysSurviveInTheLogAndInASnapshot() {
         create(stream());
         QueueMessage once = message("once").guarantee(Guarantee.EXACTLY_ONCE).dedupeId("key");
-        assertThat(lab.nodes.await(lab.queues("b").sendAsync(QUEUE, once)).offset()).hasValue(0);
+        assertThat(lab.await(lab.queues("b").sendAsync(QUEUE, once)).offset()).hasValue(0);
         send(names("m", 1, 5));
         leader().seek(QUEUE, "readers", StreamPosition.offset(3));
         for (int round = 0; round < 2; round++) {
             restartAll();
-            assertThat(lab.nodes.await(leader().sendAsync(QUEUE, once)).duplicate()).isTrue();
+            assertThat(lab.await(leader().sendAsync(QUEUE, once)).duplicate()).isTrue();
             assertThat(info().groups()).contains(new StreamInfo.Group("readers", 3, 2, 0));
             awaitSnapshots();
         }
@@ -129,13 +129,13 @@ class ReplicatedStreamTest {
         create(stream());
         send(names("m", 0, 3));
         lab.start("d");
-        lab.nodes.await(lab.queues("d").sendAsync(QUEUE, message("m3")));
-        lab.nodes.network().cutOneWay("a", "d");
+        lab.await(lab.queues("d").sendAsync(QUEUE, message("m3")));
+        lab.network().cutOneWay("a", "d");
         CompletionStage<SendReceipt> sent = lab.queues("d").sendAsync(QUEUE, message("m4"));
-        lab.advance(100);
+        lab.pass(100);
         assertThat(send(List.of("m5"))).isEqualTo(5);
-        lab.kill("a");
-        assertThat(lab.nodes.await(sent).offset()).hasValue(4);
+        lab.cutPower("a");
+        assertThat(lab.await(sent).offset()).hasValue(4);
         assertThat(read()).isEqualTo(names("m", 0, 6));
     }
 
@@ -143,11 +143,11 @@ class ReplicatedStreamTest {
     void theRaftLogFreesMessagesThatTheStreamLogHasForced() {
         create(stream());
         send(names("m", 0, 300));
-        lab.advance(3_000);
+        lab.pass(3_000);
         leader().seek(QUEUE, "readers", StreamPosition.FIRST);
         awaitSnapshots();
         for (String node : NODES) {
-            assertThat(lab.disks.get(node).liveBytes()).isLessThan(20_000);
+            assertThat(lab.disks().replicas.get(node).liveBytes()).isLessThan(20_000);
             assertThat(storedBytes(node)).isGreaterThan(1_200_000);
         }
     }
@@ -163,9 +163,9 @@ class ReplicatedStreamTest {
         for (; lab.group().nodes().contains("c") || count < 1_000; count += 5) {
             assertThat(count).isLessThan(5_000);
             send(names("m", count, count + 5));
-            lab.advance(20);
+            lab.pass(20);
         }
-        lab.advance(3_000);
+        lab.pass(3_000);
         assertThat(info().firstOffset()).isPositive();
         assertEveryReplicaHas(names("m", (int) info().firstOffset(), count));
         assertThat(disk("c").files()).isEmpty();
@@ -176,12 +176,12 @@ class ReplicatedStreamTest {
         create(stream());
         send(names("m", 0, 600));
         awaitSnapshots();
-        lab.kill("b");
+        lab.cutPower("b");
         // Only the replica without files can win the election, as its Raft log is longer.
         send(List.of("m600"));
-        lab.kill("a");
-        lab.kill("c");
-        lab.disks.get("a").loseStreams();
+        lab.cutPower("a");
+        lab.cutPower("c");
+        lab.disks().replicas.get("a").loseStreams();
         // Without space it cannot end its fetch.
         disk("a").capacity(0);
         lab.start("a", "b");
@@ -213,8 +213,8 @@ class ReplicatedStreamTest {
     void aStartSetsAsideTheStreamLogsOfReplicasThatItDoesNotKnow() {
         create(stream());
         lab.stop("c");
-        lab.disks.get("c").streams().open("removed-1").force();
-        lab.disks.get("c").close();
+        lab.disks().replicas.get("c").streams().open("removed-1").force();
+        lab.disks().replicas.get("c").close();
         assertThat(disk("c").folders()).hasSize(2);
         lab.start("c");
         assertThat(disk("c").folders()).hasSize(2).contains("removed-1.unknown");
@@ -225,14 +225,14 @@ class ReplicatedStreamTest {
         create(stream());
         leader().seek(QUEUE, "readers", StreamPosition.FIRST);
         send(names("m", 0, 10));
-        lab.advance(3_000);
+        lab.pass(3_000);
         leader().seek(QUEUE, "others", StreamPosition.FIRST);
         awaitSnapshots();
         for (String node : NODES) {
-            lab.kill(node);
-            lab.disks.get(node).loseStreams();
+            lab.cutPower(node);
+            lab.disks().replicas.get(node).loseStreams();
         }
-        lab.start("a", "b").advance(20_000);
+        lab.start("a", "b").pass(20_000);
         assertThat(lab.group().leader()).isEmpty();
 
         lab.start("c").awaitHealth();
@@ -240,7 +240,7 @@ class ReplicatedStreamTest {
         List<Delivery<String>> deliveries = new ArrayList<>();
         leader().<String>consume(
                         ConsumerSpec.of(QUEUE).group("readers"), String.class, deliveries::add);
-        lab.advance(500);
+        lab.pass(500);
         assertThat(deliveries).extracting(Delivery::missed).containsExactly(10L);
         assertEveryReplicaHas(List.of("later"));
     }
@@ -249,23 +249,23 @@ class ReplicatedStreamTest {
     void aFullStreamDiskRefusesSendsAndLosesNoConfirmedOneInACrash() {
         create(stream());
         send(List.of("m0"));
-        lab.advance(2_000);
+        lab.pass(2_000);
         NODES.forEach(node -> disk(node).capacity(storedBytes(node)));
         send(names("m", 1, 20));
-        lab.advance(2_000);
+        lab.pass(2_000);
         assertThatThrownBy(() -> send(List.of("refused"))).hasMessageContaining("is full");
         leader().seek(QUEUE, "readers", StreamPosition.FIRST);
         awaitSnapshots();
         assertThat(read()).isEqualTo(names("m", 0, 20));
 
         for (String node : NODES) {
-            lab.kill(node);
+            lab.cutPower(node);
             disk(node).capacity(storedBytes(node));
         }
         lab.start("a", "b", "c").awaitHealth();
         assertThat(read()).isEqualTo(names("m", 0, 20));
         NODES.forEach(node -> disk(node).capacity(Long.MAX_VALUE));
-        lab.advance(2_000);
+        lab.pass(2_000);
         assertThat(send(List.of("m20"))).isEqualTo(20);
         assertEveryReplicaHas(names("m", 0, 21));
     }
@@ -276,7 +276,7 @@ class ReplicatedStreamTest {
         create(stream());
         assertThatThrownBy(() -> send(List.of("refused"))).hasMessageContaining("node 'c' is full");
         disk("c").capacity(Long.MAX_VALUE);
-        lab.advance(2_000);
+        lab.pass(2_000);
         send(List.of("m0"));
         assertEveryReplicaHas(List.of("m0"));
     }
@@ -285,13 +285,13 @@ class ReplicatedStreamTest {
     void aPurgeMakesRoomOnAFollowersFullDisk() {
         create(stream());
         send(names("m", 0, 100));
-        lab.advance(2_000);
+        lab.pass(2_000);
         disk("c").capacity(storedBytes("c"));
         send(names("m", 100, 110));
-        lab.advance(2_000);
+        lab.pass(2_000);
         assertThatThrownBy(() -> send(List.of("refused"))).hasMessageContaining("node 'c' is full");
         leader().purge(QUEUE);
-        lab.advance(2_000);
+        lab.pass(2_000);
         assertThat(send(List.of("later"))).isEqualTo(110);
         assertEveryReplicaHas(List.of("later"));
     }
@@ -300,14 +300,14 @@ class ReplicatedStreamTest {
     void aReplicaWhoseStreamLogFailsStartsAgainAndLosesNothing() {
         create(stream());
         send(List.of("m0"));
-        lab.advance(2_000);
+        lab.pass(2_000);
         disk("c").failAt(disk("c").operations() + 1);
         send(names("m", 1, 10));
-        lab.until("a failure", 5, () -> !lab.errors.isEmpty());
+        lab.until("a failure", 5, () -> !lab.log.errors.isEmpty());
         send(names("m", 10, 20));
-        lab.advance(3_000);
-        assertThat(lab.errors).singleElement().asString().contains("starts again");
-        lab.errors.clear();
+        lab.pass(3_000);
+        assertThat(lab.log.errors).singleElement().asString().contains("starts again");
+        lab.log.errors.clear();
         assertEveryReplicaHas(names("m", 0, 20));
     }
 
@@ -315,9 +315,9 @@ class ReplicatedStreamTest {
     void aDeletedStreamFreesItsFilesAndItsNameBeginsAtZero() {
         create(stream());
         send(names("old", 0, 50));
-        lab.kill("c");
+        lab.cutPower("c");
         leader().delete(QUEUE);
-        lab.advance(1_000);
+        lab.pass(1_000);
         assertThat(storedBytes("b")).isLessThan(20_000);
         lab.queues("a").create(stream().build());
         assertThat(send(names("new", 0, 3))).isEqualTo(2);
@@ -340,19 +340,19 @@ class ReplicatedStreamTest {
     void aRecoveredGroupGivesOtherMessagesTheOffsetsThatItsReplicaHadOnlyFetched() {
         create(stream());
         send(names("m", 0, 3));
-        lab.advance(3_000);
+        lab.pass(3_000);
         lab.stop("c");
         send(names("lost", 3, 900));
         awaitSnapshots();
-        lab.start("c", Duration.ZERO);
+        lab.launch("c", Duration.ZERO);
         for (int steps = 0; storedBytes("c") < 500_000; steps++) {
             assertThat(steps).isLessThan(100_000);
-            lab.nodes.advance(Duration.ofNanos(100_000));
+            lab.advance(Duration.ofNanos(100_000));
         }
-        lab.kill("a");
-        lab.kill("b");
-        lab.advance(15_000);
-        lab.nodes.node("c").repair().orElseThrow().recover();
+        lab.cutPower("a");
+        lab.cutPower("b");
+        lab.pass(15_000);
+        lab.node("c").repair().orElseThrow().recover();
         assertThat(send(names("m", 3, 6))).isEqualTo(5);
         assertThat(read()).isEqualTo(names("m", 0, 6));
     }

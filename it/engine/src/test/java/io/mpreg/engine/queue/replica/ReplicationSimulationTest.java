@@ -1,6 +1,6 @@
 package io.mpreg.engine.queue.replica;
 
-import static io.mpreg.engine.queue.replica.ReplicaLab.QUEUE;
+import static io.mpreg.engine.queue.replica.ReplicaSteps.QUEUE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.mpreg.api.queue.QueueSpec;
@@ -24,8 +24,8 @@ class ReplicationSimulationTest {
                 "replicated queues",
                 6,
                 (seed, report) -> {
-                    try (ReplicaLab lab =
-                            new ReplicaLab(seed, Map.of("mpreg.queue.replace-after", "12s"))) {
+                    try (ReplicaSteps lab =
+                            new ReplicaSteps(seed, Map.of("mpreg.queue.replace-after", "12s"))) {
                         FaultRun run = new FaultRun(lab, QueueSpec.builder(QUEUE));
                         for (int i = 0; i < FAULTS; i++) {
                             run.strikeAny();
@@ -47,10 +47,10 @@ class ReplicationSimulationTest {
 
     @Test
     void theAuditNoticesDisksThatLoseFlushedWrites() {
-        try (ReplicaLab lab = new ReplicaLab(1, Map.of())) {
+        try (ReplicaSteps lab = new ReplicaSteps(1, Map.of())) {
             FaultRun run = new FaultRun(lab, QueueSpec.builder(QUEUE));
 
-            lab.disks.values().forEach(disk -> disk.losePowerAfter(0, () -> {}));
+            lab.disks().replicas.values().forEach(disk -> disk.losePowerAfter(0, () -> {}));
             run.load(1_000);
             run.strike(Fault.KILL_ALL);
             assertThat(run.finish().missing()).isPositive();

@@ -1,6 +1,6 @@
 package io.mpreg.engine.queue.replica;
 
-import static io.mpreg.engine.queue.replica.ReplicaLab.QUEUE;
+import static io.mpreg.engine.queue.replica.ReplicaSteps.QUEUE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 
 /** The stream files of one replica are damaged, or have no space. */
 class SickDiskOfAReplicaTest {
-    private final ReplicaLab lab = new ReplicaLab(1, Map.of()).start("a", "b", "c");
+    private final ReplicaSteps lab = new ReplicaSteps(1, Map.of()).start("a", "b", "c");
     private final List<String> delivered = new ArrayList<>();
 
     @BeforeEach
@@ -30,9 +30,9 @@ class SickDiskOfAReplicaTest {
         lab.lead("a");
         for (int i = 0; i < 6; i++) {
             send("order " + i);
-            lab.advance(10);
+            lab.pass(10);
         }
-        lab.advance(3_000);
+        lab.pass(3_000);
     }
 
     @AfterEach
@@ -56,7 +56,7 @@ class SickDiskOfAReplicaTest {
                         ConsumerSpec.of(QUEUE).group("g").from(StreamPosition.FIRST).autoAck(true),
                         String.class,
                         one -> delivered.add(one.body() + ", missed " + one.missed()));
-        lab.advance(3_000);
+        lab.pass(3_000);
     }
 
     @Test
@@ -102,7 +102,7 @@ class SickDiskOfAReplicaTest {
         consume();
         assertThat(delivered).hasSize(1);
 
-        lab.start("c").advance(5_000);
+        lab.start("c").pass(5_000);
         assertThat(delivered).hasSize(6).allMatch(one -> one.endsWith("missed 0"));
     }
 
@@ -111,28 +111,28 @@ class SickDiskOfAReplicaTest {
         lab.damage("a", "order 1");
         read(0, 10);
         lab.lead("b");
-        lab.advance(70_000);
+        lab.pass(70_000);
 
-        assertThat(lab.nodes.node("a").monitor().alerts().active())
+        assertThat(lab.node("a").monitor().alerts().active())
                 .map(Alert::message)
                 .anyMatch(text -> text.contains(QUEUE) && text.contains("0000.stream"));
     }
 
     @Test
     void aFollowerReportsItsStorageAsFullWhileItsStreamFilesHaveNoSpace() {
-        lab.disks.get("c").reportStatus();
-        lab.disks.get("c").streamDisk().capacity(0);
+        lab.disks().replicas.get("c").reportStatus();
+        lab.disks().replicas.get("c").streamDisk().capacity(0);
         send("x".repeat(8_000));
-        lab.advance(2_000);
+        lab.pass(2_000);
         assertThat(storage().state()).isEqualTo(JournalState.FULL);
         assertThat(storage().reason()).contains("the disk is full");
 
-        lab.disks.get("c").streamDisk().capacity(Long.MAX_VALUE);
-        lab.advance(2_000);
+        lab.disks().replicas.get("c").streamDisk().capacity(Long.MAX_VALUE);
+        lab.pass(2_000);
         assertThat(storage().state()).isEqualTo(JournalState.OK);
     }
 
     private JournalStatus storage() {
-        return lab.nodes.node("c").storage().orElseThrow();
+        return lab.node("c").storage().orElseThrow();
     }
 }

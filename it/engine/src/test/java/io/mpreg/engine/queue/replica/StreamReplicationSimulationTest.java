@@ -1,6 +1,6 @@
 package io.mpreg.engine.queue.replica;
 
-import static io.mpreg.engine.queue.replica.ReplicaLab.QUEUE;
+import static io.mpreg.engine.queue.replica.ReplicaSteps.QUEUE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.mpreg.api.queue.Delivery;
@@ -32,8 +32,8 @@ class StreamReplicationSimulationTest {
                 "replicated streams",
                 6,
                 (seed, report) -> {
-                    try (ReplicaLab lab =
-                            new ReplicaLab(seed, Map.of("mpreg.queue.replace-after", "12s"))) {
+                    try (ReplicaSteps lab =
+                            new ReplicaSteps(seed, Map.of("mpreg.queue.replace-after", "12s"))) {
                         boolean trims = seed % 2 == 0;
                         StreamRun run = new StreamRun(lab, trims ? 128 << 10 : 1 << 30);
                         for (int i = 0; i < FAULTS; i++) {
@@ -68,7 +68,7 @@ class StreamReplicationSimulationTest {
         private final Map<Integer, Long> offsets = new HashMap<>();
         long first;
 
-        StreamRun(ReplicaLab lab, long retainBytes) {
+        StreamRun(ReplicaSteps lab, long retainBytes) {
             super(lab, QueueSpec.builder(QUEUE).retainBytes(retainBytes));
             lab.queues("a").seek(QUEUE, "", StreamPosition.FIRST);
         }
@@ -104,8 +104,8 @@ class StreamReplicationSimulationTest {
             lab.awaitHealth();
             String victim = lab.random.nextBoolean() ? lab.leader() : any();
             faults.add("LOSE_STREAM_FILES " + victim);
-            lab.kill(victim);
-            lab.disks.get(victim).loseStreams();
+            lab.cutPower(victim);
+            lab.disks().replicas.get(victim).loseStreams();
             load(lab.random.nextInt(2_000));
             repair();
             // The next fault meets the fetch.

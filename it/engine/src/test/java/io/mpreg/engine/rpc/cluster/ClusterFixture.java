@@ -12,16 +12,13 @@ import io.mpreg.api.rpc.RpcRequest;
 import io.mpreg.api.rpc.RpcResult;
 import io.mpreg.api.spi.Identity;
 import io.mpreg.api.topic.SubscriptionSpec;
-import io.mpreg.config.NodeConfiguration;
+import io.mpreg.engine.node.ConfigKeys;
 import io.mpreg.engine.node.SimulatedNodes;
-import io.mpreg.engine.system.NodeSettings;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -32,17 +29,11 @@ import org.junit.jupiter.api.BeforeEach;
 abstract class ClusterFixture {
     final Map<String, String> keys = new HashMap<>();
     final SimulatedNodes nodes =
-            new SimulatedNodes(1, Path.of("unused"), this::configured).inMemory();
+            new SimulatedNodes(1, Path.of("unused"), ConfigKeys.settings(keys)).inMemory();
     final List<Held> held = new ArrayList<>();
 
     /** An invocation that has not returned. */
     record Held(String node, RpcContext context, CompletableFuture<Object> result) {}
-
-    private NodeSettings configured(NodeSettings preset) {
-        keys.put("mpreg.node.id", preset.identity().node());
-        return NodeConfiguration.read(key -> Optional.ofNullable(keys.get(key)), keys.keySet())
-                .node();
-    }
 
     @BeforeEach
     void start() {
@@ -109,7 +100,7 @@ abstract class ClusterFixture {
     }
 
     void pass(long millis) {
-        nodes.advance(Duration.ofMillis(millis));
+        nodes.pass(millis);
     }
 
     long metric(String node, String name) {

@@ -7,14 +7,14 @@ import io.mpreg.api.queue.QueueSpec;
 import io.mpreg.api.rpc.Command;
 import io.mpreg.api.rpc.Ref;
 import io.mpreg.api.rpc.RpcRequest;
-import io.mpreg.engine.queue.cluster.OwnerLab;
+import io.mpreg.engine.queue.cluster.OwnerSteps;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** A command can wait for an event of a queue on another node. */
 class QueueEventsOfOtherNodesTest {
-    private final OwnerLab lab = new OwnerLab(1);
+    private final OwnerSteps lab = new OwnerSteps(1);
 
     @AfterEach
     void stop() {
@@ -29,8 +29,7 @@ class QueueEventsOfOtherNodesTest {
             lab.consume("c", ConsumerSpec.of(queue));
             String caller = lab.owner("a", queue).equals("b") ? "a" : "b";
             var result =
-                    lab.nodes
-                            .client(caller)
+                    lab.client(caller)
                             .rpc()
                             .executeAsync(
                                     RpcRequest.of(
@@ -42,7 +41,7 @@ class QueueEventsOfOtherNodesTest {
                                                                     + queue
                                                                     + ".completed"))));
             lab.at(caller).send(queue, 7);
-            assertThat(lab.nodes.await(result).result("x")).hasToString("7");
+            assertThat(lab.await(result).result("x")).hasToString("7");
         }
     }
 }

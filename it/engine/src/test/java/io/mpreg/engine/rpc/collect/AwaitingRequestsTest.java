@@ -10,7 +10,7 @@ import io.mpreg.api.rpc.RpcRequest;
 import io.mpreg.api.rpc.RpcResult;
 import io.mpreg.api.topic.Publication;
 import io.mpreg.api.workflow.WorkflowState;
-import io.mpreg.engine.registry.RegistryLab;
+import io.mpreg.engine.registry.RegistrySteps;
 import io.mpreg.test.TestNode;
 import java.time.Duration;
 import java.util.List;
@@ -26,16 +26,21 @@ class AwaitingRequestsTest {
                 .requestId(id);
     }
 
-    private static int valueOf(RegistryLab lab, String node, String id) {
-        return lab.client(node).rpc().result(id).orElseThrow().result("ship").as(Integer.class);
+    private static int valueOf(RegistrySteps lab, String node, String id) {
+        return lab.application(node)
+                .rpc()
+                .result(id)
+                .orElseThrow()
+                .result("ship")
+                .as(Integer.class);
     }
 
     @Test
     void anEventThatCameInTimeCountsThoughItsNodeReturnsAfterTheTimeout() {
-        try (RegistryLab lab = new RegistryLab(1).form("a", "b", "c")) {
-            lab.nodes.await(
-                    lab.client("a").rpc().submitAsync(awaiting("r", Duration.ofSeconds(10))));
-            lab.kill("a");
+        try (RegistrySteps lab = new RegistrySteps(1).form("a", "b", "c")) {
+            lab.await(
+                    lab.application("a").rpc().submitAsync(awaiting("r", Duration.ofSeconds(10))));
+            lab.cutPower("a");
             lab.publish("b", "orders.17.paid", 42);
             lab.pass(10_000);
 
@@ -47,9 +52,9 @@ class AwaitingRequestsTest {
 
     @Test
     void theNextLeaderGetsTheEventOfTheElection() {
-        try (RegistryLab lab =
-                new RegistryLab(1, "mpreg.queue.replicas", "mpreg.rpc.#=3").form("a", "b", "c")) {
-            lab.nodes.await(lab.client("c").rpc().submitAsync(awaiting("r", Duration.ofDays(3))));
+        try (RegistrySteps lab =
+                new RegistrySteps(1, "mpreg.queue.replicas", "mpreg.rpc.#=3").form("a", "b", "c")) {
+            lab.await(lab.application("c").rpc().submitAsync(awaiting("r", Duration.ofDays(3))));
             assertThat(
                             lab.at("c")
                                     .info("mpreg.durable.node.awaited-events")
@@ -58,13 +63,13 @@ class AwaitingRequestsTest {
                                     .replicas())
                     .isEqualTo(3);
 
-            lab.kill(
+            lab.cutPower(
                     lab.at("c")
                             .info("mpreg.rpc.replicated.calls")
                             .orElseThrow()
                             .leader()
                             .orElseThrow());
-            String survivor = lab.running.iterator().next();
+            String survivor = lab.running().iterator().next();
             lab.publish(survivor, "orders.17.paid", 42);
             lab.pass(3_000);
 
@@ -103,11 +108,11 @@ class AwaitingRequestsTest {
 
     @Test
     void eventsOfQueuesCachesAndCommandsAreArgumentsAfterARestart() {
-        try (RegistryLab lab = new RegistryLab(1).form("a", "b", "c")) {
+        try (RegistrySteps lab = new RegistrySteps(1).form("a", "b", "c")) {
             Duration day = Duration.ofDays(1);
             lab.at("b").create(QueueSpec.builder("orders.eu").build());
-            lab.nodes.await(
-                    lab.client("a")
+            lab.await(
+                    lab.application("a")
                             .rpc()
                             .submitAsync(
                                     RpcRequest.of(
@@ -128,18 +133,18 @@ class AwaitingRequestsTest {
                                                                             "mpreg.rpc.command.*.completed")
                                                                     .within(day)))
                                             .requestId("r")));
-            lab.kill("a");
+            lab.cutPower("a");
             lab.start("a").pass(2_000);
 
-            lab.nodes.await(
-                    lab.client("c")
+            lab.await(
+                    lab.application("c")
                             .rpc()
                             .executeAsync(RpcRequest.of(Command.of("x", "mpreg.echo", 3))));
             lab.at("c").send("orders.eu", 1);
-            lab.client("b").cache("prices").put("book.17", 2);
+            lab.application("b").cache("prices").put("book.17", 2);
             lab.pass(2_000);
 
-            RpcResult result = lab.client("b").rpc().result("r").orElseThrow();
+            RpcResult result = lab.application("b").rpc().result("r").orElseThrow();
             assertThat(result.result("sent").as(Integer.class)).isEqualTo(1);
             assertThat(result.result("cached").as(Integer.class)).isEqualTo(2);
             assertThat(result.result("ended").as(Integer.class)).isEqualTo(3);

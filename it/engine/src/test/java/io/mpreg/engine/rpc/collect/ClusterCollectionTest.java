@@ -10,7 +10,7 @@ import io.mpreg.api.rpc.RpcClient;
 import io.mpreg.api.rpc.RpcRequest;
 import io.mpreg.api.topic.Publication;
 import io.mpreg.engine.pubsub.spi.TopicCollector;
-import io.mpreg.engine.registry.RegistryLab;
+import io.mpreg.engine.registry.RegistrySteps;
 import io.mpreg.engine.rpc.spi.AwaitedTopics;
 import io.mpreg.engine.topic.TopicPattern;
 import java.time.Duration;
@@ -28,8 +28,8 @@ class ClusterCollectionTest {
     private static final String OF_A = "mpreg.durable.node.awaited-events-a";
     private static final String REPLICATED = "mpreg.durable.node.awaited-events";
 
-    private final RegistryLab lab =
-            new RegistryLab(1, "mpreg.pubsub.durable-messages", "2").form("a", "b", "c");
+    private final RegistrySteps lab =
+            new RegistrySteps(1, "mpreg.pubsub.durable-messages", "2").form("a", "b", "c");
 
     @AfterEach
     void stop() {
@@ -46,7 +46,7 @@ class ClusterCollectionTest {
 
     private Wait add(AwaitedTopics topics, String submitter, String pattern) {
         Wait wait = at(submitter, pattern);
-        lab.nodes.await(topics.add(wait));
+        lab.await(topics.add(wait));
         return wait;
     }
 
@@ -55,15 +55,15 @@ class ClusterCollectionTest {
         Wait wait = add(open("a", false), "a", "t");
         wait.stage = new CompletableFuture<>();
         lab.publish("b", "t", 1);
-        lab.kill("a");
+        lab.cutPower("a");
         lab.publish("c", "t", 2);
-        lab.client("b").topics().publish(Publication.on("t").payload(3));
+        lab.application("b").topics().publish(Publication.on("t").payload(3));
         lab.pass(1_000);
         wait.got.clear();
 
         lab.launch("a");
         List<String> caughtUp =
-                lab.nodes.await(
+                lab.await(
                         open("a", false, wait).caughtUp().thenApply(done -> List.copyOf(wait.got)));
 
         assertThat(caughtUp).containsExactlyInAnyOrder("1", "2", "3");
@@ -75,15 +75,15 @@ class ClusterCollectionTest {
         Wait wait = add(probe, "c", "t");
         probe.close();
         String keeper = lab.at("a").info(REPLICATED).orElseThrow().leader().orElseThrow();
-        lab.nodes.await(open(keeper, true, wait).caughtUp());
+        lab.await(open(keeper, true, wait).caughtUp());
         wait.stage = new CompletableFuture<>();
         lab.publish("b", "t", 1);
 
-        lab.kill(keeper);
-        String next = lab.running.iterator().next();
+        lab.cutPower(keeper);
+        String next = lab.running().iterator().next();
         lab.publish(next, "t", 2);
         wait.got.clear();
-        lab.nodes.await(open(next, true, wait).caughtUp());
+        lab.await(open(next, true, wait).caughtUp());
 
         assertThat(wait.got).containsExactly("1", "2");
     }
@@ -98,14 +98,14 @@ class ClusterCollectionTest {
         AwaitedTopics topics = open(keeper, true, wait);
         wait.stage = new CompletableFuture<>();
         lab.publish("b", "t", 1);
-        lab.nodes.await(topics.caughtUp());
+        lab.await(topics.caughtUp());
         topics.remove(wait);
 
-        lab.kill(leader);
-        lab.nodes.await(topics.caughtUp());
+        lab.cutPower(leader);
+        lab.await(topics.caughtUp());
         topics.close();
         lab.pass(100);
-        lab.nodes.await(open(keeper, true, wait).caughtUp());
+        lab.await(open(keeper, true, wait).caughtUp());
 
         assertThat(wait.got).containsExactly("1", "1");
     }
@@ -113,7 +113,7 @@ class ClusterCollectionTest {
     @Test
     void theFirstWaitOfReplicatedRequestsNeedsOnlyTheMajorityThatHasThem() {
         lab.at("a").create(QueueSpec.builder("requests").replicas(3).build());
-        lab.kill("c");
+        lab.cutPower("c");
         lab.pass(5_000);
 
         add(open("a", true), "a", "t");
@@ -130,7 +130,7 @@ class ClusterCollectionTest {
         assertThat(topics.add(wait)).isCompleted();
 
         lab.publish("c", "t", 1);
-        lab.nodes.await(topics.caughtUp());
+        lab.await(topics.caughtUp());
 
         assertThat(wait.got).containsExactly("1");
     }
@@ -161,7 +161,7 @@ class ClusterCollectionTest {
         Wait second = at("c", "t");
         lab.publish("c", "t", 3);
 
-        lab.nodes.await(open("b", true, first, second).caughtUp());
+        lab.await(open("b", true, first, second).caughtUp());
 
         assertThat(first.got).containsExactly("1", "2", "3");
         assertThat(second.got).containsExactly("3");
@@ -171,7 +171,7 @@ class ClusterCollectionTest {
     void theFullNameOfAnAbsentNodeRefusesGuaranteedPublicationsUntilItIsDeleted() {
         Wait wait = add(open("a", false), "a", "t");
         assertThatThrownBy(() -> lab.at("b").delete(OF_A)).hasMessageContaining("reserved");
-        lab.kill("a");
+        lab.cutPower("a");
 
         IntStream.range(0, 20).forEach(n -> lab.publish("c", "t", n));
 
@@ -190,18 +190,17 @@ class ClusterCollectionTest {
         lab.isolate("a");
         Wait wait = at("a", "new");
 
-        assertThatThrownBy(() -> lab.nodes.await(topics.add(wait)))
-                .hasMessageContaining("not current");
+        assertThatThrownBy(() -> lab.await(topics.add(wait))).hasMessageContaining("not current");
         lab.heal();
         lab.publish("b", "new", 1);
-        lab.nodes.await(topics.caughtUp());
+        lab.await(topics.caughtUp());
 
         assertThat(wait.got).containsExactly("1");
     }
 
     @Test
     void aFormerKeeperRemovesNoPatternOfItsSuccessor() {
-        TopicCollector former = Wait.source(lab.nodes.node("a")).replicated(3, new Deaf());
+        TopicCollector former = Wait.source(lab.node("a")).replicated(3, new Deaf());
         TopicPattern shared = TopicPattern.of("t");
         former.collect(List.of(shared), Set.of(), true);
         add(open("b", true), "b", "t");
@@ -215,15 +214,15 @@ class ClusterCollectionTest {
     void theEndOfACommandOnAnotherNodeIsKept() {
         AwaitedTopics topics = open("a", false);
         Wait wait = add(topics, "a", "mpreg.rpc.command.*.completed");
-        assertThat(lab.nodes.node("b").router().commandsAwaitedElsewhere()).isTrue();
-        lab.kill("a");
-        RpcClient rpc = lab.client("b").rpc();
+        assertThat(lab.node("b").router().commandsAwaitedElsewhere()).isTrue();
+        lab.cutPower("a");
+        RpcClient rpc = lab.application("b").rpc();
         rpc.register(FunctionSpec.named("f"), call -> 1);
 
-        lab.nodes.await(rpc.executeAsync(RpcRequest.of(Command.of("c", "f"))));
+        lab.await(rpc.executeAsync(RpcRequest.of(Command.of("c", "f"))));
         lab.pass(5_000);
         lab.launch("a");
-        lab.nodes.await(open("a", false, wait).caughtUp());
+        lab.await(open("a", false, wait).caughtUp());
 
         assertThat(wait.got).singleElement().asString().endsWith(":c.completed");
     }

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.mpreg.api.Guarantee;
 import io.mpreg.api.topic.Publication;
 import io.mpreg.engine.cluster.SeedRun;
-import io.mpreg.engine.registry.RegistryLab;
+import io.mpreg.engine.registry.RegistrySteps;
 import io.mpreg.engine.rpc.spi.AwaitedTopics;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -34,7 +34,7 @@ class CollectionSimulationTest {
                         "awaited events",
                         4,
                         (seed, report) -> {
-                            try (RegistryLab lab = new RegistryLab(seed).form("a", "b", "c")) {
+                            try (RegistrySteps lab = new RegistrySteps(seed).form("a", "b", "c")) {
                                 new History(lab, new Random(seed)).run(report);
                             }
                         });
@@ -43,20 +43,20 @@ class CollectionSimulationTest {
     }
 
     private static final class History {
-        private final RegistryLab lab;
+        private final RegistrySteps lab;
         private final Random random;
         private final List<String> story = new ArrayList<>();
         private final List<Store> stores = List.of(new Store(false), new Store(true));
         private int topics;
 
-        History(RegistryLab lab, Random random) {
+        History(RegistrySteps lab, Random random) {
             this.lab = lab;
             this.random = random;
         }
 
         void run(SeedRun report) {
             stores.forEach(Store::review);
-            lab.nodes.await(stores.get(1).add());
+            lab.await(stores.get(1).add());
             for (int step = 0; step < STEPS; step++) {
                 burst();
                 fault();
@@ -64,11 +64,11 @@ class CollectionSimulationTest {
                 lab.pass(random.nextInt(random.nextBoolean() ? 4_000 : 50));
                 stores.forEach(Store::review);
             }
-            IDS.stream().filter(id -> !lab.running.contains(id)).forEach(lab::launch);
+            IDS.stream().filter(id -> !lab.running().contains(id)).forEach(lab::launch);
             lab.heal();
             for (Store store : stores) {
                 store.review();
-                lab.nodes.await(store.period.caughtUp());
+                lab.await(store.period.caughtUp());
                 lab.pass(10);
                 assertThat(store.confirmed)
                         .as("missed after %s", story)
@@ -91,17 +91,17 @@ class CollectionSimulationTest {
         }
 
         private String anyRunning() {
-            return List.copyOf(lab.running).get(random.nextInt(lab.running.size()));
+            return List.copyOf(lab.running()).get(random.nextInt(lab.running().size()));
         }
 
         private void fault() {
             String id = anyRunning();
-            if (lab.running.size() < IDS.size()) {
+            if (lab.running().size() < IDS.size()) {
                 story.add("start");
-                IDS.stream().filter(one -> !lab.running.contains(one)).forEach(lab::launch);
+                IDS.stream().filter(one -> !lab.running().contains(one)).forEach(lab::launch);
                 return;
             }
-            lab.nodes.network().heal();
+            lab.network().heal();
             String fault = List.of("kill", "stop", "cut").get(random.nextInt(3));
             story.add(fault + " " + id);
             stores.stream()
@@ -111,9 +111,9 @@ class CollectionSimulationTest {
                                             && (store.replicated || !fault.equals("cut")))
                     .forEach(Store::end);
             switch (fault) {
-                case "kill" -> lab.kill(id);
-                case "stop" -> lab.stop(id);
-                default -> lab.nodes.network().isolate(id);
+                case "kill" -> lab.cutPower(id);
+                case "stop" -> lab.leave(id);
+                default -> lab.network().isolate(id);
             }
         }
 
@@ -138,7 +138,7 @@ class CollectionSimulationTest {
             }
 
             void review() {
-                if (period == null && (replicated || lab.running.contains(keeper))) {
+                if (period == null && (replicated || lab.running().contains(keeper))) {
                     keeper = replicated ? anyRunning() : keeper;
                     period = Wait.open(lab, keeper, replicated, List.copyOf(open));
                 }
@@ -170,7 +170,7 @@ class CollectionSimulationTest {
             void publish() {
                 if (!unpublished.isEmpty() && random.nextInt(3) > 0) {
                     Wait wait = unpublished.remove(random.nextInt(unpublished.size()));
-                    lab.client(anyRunning())
+                    lab.application(anyRunning())
                             .topics()
                             .publishAsync(
                                     Publication.on(wait.pattern())

@@ -3,7 +3,7 @@ package io.mpreg.engine.rpc.collect;
 import io.mpreg.engine.node.LocalNode;
 import io.mpreg.engine.pubsub.spi.Moment;
 import io.mpreg.engine.pubsub.spi.TopicCollector;
-import io.mpreg.engine.registry.RegistryLab;
+import io.mpreg.engine.registry.RegistrySteps;
 import io.mpreg.engine.route.UnifiedMessage;
 import io.mpreg.engine.rpc.spi.AwaitedTopics;
 import io.mpreg.engine.time.HybridClock;
@@ -37,15 +37,15 @@ final class Wait implements AwaitedTopics.Waiter {
     }
 
     /** Creates the wait of a request that is submitted at a member now. */
-    static Wait at(RegistryLab lab, String id, String pattern) {
-        LocalNode node = lab.nodes.node(id);
+    static Wait at(RegistrySteps lab, String id, String pattern) {
+        LocalNode node = lab.node(id);
         return new Wait(
                 pattern, node, HybridClock.millis(node.cluster().orElseThrow().clock().next()));
     }
 
     /** Begins a period at a member, with the waits of the stored requests. */
-    static AwaitedTopics open(RegistryLab lab, String id, boolean replicated, List<Wait> stored) {
-        TopicCollector.Source source = source(lab.nodes.node(id));
+    static AwaitedTopics open(RegistrySteps lab, String id, boolean replicated, List<Wait> stored) {
+        TopicCollector.Source source = source(lab.node(id));
         Platform platform = lab.platform(id);
         AwaitedTopics topics =
                 replicated

@@ -22,10 +22,10 @@ import java.util.Map;
 import java.util.Random;
 import java.util.function.BooleanSupplier;
 
-/** Random sagas on {@link WorkflowNodes}, with their providers and a consumer of their ends. */
+/** Random sagas on {@link WorkflowSteps}, with their providers and a consumer of their ends. */
 final class SagaLab {
 
-    final WorkflowNodes nodes;
+    final WorkflowSteps nodes;
     final Random random;
     final List<String> faults = new ArrayList<>();
 
@@ -35,11 +35,11 @@ final class SagaLab {
     private final List<MpregClient> consumers = new ArrayList<>();
     private String paused = "";
 
-    SagaLab(WorkflowNodes nodes) {
+    SagaLab(WorkflowSteps nodes) {
         this.nodes = nodes;
-        this.random = nodes.random;
+        this.random = nodes.disks().random;
         this.audit = new SagaAudit(nodes.network().time());
-        var queues = nodes.client("a").queues();
+        var queues = nodes.application("a").queues();
         queues.create(
                 QueueSpec.builder(RandomSaga.ENDS)
                         .dedupeWindow(Duration.ofSeconds(1))
@@ -51,7 +51,7 @@ final class SagaLab {
 
     /** Gives a node the functions and the consumer that it lacks. */
     void deploy(String id) {
-        MpregClient client = nodes.client(id);
+        MpregClient client = nodes.application(id);
         providers.computeIfAbsent(
                 client,
                 any ->
@@ -77,8 +77,8 @@ final class SagaLab {
     }
 
     void undeploy(String id) {
-        providers.getOrDefault(nodes.client(id), List.of()).forEach(Registration::close);
-        providers.remove(nodes.client(id));
+        providers.getOrDefault(nodes.application(id), List.of()).forEach(Registration::close);
+        providers.remove(nodes.application(id));
     }
 
     void pause(String id) {
@@ -100,7 +100,7 @@ final class SagaLab {
             nodes.pass(random.nextInt(200));
             List<String> awake = nodes.running().stream().filter(id -> !id.equals(paused)).toList();
             if (!awake.isEmpty() && !until.getAsBoolean()) {
-                act(nodes.client(awake.get(random.nextInt(awake.size()))).rpc());
+                act(nodes.application(awake.get(random.nextInt(awake.size()))).rpc());
             }
         }
     }
@@ -139,7 +139,7 @@ final class SagaLab {
     void finish(SeedRun report) {
         nodes.pass(6_000);
         nodes.running().forEach(this::deploy);
-        RpcClient rpc = nodes.client("a").rpc();
+        RpcClient rpc = nodes.application("a").rpc();
         for (int seconds = 0; !open(rpc).isEmpty(); seconds += 2) {
             assertThat(seconds).as("open after %s: %s", faults, open(rpc)).isLessThan(300);
             nodes.pass(2_000);

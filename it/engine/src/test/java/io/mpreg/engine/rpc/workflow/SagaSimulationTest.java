@@ -37,7 +37,7 @@ class SagaSimulationTest {
                         "sagas on one node",
                         12,
                         (seed, report) -> {
-                            try (WorkflowNodes nodes = new WorkflowNodes(seed, Map.of(), "a")) {
+                            try (WorkflowSteps nodes = new WorkflowSteps(seed, Map.of(), "a")) {
                                 SagaLab lab = new SagaLab(nodes);
                                 for (int life = 0; life < 8; life++) {
                                     crash(lab);
@@ -54,9 +54,9 @@ class SagaSimulationTest {
         lab.load(10_000, journal::crashed);
         // A node runs on for a while after its disk has failed.
         lab.nodes.pass(lab.random.nextBoolean() ? 0 : lab.random.nextInt(3_000));
-        lab.nodes.kill("a");
+        lab.nodes.crash("a");
         lab.nodes.pass(lab.random.nextInt(3) == 0 ? OUTAGE.toMillis() : 2_000);
-        lab.nodes.start("a");
+        lab.nodes.launch("a");
         lab.nodes.pass(lab.random.nextInt(500));
         lab.deploy("a");
     }
@@ -69,8 +69,8 @@ class SagaSimulationTest {
                         "replicated sagas",
                         4,
                         (seed, report) -> {
-                            try (WorkflowNodes nodes =
-                                    new WorkflowNodes(seed, keys, "a", "b", "c")) {
+                            try (WorkflowSteps nodes =
+                                    new WorkflowSteps(seed, keys, "a", "b", "c")) {
                                 SagaLab lab = new SagaLab(nodes);
                                 for (int i = 0; i < 6; i++) {
                                     lab.load(1_000 + lab.random.nextInt(4_000), () -> false);
@@ -88,27 +88,22 @@ class SagaSimulationTest {
     }
 
     private static void strike(SagaLab lab, Fault fault) {
-        WorkflowNodes nodes = lab.nodes;
+        WorkflowSteps nodes = lab.nodes;
         String any = NODES.get(lab.random.nextInt(NODES.size()));
         String victim =
                 NODES.stream()
-                        .filter(
-                                id ->
-                                        nodes.simulated
-                                                .node(id)
-                                                .queues()
-                                                .leaders()
-                                                .term(REQUESTS)
-                                                .isPresent())
+                        .filter(id -> nodes.node(id).queues().leaders().term(REQUESTS).isPresent())
                         .findFirst()
                         .filter(leader -> lab.random.nextInt(3) > 0)
                         .orElse(any);
         lab.faults.add(fault + " " + victim);
         switch (fault) {
-            case KILL -> nodes.kill(victim);
+            case KILL -> nodes.crash(victim);
             case KILL_IN_A_WRITE -> {
                 boolean[] dead = {false};
-                nodes.replicas(victim)
+                nodes.disks()
+                        .replicas
+                        .get(victim)
                         .losePowerAfter(
                                 lab.random.nextInt(40),
                                 () -> {
@@ -116,10 +111,10 @@ class SagaSimulationTest {
                                     nodes.network().kill(victim);
                                 });
                 lab.load(2_000, () -> dead[0]);
-                nodes.kill(victim);
+                nodes.crash(victim);
             }
             case KILL_ALL -> {
-                NODES.forEach(nodes::kill);
+                NODES.forEach(nodes::crash);
                 nodes.pass(OUTAGE.toMillis());
             }
             case STOP -> nodes.stop(victim);
@@ -134,7 +129,7 @@ class SagaSimulationTest {
     private static void repair(SagaLab lab) {
         lab.resume();
         lab.nodes.network().heal();
-        NODES.stream().filter(id -> !lab.nodes.running().contains(id)).forEach(lab.nodes::start);
+        NODES.stream().filter(id -> !lab.nodes.running().contains(id)).forEach(lab.nodes::launch);
         lab.nodes.pass(lab.random.nextInt(2_000));
         NODES.forEach(lab::deploy);
     }

@@ -14,7 +14,7 @@ import io.mpreg.api.rpc.RpcRequest;
 import io.mpreg.api.rpc.RpcResult;
 import io.mpreg.api.workflow.EndTarget;
 import io.mpreg.api.workflow.WorkflowState;
-import io.mpreg.engine.queue.replica.ReplicaLab;
+import io.mpreg.engine.queue.replica.ReplicaSteps;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -47,17 +47,17 @@ class WorkflowLimitsTest {
         return rpc;
     }
 
-    private static RpcResult run(ReplicaLab lab, RpcClient rpc, RpcRequest request) {
-        String id = lab.nodes.await(rpc.submitAsync(request));
-        lab.advance(1_000);
+    private static RpcResult run(ReplicaSteps lab, RpcClient rpc, RpcRequest request) {
+        String id = lab.await(rpc.submitAsync(request));
+        lab.pass(1_000);
         return rpc.result(id).orElseThrow(() -> new AssertionError(rpc.status(id)));
     }
 
     @Test
     void aValueOf16MiBIsPassedOnAndKeptInTheResult() {
         int length = (16 << 20) - 2;
-        try (ReplicaLab lab = new ReplicaLab(1, RECORD).start("a")) {
-            RpcClient rpc = provide(lab.running.get("a"));
+        try (ReplicaSteps lab = new ReplicaSteps(1, RECORD).start("a")) {
+            RpcClient rpc = provide(lab.application("a"));
 
             RpcResult result =
                     run(
@@ -76,8 +76,8 @@ class WorkflowLimitsTest {
 
     @Test
     void aCommandWhoseValueCannotBeStoredIsUndone() {
-        try (WorkflowNodes nodes = new WorkflowNodes(1, Map.of(), "a")) {
-            RpcClient rpc = provide(nodes.client("a"));
+        try (WorkflowSteps nodes = new WorkflowSteps(1, Map.of(), "a")) {
+            RpcClient rpc = provide(nodes.application("a"));
 
             rpc.submitAsync(
                     RpcRequest.of(Command.of("large", "text", 50_000).compensate("work"))
@@ -93,8 +93,8 @@ class WorkflowLimitsTest {
 
     @Test
     void aChainOf1000CommandsIsUndoneFromItsEnd() {
-        try (ReplicaLab lab = new ReplicaLab(1, RECORD).start("a")) {
-            RpcClient rpc = provide(lab.running.get("a"));
+        try (ReplicaSteps lab = new ReplicaSteps(1, RECORD).start("a")) {
+            RpcClient rpc = provide(lab.application("a"));
             Command[] chain =
                     IntStream.range(0, 1_000)
                             .mapToObj(
@@ -121,8 +121,8 @@ class WorkflowLimitsTest {
 
     @Test
     void onAFullDiskNoCommandStartsOrRunsAgain() {
-        try (WorkflowNodes nodes = new WorkflowNodes(1, Map.of(), "a")) {
-            MpregClient client = nodes.client("a");
+        try (WorkflowSteps nodes = new WorkflowSteps(1, Map.of(), "a")) {
+            MpregClient client = nodes.application("a");
             RpcClient rpc = provide(client);
             rpc.submitAsync(
                     RpcRequest.inOrder(Command.of("one", "gated"), Command.of("two", "work"))
@@ -137,7 +137,7 @@ class WorkflowLimitsTest {
             assertThat(rpc.status("r").orElseThrow().reason()).contains("cannot be stored");
             assertThatThrownBy(
                             () ->
-                                    nodes.simulated.await(
+                                    nodes.await(
                                             rpc.submitAsync(
                                                     RpcRequest.of(
                                                             Command.of(
@@ -153,22 +153,24 @@ class WorkflowLimitsTest {
         }
     }
 
-    private static void fillDisk(WorkflowNodes nodes) {
-        nodes.client("a").queues().create(QueueSpec.named("ballast"));
+    private static void fillDisk(WorkflowSteps nodes) {
+        nodes.application("a").queues().create(QueueSpec.named("ballast"));
         nodes.journal("a").files(10);
         for (int i = 0; i < 100; i++) {
-            nodes.client("a").queues().sendAsync("ballast", QueueMessage.of("x".repeat(4_000)));
+            nodes.application("a")
+                    .queues()
+                    .sendAsync("ballast", QueueMessage.of("x".repeat(4_000)));
             nodes.pass(20);
         }
     }
 
     @Test
     void anEndWaitsForItsFullQueueBeyondARestartAndTheLimitOfResults() {
-        try (WorkflowNodes nodes =
-                new WorkflowNodes(1, Map.of("mpreg.rpc.durable-results", "2"), "a")) {
-            RpcClient rpc = provide(nodes.client("a"));
-            nodes.client("a").queues().create(QueueSpec.builder("ends").maxDepth(1).build());
-            nodes.client("a").queues().send("ends", "blocker");
+        try (WorkflowSteps nodes =
+                new WorkflowSteps(1, Map.of("mpreg.rpc.durable-results", "2"), "a")) {
+            RpcClient rpc = provide(nodes.application("a"));
+            nodes.application("a").queues().create(QueueSpec.builder("ends").maxDepth(1).build());
+            nodes.application("a").queues().send("ends", "blocker");
             RpcRequest request = RpcRequest.of(Command.of("one", "work"));
 
             rpc.submitAsync(request.requestId("r").onEnd(EndTarget.queue("ends")));
@@ -179,14 +181,14 @@ class WorkflowLimitsTest {
             assertThat(rpc.status("r").orElseThrow().info().stuck()).isTrue();
             assertThat(rpc.status("r").orElseThrow().reason()).contains("could not be sent");
 
-            nodes.kill("a");
-            nodes.start("a");
+            nodes.crash("a");
+            nodes.launch("a");
             nodes.pass(5_000);
-            provide(nodes.client("a"));
-            nodes.client("a").queues().purge("ends");
+            provide(nodes.application("a"));
+            nodes.application("a").queues().purge("ends");
             nodes.pass(10_000);
 
-            assertThat(nodes.client("a").queues().browse("ends", 5))
+            assertThat(nodes.application("a").queues().browse("ends", 5))
                     .map(end -> end.headers().get(EndTarget.REQUEST).orElseThrow())
                     .containsExactly("r");
             assertThat(runs).hasSize(6);
@@ -195,10 +197,10 @@ class WorkflowLimitsTest {
 
     @Test
     void anEndThatIsGivenUpStaysSoAfterACrash() {
-        try (WorkflowNodes nodes = new WorkflowNodes(1, Map.of(), "a")) {
-            RpcClient rpc = provide(nodes.client("a"));
-            nodes.client("a").queues().create(QueueSpec.builder("ends").maxDepth(1).build());
-            nodes.client("a").queues().send("ends", "blocker");
+        try (WorkflowSteps nodes = new WorkflowSteps(1, Map.of(), "a")) {
+            RpcClient rpc = provide(nodes.application("a"));
+            nodes.application("a").queues().create(QueueSpec.builder("ends").maxDepth(1).build());
+            nodes.application("a").queues().send("ends", "blocker");
             rpc.submitAsync(
                     RpcRequest.of(Command.of("one", "work"))
                             .requestId("r")
@@ -206,14 +208,14 @@ class WorkflowLimitsTest {
             nodes.pass(2_000);
 
             assertThat(rpc.cancel("r")).isTrue();
-            nodes.kill("a");
-            nodes.start("a");
+            nodes.crash("a");
+            nodes.launch("a");
             nodes.pass(5_000);
-            nodes.client("a").queues().purge("ends");
+            nodes.application("a").queues().purge("ends");
             nodes.pass(70_000);
 
-            assertThat(nodes.client("a").queues().browse("ends", 5)).isEmpty();
-            assertThat(nodes.client("a").rpc().result("r").orElseThrow().succeeded()).isTrue();
+            assertThat(nodes.application("a").queues().browse("ends", 5)).isEmpty();
+            assertThat(nodes.application("a").rpc().result("r").orElseThrow().succeeded()).isTrue();
         }
     }
 
@@ -221,24 +223,25 @@ class WorkflowLimitsTest {
     void twoRequestsOfOneIdBothEndAfterTheirClustersHaveMerged() {
         List<String> abc = List.of("a", "b", "c");
         List<String> def = List.of("d", "e", "f");
-        try (ReplicaLab lab = new ReplicaLab(1, Map.of("mpreg.queue.replicas", "mpreg.rpc.#=3"))) {
-            abc.forEach(one -> def.forEach(other -> lab.nodes.network().cut(one, other)));
+        try (ReplicaSteps lab =
+                new ReplicaSteps(1, Map.of("mpreg.queue.replicas", "mpreg.rpc.#=3"))) {
+            abc.forEach(one -> def.forEach(other -> lab.network().cut(one, other)));
             for (List<String> side : List.of(abc, def)) {
-                lab.nodes.network().seeds(side.get(0));
+                lab.network().seeds(side.get(0));
                 lab.start(side.toArray(String[]::new));
-                RpcClient rpc = provide(lab.running.get(side.get(0)));
-                lab.nodes.await(
+                RpcClient rpc = provide(lab.application(side.get(0)));
+                lab.await(
                         rpc.submitAsync(
                                 RpcRequest.inOrder(
                                                 Command.of("first", "work"),
                                                 Command.of("last-of-" + side.get(0), "work")
                                                         .delay(Duration.ofSeconds(90)))
                                         .requestId("r")));
-                lab.advance(1_000);
+                lab.pass(1_000);
             }
 
-            lab.nodes.network().heal();
-            lab.advance(100_000);
+            lab.network().heal();
+            lab.pass(100_000);
 
             assertThat(runs)
                     .containsExactlyInAnyOrder("r:first", "r:first", "r:last-of-a", "r:last-of-d");

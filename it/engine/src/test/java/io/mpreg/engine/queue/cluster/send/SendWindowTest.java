@@ -3,7 +3,7 @@ package io.mpreg.engine.queue.cluster.send;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.mpreg.api.queue.QueueMessage;
-import io.mpreg.engine.queue.cluster.OwnerLab;
+import io.mpreg.engine.queue.cluster.OwnerSteps;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -36,20 +36,20 @@ class SendWindowTest {
 
     @Test
     void aSteadySenderDoesNotWaitForTheAnswersOfADistantOwner() {
-        try (OwnerLab lab = new OwnerLab(1)) {
+        try (OwnerSteps lab = new OwnerSteps(1)) {
             lab.create("a", "q");
             lab.pass(100);
-            lab.nodes.network().pause("a");
-            long before = lab.nodes.network().bytes();
+            lab.network().pause("a");
+            long before = lab.network().bytes();
             for (int i = 0; i < 40; i++) {
                 lab.at("b").sendAsync("q", QueueMessage.of(i).header("filling", "x".repeat(1000)));
                 lab.pass(5);
             }
-            assertThat(lab.nodes.network().bytes() - before).isGreaterThan(40_000);
+            assertThat(lab.network().bytes() - before).isGreaterThan(40_000);
 
-            lab.nodes.network().resume("a");
+            lab.network().resume("a");
             lab.pass(500);
-            assertThat(lab.waiting("a", "q")).isEqualTo(OwnerLab.numbers(0, 40));
+            assertThat(lab.waiting("a", "q")).isEqualTo(OwnerSteps.numbers(0, 40));
         }
     }
 }

@@ -12,28 +12,28 @@ import io.mpreg.api.topic.PublishReceipt;
 import io.mpreg.api.topic.Subscription;
 import io.mpreg.api.topic.SubscriptionSpec;
 import io.mpreg.api.topic.TopicClient;
-import io.mpreg.engine.registry.RegistryLab;
+import io.mpreg.engine.registry.RegistrySteps;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.IntStream;
 
-/** A cluster on virtual time with the subscribers of one persistent name. */
-final class NameLab extends RegistryLab {
+/** Steps on one persistent name and its subscribers in a cluster. */
+final class NameSteps extends RegistrySteps {
 
     static final SubscriptionSpec NAME = SubscriptionSpec.of("t").durable("n").persistent(true);
 
-    NameLab(long seed, String... keys) {
+    NameSteps(long seed, String... keys) {
         super(seed, keys);
     }
 
-    static NameLab ofThree(String... keys) {
-        NameLab lab = new NameLab(1, keys);
+    static NameSteps ofThree(String... keys) {
+        NameSteps lab = new NameSteps(1, keys);
         lab.form("a", "b", "c");
         return lab;
     }
 
-    static NameLab replicated() {
+    static NameSteps replicated() {
         return ofThree("mpreg.queue.replicas", "mpreg.durable.#=3");
     }
 
@@ -69,12 +69,12 @@ final class NameLab extends RegistryLab {
 
     /** Subscribes as a client over a connection. */
     Listener client(String node, SubscriptionSpec spec) {
-        return new Listener(nodes.remoteClient(node).topics(), spec);
+        return new Listener(remoteClient(node).topics(), spec);
     }
 
     /** Subscribes as an application in a node's JVM. */
     Listener instance(String node, SubscriptionSpec spec) {
-        return new Listener(client(node).topics(), spec);
+        return new Listener(application(node).topics(), spec);
     }
 
     /** Creates a client's name on a node, and leaves it without a subscriber. */
@@ -84,7 +84,7 @@ final class NameLab extends RegistryLab {
     }
 
     CompletionStage<PublishReceipt> begin(String node, int number) {
-        return client(node)
+        return application(node)
                 .topics()
                 .publishAsync(
                         Publication.on("t").payload(number).guarantee(Guarantee.AT_LEAST_ONCE));
@@ -92,7 +92,7 @@ final class NameLab extends RegistryLab {
 
     /** Publishes numbers with a guarantee, and waits for the receipts and the deliveries. */
     void confirm(String node, int from, int to) {
-        numbers(from, to).stream().map(n -> begin(node, n)).toList().forEach(nodes::await);
+        numbers(from, to).stream().map(n -> begin(node, n)).toList().forEach(this::await);
         pass(100);
     }
 
@@ -102,12 +102,15 @@ final class NameLab extends RegistryLab {
 
     /** Returns the node that owns or leads the name's first queue. */
     String owner() {
-        String node = running.iterator().next();
+        String node = running().iterator().next();
         return at(node).info(queues(node).get(0)).orElseThrow().leader().orElseThrow();
     }
 
     String other(String... than) {
-        return running.stream().filter(id -> !List.of(than).contains(id)).findFirst().orElseThrow();
+        return running().stream()
+                .filter(id -> !List.of(than).contains(id))
+                .findFirst()
+                .orElseThrow();
     }
 
     static List<Integer> numbers(int from, int to) {

@@ -1,71 +1,39 @@
 package io.mpreg.engine.queue.replica;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
-import io.mpreg.api.MpregClient;
 import io.mpreg.api.queue.QueueClient;
 import io.mpreg.api.replica.ReplicaClient;
 import io.mpreg.api.replica.ReplicaGroup;
 import io.mpreg.config.NodeConfiguration;
-import io.mpreg.engine.consensus.HeapDisk;
 import io.mpreg.engine.journal.SimDisk;
+import io.mpreg.engine.node.LoggedProblems;
+import io.mpreg.engine.node.NodeDisks;
 import io.mpreg.engine.node.SimulatedNodes;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.SplittableRandom;
-import java.util.TreeMap;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BooleanSupplier;
-import java.util.logging.Handler;
-import java.util.logging.Level;
-import java.util.logging.LogRecord;
-import java.util.logging.Logger;
-import java.util.logging.SimpleFormatter;
 
-/** Simulated nodes whose replicas survive a restart, and the errors in their log. */
-public final class ReplicaLab implements AutoCloseable {
+/** Steps on a replicated queue. An error in the log fails the test. */
+public final class ReplicaSteps extends SimulatedNodes {
     public static final String QUEUE = "orders";
 
-    public final SimulatedNodes nodes;
-    public final Random random;
-    public final Map<String, HeapDisk> disks = new HashMap<>();
-    public final Map<String, MpregClient> running = new TreeMap<>();
-    public final List<String> errors = new CopyOnWriteArrayList<>();
+    public final Random random = disks().random;
+    final LoggedProblems log = new LoggedProblems(network().time(), "io.mpreg", "io.microraft");
 
-    private final List<Logger> logs =
-            List.of(Logger.getLogger("io.mpreg"), Logger.getLogger("io.microraft"));
-    private final Handler collector =
-            new Handler() {
-                @Override
-                public void publish(LogRecord line) {
-                    if (line.getLevel().equals(Level.SEVERE)) {
-                        errors.add(new SimpleFormatter().format(line));
-                    }
-                }
-
-                @Override
-                public void flush() {}
-
-                @Override
-                public void close() {}
-            };
-
-    /** Creates a lab whose replicas take a snapshot after every 16 KiB. */
-    public ReplicaLab(long seed, Map<String, String> keys) {
-        random = new Random(new SplittableRandom(seed).nextLong());
-        nodes =
-                configured(seed, Path.of("unused"), keys)
-                        .inMemory(id -> disks.computeIfAbsent(id, any -> new HeapDisk(16 << 10)));
-        for (Logger log : logs) {
-            log.addHandler(collector);
-            log.setUseParentHandlers(false);
-        }
+    /** Creates a cluster whose replicas take a snapshot after every 16 KiB. */
+    public ReplicaSteps(long seed, Map<String, String> keys) {
+        super(
+                seed,
+                keys,
+                new NodeDisks(
+                        NodeDisks.Queues.VOLATILE,
+                        16 << 10,
+                        new SplittableRandom(seed).nextLong()));
     }
 
     static SimulatedNodes configured(long seed, Path data, Map<String, String> keys) {
@@ -80,35 +48,17 @@ public final class ReplicaLab implements AutoCloseable {
                 });
     }
 
-    public ReplicaLab start(String... ids) {
-        for (String id : ids) {
-            start(id, Duration.ZERO);
-        }
-        advance(200);
-        nodes.settle();
+    @Override
+    public ReplicaSteps start(String... ids) {
+        List.of(ids).forEach(this::launch);
+        pass(200);
+        settle();
         return this;
-    }
-
-    public void start(String id, Duration clockOffset) {
-        nodes.start(nodes.network().group(id).clockOffset(clockOffset));
-        running.put(id, nodes.client(id));
-    }
-
-    /** Cuts a node's power: its disk keeps only a part of the writes that were not flushed. */
-    public void kill(String id) {
-        running.remove(id);
-        disks.put(id, disks.get(id).afterCrash(random));
-        nodes.kill(id);
-    }
-
-    public void stop(String id) {
-        running.remove(id);
-        nodes.stop(id);
     }
 
     /** Changes one bit in the first place of a node's stream files that has a text. */
     public void damage(String id, String text) {
-        SimDisk disk = disks.get(id).streamDisk();
+        SimDisk disk = disks().replicas.get(id).streamDisk();
         for (String name : disk.files()) {
             byte[] file = disk.bytes(name);
             int at = new String(file, StandardCharsets.ISO_8859_1).indexOf(text);
@@ -121,11 +71,11 @@ public final class ReplicaLab implements AutoCloseable {
     }
 
     public QueueClient queues(String id) {
-        return running.get(id).queues();
+        return application(id).queues();
     }
 
     public ReplicaClient replicas() {
-        return running.values().iterator().next().replicas();
+        return application(running().iterator().next()).replicas();
     }
 
     public ReplicaGroup group() {
@@ -137,7 +87,7 @@ public final class ReplicaLab implements AutoCloseable {
 
     /** Waits for a running leader of {@link #QUEUE}. */
     public String leader() {
-        until("a leader", 30, () -> group().leader().filter(running::containsKey).isPresent());
+        until("a leader", 30, () -> group().leader().filter(running()::contains).isPresent());
         return group().leader().orElseThrow();
     }
 
@@ -155,7 +105,7 @@ public final class ReplicaLab implements AutoCloseable {
     }
 
     public void awaitHealth() {
-        advance(1_000);
+        pass(1_000);
         until(
                 "healthy groups",
                 120,
@@ -173,24 +123,14 @@ public final class ReplicaLab implements AutoCloseable {
                                 + what
                                 + ": "
                                 + replicas().groups()
-                                + errors.stream().limit(2).toList());
+                                + log.errors.stream().limit(2).toList());
             }
-            advance(50);
+            pass(50);
         }
-    }
-
-    public void advance(long millis) {
-        nodes.advance(Duration.ofMillis(millis));
     }
 
     @Override
     public void close() {
-        List<String> logged = errors.stream().limit(2).toList();
-        nodes.close();
-        for (Logger log : logs) {
-            log.removeHandler(collector);
-            log.setUseParentHandlers(true);
-        }
-        assertThat(logged).as("errors in the log").isEmpty();
+        log.assertNoErrorBefore(super::close);
     }
 }

@@ -6,51 +6,37 @@ import io.mpreg.api.codec.Codecs;
 import io.mpreg.api.queue.ConsumerSpec;
 import io.mpreg.api.queue.Delivery;
 import io.mpreg.api.queue.QueueSpec;
-import io.mpreg.engine.cluster.SimulatedGroup;
-import io.mpreg.engine.consensus.HeapDisk;
 import io.mpreg.engine.journal.SimJournal;
+import io.mpreg.engine.node.NodeDisks;
 import io.mpreg.engine.node.SimulatedNodes;
-import io.mpreg.engine.system.NodeStores;
 import io.mpreg.engine.time.Platform;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.Random;
 
-/** The nodes a, b and c on virtual time, whose own queues and notes are in simulated journals. */
-final class JournalCluster implements AutoCloseable {
-    final SimulatedNodes nodes;
-    private final Random random;
-    private final Map<String, SimJournal> journals = new HashMap<>();
-    private final Map<String, HeapDisk> replicas = new HashMap<>();
-    private final Map<String, MpregClient> clients = new HashMap<>();
+/** Steps on commits across the nodes a, b and c, whose queues and notes are in journals. */
+final class CommitSteps extends SimulatedNodes {
 
     /** Whether the journals work every 2 ms; long waits are cheaper without that. */
     private boolean hurried = true;
 
-    JournalCluster(long seed) {
-        random = new Random(seed);
-        nodes = new SimulatedNodes(seed, Path.of("unused"));
-        List.of("a", "b", "c").forEach(this::start);
-        pass(100);
-        nodes.settle();
+    CommitSteps(long seed) {
+        super(
+                seed,
+                Map.of("mpreg.node.cluster", "lab"),
+                new NodeDisks(NodeDisks.Queues.JOURNAL, 1 << 20, seed));
+        start("a", "b", "c");
     }
 
-    void start(String id) {
-        SimulatedGroup group = nodes.network().group(id);
-        SimJournal journal = new SimJournal(group.platform());
-        SimJournal before = journals.put(id, journal);
-        if (before != null) {
-            journal.disk(before.disk().afterPowerLoss(random));
+    /** Starts a node whose journal has lost unforced writes, even after an orderly stop. */
+    @Override
+    public void launch(String id) {
+        if (journal(id) != null) {
+            journal(id).losePower(disks().random);
         }
-        HeapDisk replica = replicas.computeIfAbsent(id, any -> new HeapDisk(1 << 20));
-        nodes.on(new NodeStores(journal.store(), Optional.of(replica))).start(group);
-        clients.put(id, nodes.client(id));
-        work(id, journal, group.platform());
+        super.launch(id);
+        work(id, journal(id), platform(id));
     }
 
     /* A node whose disk has crashed is cut off, as if it had died at that operation. */
@@ -60,8 +46,8 @@ final class JournalCluster implements AutoCloseable {
                         Duration.ofMillis(hurried ? 2 : 50),
                         () -> {
                             if (journal.crashed()) {
-                                nodes.network().isolate(id);
-                            } else if (clients.containsKey(id)) {
+                                network().isolate(id);
+                            } else if (running().contains(id)) {
                                 journal.work();
                                 work(id, journal, platform);
                             }
@@ -69,32 +55,25 @@ final class JournalCluster implements AutoCloseable {
     }
 
     SimJournal journal(String id) {
-        return journals.get(id);
+        return disks().journals.get(id);
     }
 
-    /** Cuts the power of a node. */
-    void kill(String id) {
-        journal(id).crashAfter(0);
-        clients.remove(id);
-        replicas.computeIfPresent(id, (same, disk) -> disk.afterCrash(random));
-        nodes.kill(id);
-        nodes.network().heal();
+    /** Cuts the power of a node, and ends its isolation. */
+    void crash(String id) {
+        cutPower(id);
+        network().heal();
     }
 
-    void stop(String id) {
-        nodes.stop(id);
-        clients.remove(id);
-    }
-
-    void pass(long millis) {
+    @Override
+    public void pass(long millis) {
         hurried = false;
-        nodes.advance(Duration.ofMillis(Math.max(0, millis - 100)));
+        advance(Duration.ofMillis(Math.max(0, millis - 100)));
         hurried = true;
-        nodes.advance(Duration.ofMillis(Math.min(millis, 100)));
+        advance(Duration.ofMillis(Math.min(millis, 100)));
     }
 
     /** Lets time pass, 30 seconds at most, until a check passes. */
-    void await(Runnable check) {
+    void eventually(Runnable check) {
         for (int i = 0; i < 60; i++) {
             try {
                 check.run();
@@ -107,7 +86,7 @@ final class JournalCluster implements AutoCloseable {
     }
 
     MpregClient at(String id) {
-        return clients.get(id);
+        return application(id);
     }
 
     void create(String id, String queue, int copies) {
@@ -133,6 +112,6 @@ final class JournalCluster implements AutoCloseable {
 
     @Override
     public void close() {
-        List.copyOf(clients.keySet()).forEach(this::kill);
+        List.copyOf(running()).forEach(this::crash);
     }
 }

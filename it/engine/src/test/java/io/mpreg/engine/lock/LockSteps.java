@@ -9,39 +9,39 @@ import io.mpreg.api.counter.CounterClient;
 import io.mpreg.api.lock.FencedLock;
 import io.mpreg.api.lock.LockClient;
 import io.mpreg.api.lock.LockSpec;
-import io.mpreg.engine.registry.RegistryLab;
+import io.mpreg.engine.registry.RegistrySteps;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
-/** A cluster on virtual time, with the questions that tests of locks and counters ask it. */
-final class LockLab extends RegistryLab {
+/** Steps on the locks and counters of a cluster. */
+final class LockSteps extends RegistrySteps {
 
-    LockLab(long seed, String... keys) {
+    LockSteps(long seed, String... keys) {
         super(seed, keys);
     }
 
     LockClient locks(String id) {
-        return client(id).locks();
+        return application(id).locks();
     }
 
     CounterClient counters(String id) {
-        return client(id).counters();
+        return application(id).counters();
     }
 
     String leader() {
-        return running.stream()
-                .map(id -> nodes.node(id).registry().orElseThrow().status().leader())
+        return running().stream()
+                .map(id -> node(id).registry().orElseThrow().status().leader())
                 .flatMap(Optional::stream)
-                .filter(running::contains)
+                .filter(running()::contains)
                 .findFirst()
                 .orElseThrow();
     }
 
     /** Returns the running nodes that do not lead. */
     List<String> followers() {
-        return running.stream().filter(id -> !id.equals(leader())).toList();
+        return running().stream().filter(id -> !id.equals(leader())).toList();
     }
 
     /** Begins to wait for a lock, and lets the request reach the leader. */
