@@ -5,7 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.Guarantee;
+import io.mpreg.api.Headers;
+import io.mpreg.api.MpregClient;
 import io.mpreg.api.Ulid;
+import io.mpreg.api.codec.Codecs;
 import io.mpreg.api.monitor.Alert;
 import io.mpreg.api.queue.ConsumerSpec;
 import io.mpreg.api.queue.Dedupe;
@@ -15,18 +18,31 @@ import io.mpreg.api.queue.QueueSpec;
 import io.mpreg.api.queue.WaitingMessage;
 import io.mpreg.api.schedule.MissedPolicy;
 import io.mpreg.api.schedule.OverlapPolicy;
+import io.mpreg.api.schedule.ScheduleClient;
 import io.mpreg.api.schedule.ScheduleInfo;
 import io.mpreg.api.schedule.ScheduleSpec;
 import io.mpreg.api.stream.StreamPosition;
 import io.mpreg.api.topic.Publication;
 import io.mpreg.api.topic.SubscriptionSpec;
+import io.mpreg.engine.consensus.HeapDisk;
 import io.mpreg.engine.metric.Metric;
+import io.mpreg.engine.node.ConfigKeys;
+import io.mpreg.engine.node.LocalNode;
+import io.mpreg.engine.queue.cluster.HeapQueueDisk;
+import io.mpreg.engine.system.NodeSettings;
+import io.mpreg.engine.system.NodeStores;
+import io.mpreg.engine.time.Clock;
 import io.mpreg.engine.time.MessageSeries;
+import io.mpreg.engine.time.Platform;
+import io.mpreg.engine.time.VirtualTime;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -41,7 +57,7 @@ class ScheduleRulesTest {
     private static final ScheduleSpec JOB = ScheduleSpec.of("job").queue("jobs");
     private static final ScheduleSpec TICK = JOB.every(Duration.ofSeconds(10));
 
-    private ScheduleLab lab = new ScheduleLab(START);
+    private LoneNode lab = new LoneNode(START);
 
     @AfterEach
     void stop() {
@@ -50,7 +66,7 @@ class ScheduleRulesTest {
 
     private void restartWith(String start, String... keys) {
         lab.close();
-        lab = new ScheduleLab(start, keys);
+        lab = new LoneNode(start, keys);
     }
 
     private static List<Instant> seconds(long... counts) {
@@ -141,7 +157,7 @@ class ScheduleRulesTest {
         lab.client
                 .queues()
                 .create(
-                        ScheduleLab.queue("jobs", stream)
+                        queue("jobs", stream)
                                 .dedupe(dedupe)
                                 .dedupeWindow(Duration.ofSeconds(1))
                                 .build());
@@ -164,7 +180,7 @@ class ScheduleRulesTest {
 
     private List<Instant> streamed() {
         return lab.client.queues().read("jobs", StreamPosition.FIRST, 1_000).messages().stream()
-                .map(one -> ScheduleLab.due(one.headers()))
+                .map(one -> due(one.headers()))
                 .toList();
     }
 
@@ -207,22 +223,19 @@ class ScheduleRulesTest {
         List<Instant> roomy = new ArrayList<>();
         lab.client
                 .topics()
-                .subscribe(
-                        "ticks",
-                        Object.class,
-                        one -> subscribed.add(ScheduleLab.due(one.headers())));
+                .subscribe("ticks", Object.class, one -> subscribed.add(due(one.headers())));
         lab.client
                 .topics()
                 .<Object>subscribe(
                         SubscriptionSpec.of("ticks").durable("d").persistent(true),
                         Object.class,
-                        one -> kept.add(ScheduleLab.due(one.headers())));
+                        one -> kept.add(due(one.headers())));
         lab.client
                 .queues()
                 .<Object>consume(
                         ConsumerSpec.of("roomy").autoAck(true),
                         Object.class,
-                        one -> roomy.add(ScheduleLab.due(one.headers())));
+                        one -> roomy.add(due(one.headers())));
         lab.schedules.put(ScheduleSpec.of("job").topic("ticks").every(Duration.ofSeconds(10)));
         lab.seconds(45);
         lab.consume();
@@ -361,7 +374,7 @@ class ScheduleRulesTest {
     @Test
     void whatCannotActOrDoesNotFitIsRefused() {
         restartWith(START, "mpreg.schedule.max-schedules", "1");
-        lab.client.queues().create(ScheduleLab.queue("log", true).build());
+        lab.client.queues().create(queue("log", true).build());
 
         assertThat(
                         fails(
@@ -400,5 +413,118 @@ class ScheduleRulesTest {
         lab.schedules.list().forEach(one -> lab.schedules.remove(one.name()));
         lab.seconds(1);
         assertThat(lab.metric(Metric.MEMORY_BYTES)).isLessThan(full - 2_000 * 2_000);
+    }
+
+    static QueueSpec.Builder queue(String name, boolean stream) {
+        return stream
+                ? QueueSpec.builder(name).retainTime(Duration.ofDays(1))
+                : QueueSpec.builder(name);
+    }
+
+    static Instant due(Headers headers) {
+        return Instant.parse(headers.get(ScheduleClient.DUE).orElseThrow());
+    }
+
+    /**
+     * A node that is alone, on virtual time, with disks that survive a crash and a settable clock.
+     */
+    private static final class LoneNode implements AutoCloseable {
+
+        /** The due times that the consumer of the queue {@code jobs} has got. */
+        final List<Instant> got = new ArrayList<>();
+
+        private final VirtualTime time;
+        private final NodeSettings settings;
+        private final Random crashes = new Random(1);
+        private HeapQueueDisk queues = new HeapQueueDisk();
+        private HeapDisk registry = new HeapDisk(256 << 10);
+        private long clockError;
+        LocalNode node;
+        MpregClient client;
+        ScheduleClient schedules;
+
+        /** Starts at a time, with keys and their values. */
+        LoneNode(String start, String... keys) {
+            settings =
+                    ConfigKeys.read(ConfigKeys.with(Map.of("mpreg.monitor.capacity", "2000"), keys))
+                            .node();
+            time = new VirtualTime(OffsetDateTime.parse(start).toInstant().toEpochMilli());
+            start();
+        }
+
+        void start() {
+            Clock clock =
+                    new Clock() {
+                        @Override
+                        public long nanos() {
+                            return time.nanos();
+                        }
+
+                        @Override
+                        public long millis() {
+                            return time.millis() + clockError;
+                        }
+                    };
+            node =
+                    LocalNode.start(
+                            settings,
+                            new Platform(
+                                    clock,
+                                    time,
+                                    task -> time.schedule(Duration.ZERO, task),
+                                    Thread::new),
+                            new NodeStores(queues.open(), Optional.empty(), Optional.of(registry)));
+            client = node.client("test", Codecs.plain());
+            schedules = client.schedules();
+        }
+
+        void consume() {
+            client.queues()
+                    .<Object>consume(
+                            ConsumerSpec.of("jobs").autoAck(true),
+                            Object.class,
+                            delivery -> got.add(due(delivery.headers())));
+        }
+
+        List<Instant> waiting(String queue) {
+            return client.queues().browse(queue, 100_000).stream()
+                    .map(one -> due(one.headers()))
+                    .toList();
+        }
+
+        void pass(Duration duration) {
+            time.advance(duration);
+        }
+
+        void seconds(long count) {
+            pass(Duration.ofSeconds(count));
+        }
+
+        void setClock(Duration by) {
+            clockError += by.toMillis();
+        }
+
+        /** Crashes the node, and starts it again after an outage. */
+        void crashFor(Duration outage) {
+            queues = queues.copy();
+            registry = registry.afterCrash(crashes);
+            node.close();
+            pass(Duration.ZERO);
+            setClock(outage);
+            start();
+        }
+
+        ScheduleInfo info(String schedule) {
+            return schedules.find(schedule).orElseThrow();
+        }
+
+        long metric(Metric metric) {
+            return (long) node.metrics().read().sum(metric);
+        }
+
+        @Override
+        public void close() {
+            node.close();
+        }
     }
 }

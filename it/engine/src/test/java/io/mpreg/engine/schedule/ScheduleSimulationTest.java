@@ -85,7 +85,7 @@ class ScheduleSimulationTest {
                 MpregClient client = nodes.client(anyNode());
                 client.queues()
                         .create(
-                                ScheduleLab.queue(name, STREAMS.contains(name))
+                                ScheduleRulesTest.queue(name, STREAMS.contains(name))
                                         .replicas(name.startsWith("replicated") ? 3 : 1)
                                         .dedupeWindow(Duration.ofMillis(1))
                                         .build());
@@ -120,7 +120,7 @@ class ScheduleSimulationTest {
                                 queue,
                                 Object.class,
                                 delivery -> {
-                                    Instant due = ScheduleLab.due(delivery.headers());
+                                    Instant due = ScheduleRulesTest.due(delivery.headers());
                                     seen.computeIfAbsent(queue, any -> new TreeSet<>()).add(due);
                                     delivery.ack()
                                             .thenAccept(
@@ -137,7 +137,7 @@ class ScheduleSimulationTest {
                     .subscribe(
                             "ticks",
                             Object.class,
-                            one -> heard.add(ScheduleLab.due(one.headers())));
+                            one -> heard.add(ScheduleRulesTest.due(one.headers())));
         }
 
         /** Strikes mostly the leader, just after a queue has finished a message. */
@@ -193,7 +193,7 @@ class ScheduleSimulationTest {
                                 .read(stream, StreamPosition.FIRST, 1_000)
                                 .messages()
                                 .stream()
-                                .map(one -> ScheduleLab.due(one.headers()))
+                                .map(one -> ScheduleRulesTest.due(one.headers()))
                                 .toList(),
                         end);
             }

@@ -2,11 +2,26 @@ package io.mpreg.engine.rpc.workflow;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.mpreg.api.MpregClient;
+import io.mpreg.api.MpregException;
+import io.mpreg.api.Payload;
+import io.mpreg.api.Registration;
+import io.mpreg.api.queue.ConsumerSpec;
+import io.mpreg.api.queue.QueueBinding;
+import io.mpreg.api.queue.QueueSpec;
+import io.mpreg.api.rpc.FunctionSpec;
+import io.mpreg.api.rpc.RpcClient;
+import io.mpreg.api.workflow.WorkflowPage;
+import io.mpreg.api.workflow.WorkflowQuery;
 import io.mpreg.engine.cluster.SeedRun;
 import io.mpreg.engine.journal.SimJournal;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
+import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Test;
 
 /** Random sagas under random faults, by the rules of {@link SagaAudit}. */
@@ -38,7 +53,7 @@ class SagaSimulationTest {
                         12,
                         (seed, report) -> {
                             try (WorkflowSteps nodes = new WorkflowSteps(seed, Map.of(), "a")) {
-                                SagaLab lab = new SagaLab(nodes);
+                                Run lab = new Run(nodes);
                                 for (int life = 0; life < 8; life++) {
                                     crash(lab);
                                 }
@@ -48,7 +63,7 @@ class SagaSimulationTest {
         assertVaried(totals);
     }
 
-    private static void crash(SagaLab lab) {
+    private static void crash(Run lab) {
         SimJournal journal = lab.nodes.journal("a");
         journal.crashAfter(lab.random.nextInt(120));
         lab.load(10_000, journal::crashed);
@@ -71,7 +86,7 @@ class SagaSimulationTest {
                         (seed, report) -> {
                             try (WorkflowSteps nodes =
                                     new WorkflowSteps(seed, keys, "a", "b", "c")) {
-                                SagaLab lab = new SagaLab(nodes);
+                                Run lab = new Run(nodes);
                                 for (int i = 0; i < 6; i++) {
                                     lab.load(1_000 + lab.random.nextInt(4_000), () -> false);
                                     strike(
@@ -87,7 +102,7 @@ class SagaSimulationTest {
         assertVaried(totals);
     }
 
-    private static void strike(SagaLab lab, Fault fault) {
+    private static void strike(Run lab, Fault fault) {
         WorkflowSteps nodes = lab.nodes;
         String any = NODES.get(lab.random.nextInt(NODES.size()));
         String victim =
@@ -126,7 +141,7 @@ class SagaSimulationTest {
         }
     }
 
-    private static void repair(SagaLab lab) {
+    private static void repair(Run lab) {
         lab.resume();
         lab.nodes.network().heal();
         NODES.stream().filter(id -> !lab.nodes.running().contains(id)).forEach(lab.nodes::launch);
@@ -137,5 +152,151 @@ class SagaSimulationTest {
     private static void assertVaried(Map<String, Long> totals) {
         assertThat(totals).containsKeys("SUCCEEDED", "COMPENSATED", "CANCELLED");
         assertThat(totals.get("undone")).isPositive();
+    }
+
+    /** Random sagas on {@link WorkflowSteps}, with their providers and a consumer of their ends. */
+    private static final class Run {
+
+        final WorkflowSteps nodes;
+        final Random random;
+        final List<String> faults = new ArrayList<>();
+
+        private final SagaAudit audit;
+        private final List<RandomSaga> all = new ArrayList<>();
+        private final Map<MpregClient, List<Registration>> providers = new HashMap<>();
+        private final List<MpregClient> consumers = new ArrayList<>();
+        private String paused = "";
+
+        Run(WorkflowSteps nodes) {
+            this.nodes = nodes;
+            this.random = nodes.disks().random;
+            this.audit = new SagaAudit(nodes.network().time());
+            var queues = nodes.application("a").queues();
+            queues.create(
+                    QueueSpec.builder(RandomSaga.ENDS)
+                            .dedupeWindow(Duration.ofSeconds(1))
+                            .maxRetries(1_000)
+                            .build());
+            queues.bind(QueueBinding.of(RandomSaga.ENDS, RandomSaga.TOPIC));
+            nodes.running().forEach(this::deploy);
+        }
+
+        /** Gives a node the functions and the consumer that it lacks. */
+        void deploy(String id) {
+            MpregClient client = nodes.application(id);
+            providers.computeIfAbsent(
+                    client,
+                    any ->
+                            List.of(
+                                    client.rpc()
+                                            .register(
+                                                    FunctionSpec.named("do"),
+                                                    call -> audit.run(call, id.equals(paused))),
+                                    client.rpc()
+                                            .register(
+                                                    FunctionSpec.named("undo"),
+                                                    call -> audit.undo(call, id.equals(paused)))));
+            try {
+                if (!consumers.contains(client)) {
+                    client.queues()
+                            .<Payload>consume(
+                                    ConsumerSpec.of(RandomSaga.ENDS),
+                                    Payload.class,
+                                    audit::announced);
+                    consumers.add(client);
+                }
+            } catch (MpregException notYet) {
+                faults.add("no consumer on " + id);
+            }
+        }
+
+        void undeploy(String id) {
+            providers.getOrDefault(nodes.application(id), List.of()).forEach(Registration::close);
+            providers.remove(nodes.application(id));
+        }
+
+        void pause(String id) {
+            paused = id;
+            nodes.network().pause(id);
+        }
+
+        void resume() {
+            if (!paused.isEmpty()) {
+                nodes.network().resume(paused);
+                nodes.pass(50);
+                paused = "";
+            }
+        }
+
+        /** Submits, cancels and looks at sagas for a time, or until a condition holds. */
+        void load(int millis, BooleanSupplier until) {
+            for (int passed = 0; passed < millis && !until.getAsBoolean(); passed += 100) {
+                nodes.pass(random.nextInt(200));
+                List<String> awake =
+                        nodes.running().stream().filter(id -> !id.equals(paused)).toList();
+                if (!awake.isEmpty() && !until.getAsBoolean()) {
+                    act(nodes.application(awake.get(random.nextInt(awake.size()))).rpc());
+                }
+            }
+        }
+
+        private void act(RpcClient rpc) {
+            int choice = all.isEmpty() ? 0 : random.nextInt(16);
+            try {
+                if (choice < 5) {
+                    RandomSaga saga = new RandomSaga("s" + all.size(), random);
+                    all.add(saga);
+                    audit.sagas.put(saga.id, saga);
+                    submit(rpc, saga);
+                } else if (choice == 5) {
+                    submit(rpc, recent());
+                } else if (choice == 6) {
+                    RandomSaga saga = recent();
+                    saga.cancelTried = true;
+                    saga.cancelled |= rpc.cancel(saga.id);
+                } else if (choice < 9) {
+                    rpc.status(recent().id).ifPresent(audit::saw);
+                }
+            } catch (MpregException refused) {
+                faults.add(refused.code().id());
+            }
+        }
+
+        private RandomSaga recent() {
+            return all.get(all.size() - 1 - random.nextInt(Math.min(6, all.size())));
+        }
+
+        private static void submit(RpcClient rpc, RandomSaga saga) {
+            var unused = rpc.submitAsync(saga.request).thenRun(() -> saga.confirmed = true);
+        }
+
+        /** Lets all sagas end on whole nodes, and checks them. */
+        void finish(SeedRun report) {
+            nodes.pass(6_000);
+            nodes.running().forEach(this::deploy);
+            RpcClient rpc = nodes.application("a").rpc();
+            for (int seconds = 0; !open(rpc).isEmpty(); seconds += 2) {
+                assertThat(seconds).as("open after %s: %s", faults, open(rpc)).isLessThan(300);
+                nodes.pass(2_000);
+            }
+            nodes.pass(3_000);
+            assertThat(audit.violations).as("after %s", faults).isEmpty();
+            for (RandomSaga saga : all) {
+                var result = rpc.result(saga.id);
+                audit.check(saga, result);
+                report.count(result.map(one -> one.state().name()).orElse("refused"), 1);
+                report.count("repeated", saga.steps.stream().filter(one -> one.runs > 1).count());
+                report.count("undone", saga.steps.stream().filter(one -> one.undone).count());
+            }
+        }
+
+        private static List<Object> open(RpcClient rpc) {
+            WorkflowPage page = rpc.workflows(WorkflowQuery.all().limit(WorkflowQuery.MAX_LIMIT));
+            List<Object> open = new ArrayList<>(page.missing());
+            page.workflows().stream()
+                    .filter(one -> !one.state().isFinal())
+                    .forEach(one -> open.add(rpc.status(one.requestId())));
+            return open;
+        }
     }
 }
