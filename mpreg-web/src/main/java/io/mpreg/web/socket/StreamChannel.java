@@ -1,6 +1,7 @@
 package io.mpreg.web.socket;
 
 import io.mpreg.api.MpregException;
+import io.mpreg.concurrent.TaskProperties;
 import io.mpreg.engine.transport.spi.Channel;
 import io.mpreg.engine.transport.spi.FrameReceiver;
 import io.mpreg.wire.ws.CloseCode;
@@ -8,6 +9,7 @@ import io.mpreg.wire.ws.CloseFrame;
 import io.mpreg.wire.ws.FrameDecoder;
 import io.mpreg.wire.ws.Opcode;
 import io.mpreg.wire.ws.ProtocolViolation;
+import jakarta.enterprise.concurrent.ManagedExecutors;
 import jakarta.servlet.ReadListener;
 import jakarta.servlet.ServletInputStream;
 import jakarta.servlet.http.HttpUpgradeHandler;
@@ -277,8 +279,11 @@ public final class StreamChannel
     }
 
     private @Nullable Future<?> schedule(Runnable action, Duration time) {
+        // The calling thread may belong to an application that has published a message.
+        Runnable task =
+                ManagedExecutors.managedTask(action, TaskProperties.OUTLIVES_SUBMITTER, null);
         try {
-            return setup().timer().schedule(action, time.toMillis(), TimeUnit.MILLISECONDS);
+            return setup().timer().schedule(task, time.toMillis(), TimeUnit.MILLISECONDS);
         } catch (RejectedExecutionException | IllegalStateException e) {
             LOG.log(Level.DEBUG, "cannot schedule a timeout; the server is stopping", e);
             return null;

@@ -4,10 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
+import io.mpreg.concurrent.TaskProperties;
 import io.mpreg.engine.transport.spi.Channel;
 import io.mpreg.engine.transport.spi.FrameReceiver;
 import io.mpreg.wire.ws.CloseCode;
 import io.mpreg.wire.ws.Opcode;
+import jakarta.enterprise.concurrent.ManagedTask;
 import jakarta.servlet.ReadListener;
 import jakarta.servlet.ServletInputStream;
 import jakarta.servlet.ServletOutputStream;
@@ -79,6 +81,20 @@ class StreamChannelTest {
             throw MpregException.of(ErrorCode.UNAVAILABLE, "not yet");
         }
         return session;
+    }
+
+    @Test
+    void aTimeoutOutlivesTheApplicationWhoseThreadHasSetIt() {
+        open();
+
+        link.close(CloseCode.TRY_LATER, "too slow");
+
+        assertThat(due.remove())
+                .isInstanceOfSatisfying(
+                        ManagedTask.class,
+                        task ->
+                                assertThat(task.getExecutionProperties())
+                                        .isEqualTo(TaskProperties.OUTLIVES_SUBMITTER));
     }
 
     @Test

@@ -1,8 +1,10 @@
 package io.mpreg.api.cdi.node;
 
 import io.mpreg.client.ClientThreads;
+import io.mpreg.concurrent.TaskProperties;
 import jakarta.enterprise.concurrent.ContextService;
 import jakarta.enterprise.concurrent.ManagedExecutorService;
+import jakarta.enterprise.concurrent.ManagedExecutors;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.UndeclaredThrowableException;
 import java.time.Duration;
@@ -63,7 +65,18 @@ record ManagedThreads(Executor executor, Executor context, ClientThreads clock)
 
     @Override
     public Executor callbacks() {
-        return task -> executor.execute(() -> context.execute(task));
+        return this::submit;
+    }
+
+    /*
+     * The submitting thread must not enter the application's context. That would suspend its
+     * transaction, and on Open Liberty wait until a starting web module is initialised. The module
+     * may itself be waiting for a reply that only this thread can deliver.
+     */
+    private void submit(Runnable task) {
+        Runnable inContext = () -> context.execute(task);
+        executor.execute(
+                ManagedExecutors.managedTask(inContext, TaskProperties.OUTLIVES_SUBMITTER, null));
     }
 
     @Override
