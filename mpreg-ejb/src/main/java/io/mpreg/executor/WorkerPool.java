@@ -120,17 +120,21 @@ public final class WorkerPool implements Executor, AutoCloseable {
         }
     }
 
-    /** Refuses new tasks, interrupts running tasks and waits a limited time for them. */
+    /**
+     * Refuses new tasks, interrupts the accepted ones and waits a limited time for them.
+     *
+     * <p>Waiting tasks still run, and begin interrupted. They may complete the futures of
+     * applications, which outlive the node and would otherwise wait for ever.
+     */
     @Override
     public void close() {
         lock.lock();
         try {
             closed = true;
-            tasks.clear();
             renew();
             workers.forEach(Worker::interrupt);
             long left = TimeUnit.SECONDS.toNanos(STOP_SECONDS);
-            while (!workers.isEmpty() && left > 0) {
+            while ((!workers.isEmpty() || !tasks.isEmpty()) && left > 0) {
                 left = ended.awaitNanos(left);
             }
             if (!workers.isEmpty()) {
@@ -300,19 +304,23 @@ public final class WorkerPool implements Executor, AutoCloseable {
             try {
                 thread = Thread.currentThread();
                 becomeBusy();
-                while (!retired && tasks.isEmpty()) {
+                while (!retired && !closed && tasks.isEmpty()) {
                     rest();
                     becomeBusy();
                 }
-                if (retired) {
+                if (closed ? tasks.isEmpty() : retired) {
                     leave();
                     return null;
                 }
                 Runnable task = tasks.remove();
                 started++;
                 serve();
-                // An interrupt was meant for the task before.
-                Thread.interrupted();
+                if (closed) {
+                    interrupt();
+                } else {
+                    // An interrupt was meant for the task before.
+                    Thread.interrupted();
+                }
                 return task;
             } finally {
                 lock.unlock();

@@ -214,6 +214,24 @@ class WorkerPoolTest {
     }
 
     @Test
+    void itsEndRunsTheWaitingTasksInterrupted() {
+        CountDownLatch running = new CountDownLatch(1);
+        List<Boolean> interrupted = new CopyOnWriteArrayList<>();
+        try (WorkerPool one = new WorkerPool(new WorkerSettings(1, 1, 4), Thread::new, timers)) {
+            one.execute(
+                    () -> {
+                        running.countDown();
+                        pass(new CountDownLatch(1));
+                    });
+            pass(running);
+            one.execute(() -> interrupted.add(Thread.interrupted()));
+            one.execute(() -> interrupted.add(Thread.interrupted()));
+        }
+
+        assertThat(interrupted).containsExactly(true, true);
+    }
+
+    @Test
     void takesNothingAfterItsEnd() {
         pool.close();
         assertThatThrownBy(() -> pool.execute(() -> {}))
