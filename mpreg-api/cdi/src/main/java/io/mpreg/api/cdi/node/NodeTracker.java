@@ -35,6 +35,7 @@ import org.jspecify.annotations.Nullable;
 public final class NodeTracker implements AutoCloseable {
 
     private static final System.Logger LOG = System.getLogger(NodeTracker.class.getName());
+    private static final Duration AFTER_REFUSAL = Duration.ofMillis(100);
 
     private final Supplier<Application> capture;
     private final ApplicationHost host;
@@ -176,7 +177,7 @@ public final class NodeTracker implements AutoCloseable {
     public void registerLater(List<? extends TrackedRegistration<?>> more) {
         more.forEach(tracked -> tracked.whenDenied(registrations::retryLater));
         more.forEach(registrations::add);
-        execute(this::refresh);
+        executeSoon(this::refresh);
     }
 
     /** Returns the declarations that must be in force before the application routes a message. */
@@ -222,7 +223,7 @@ public final class NodeTracker implements AutoCloseable {
     /**
      * Runs a task on an application thread.
      *
-     * @return false if the executor refuses it, as it does while the application stops
+     * @return false if the executor refuses it, because it is full or the application stops
      */
     public boolean execute(Runnable task) {
         try {
@@ -234,10 +235,20 @@ public final class NodeTracker implements AutoCloseable {
         }
     }
 
-    /** Runs a task on an application thread after a delay. */
+    /**
+     * Runs a task on an application thread, as soon as the executor takes it. The attempts end when
+     * the application stops.
+     */
+    public void executeSoon(Runnable task) {
+        if (!execute(task) && !closed) {
+            executeLater(AFTER_REFUSAL, task);
+        }
+    }
+
+    /** Runs a task like {@link #executeSoon}, after a delay. */
     public void executeLater(Duration delay, Runnable task) {
         try {
-            application().threads().after(delay, () -> execute(task));
+            application().threads().after(delay, () -> executeSoon(task));
         } catch (RejectedExecutionException e) {
             LOG.log(System.Logger.Level.DEBUG, "the application is stopping", e);
         }
@@ -254,7 +265,7 @@ public final class NodeTracker implements AutoCloseable {
             return;
         }
         try {
-            execute(this::refresh);
+            executeSoon(this::refresh);
         } catch (RuntimeException e) {
             LOG.log(System.Logger.Level.DEBUG, "the application cannot look for its node", e);
         }

@@ -54,7 +54,7 @@ public final class ScheduleAnnouncement implements Registration {
                     ScheduleAnnouncement announcement =
                             new ScheduleAnnouncement(node, client, definitions);
                     if (specs.isEmpty()) {
-                        node.execute(announcement::declareNone);
+                        node.executeSoon(announcement::declareNone);
                     } else {
                         createQueues.accept(client.queues());
                         announcement.declare(specs);

@@ -12,7 +12,6 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 
@@ -140,21 +139,7 @@ final class OutcomeReports {
 
         void schedule() {
             if (!done.getAsBoolean() && scheduled.compareAndSet(false, true)) {
-                later();
-            }
-        }
-
-        private void later() {
-            try {
-                node.application().threads().after(RETRY, this::start);
-            } catch (RejectedExecutionException e) {
-                LOG.log(System.Logger.Level.DEBUG, "the application is stopping", e);
-            }
-        }
-
-        private void start() {
-            if (!node.execute(this::run)) {
-                later();
+                node.executeLater(RETRY, this::run);
             }
         }
 

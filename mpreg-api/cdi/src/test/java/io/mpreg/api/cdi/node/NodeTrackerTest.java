@@ -27,6 +27,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -38,11 +39,18 @@ class NodeTrackerTest {
         private final Deque<Runnable> tasks = new ArrayDeque<>();
         private final Deque<Runnable> later = new ArrayDeque<>();
         private final List<Duration> delays = new ArrayList<>();
+        private int refusals;
         private boolean closed;
 
         @Override
         public Executor callbacks() {
-            return tasks::add;
+            return task -> {
+                if (refusals > 0) {
+                    refusals--;
+                    throw new RejectedExecutionException("the executor is full");
+                }
+                tasks.add(task);
+            };
         }
 
         @Override
@@ -155,6 +163,41 @@ class NodeTrackerTest {
             current.set(true);
             threads.passTime();
             assertThat(here.registered()).containsExactly("function free", "function late");
+        }
+    }
+
+    @Test
+    void aFullExecutorOnlyDelaysTheRegistrationsAtEachNode() {
+        try (MemoryNode first = MemoryNode.published("first")) {
+            threads.refusals = 2;
+            node.registerLater(List.of(function("f")));
+            threads.passTime();
+            assertThat(first.registered()).containsExactly("function f");
+        }
+        threads.runAll();
+
+        threads.refusals = 2;
+        try (MemoryNode next = MemoryNode.published("next")) {
+            threads.passTime();
+            assertThat(next.registered()).containsExactly("function f");
+        }
+    }
+
+    @Test
+    void aFullExecutorDoesNotEndTheRetriesOfARegistration() {
+        try (MemoryNode here = MemoryNode.published("here")) {
+            Registration other =
+                    here.client("other", Codecs.plain())
+                            .rpc()
+                            .register(FunctionSpec.named("taken"), context -> 2);
+            node.registerLater(List.of(function("taken")));
+            threads.runAll();
+            other.close();
+
+            threads.refusals = 2;
+            threads.passTime();
+
+            assertThat(here.registered()).containsExactly("function taken");
         }
     }
 
