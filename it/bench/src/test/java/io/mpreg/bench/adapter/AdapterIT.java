@@ -21,6 +21,7 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -42,6 +43,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Applications of Jakarta Messaging and of Reactive Messaging on a secured server of each kind,
@@ -54,6 +56,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 class AdapterIT {
 
     private static final String PACKAGE = "io/mpreg/bench/adapter/app/";
+    private static final int REDEPLOYMENTS = Integer.getInteger("redeployments", 2);
 
     private final Servers servers = new Servers(Path.of("../..").toAbsolutePath().normalize());
     private final Map<Product, RunningNode> nodes = new EnumMap<>(Product.class);
@@ -63,6 +66,7 @@ class AdapterIT {
     void start(@TempDir Path folder) throws Exception {
         Path war = pack(folder.resolve("rules.war"));
         Path channels = ChannelsArchive.pack(folder);
+        Path load = LoadArchive.pack(folder);
         List<NodeSpec> specs = new ArrayList<>();
         for (Product product : Product.values()) {
             String name = "adapter-" + product.label();
@@ -83,7 +87,7 @@ class AdapterIT {
             servers.install(
                     spec,
                     new ServerSetup(Optional.empty(), List.of(), ServerSetup.Profile.LEAN)
-                            .withJms(List.of(war, channels)));
+                            .withJms(List.of(war, channels, load)));
             servers.configure(spec, factories(spec, folder));
             specs.add(spec);
         }
@@ -114,7 +118,10 @@ class AdapterIT {
         return war;
     }
 
-    /** Writes further factories, and gives the generated one a URL and the server's login. */
+    /**
+     * Writes further factories, and gives the generated one a URL and the server's login. WildFly
+     * also looks for a redeployment more often.
+     */
     private static Path factories(NodeSpec spec, Path folder) throws IOException {
         boolean liberty = spec.product() == Product.LIBERTY;
         String text =
@@ -143,6 +150,7 @@ class AdapterIT {
                         embed-server --server-config=standalone-mpreg.xml --std-out=discard
                         /subsystem=elytron/authentication-configuration=login:add(authentication-name=%2$s,credential-reference={clear-text=%3$s})
                         /subsystem=elytron/authentication-context=login:add(match-rules=[{authentication-configuration=login}])
+                        /subsystem=deployment-scanner/scanner=default:write-attribute(name=scan-interval,value=500)
                         cd /subsystem=resource-adapters/resource-adapter=mpreg-jms
                         ./connection-definitions=remote:add(class-name=%4$s,jndi-name=java:/jms/remote,recovery-username=%2$s,recovery-password=%3$s)
                         ./connection-definitions=remote/config-properties=url:add(value="%1$s")
@@ -289,11 +297,23 @@ class AdapterIT {
         }
     }
 
+    static Stream<Product> redeployments() {
+        return Stream.of(Product.values())
+                .flatMap(product -> Collections.nCopies(REDEPLOYMENTS, product).stream());
+    }
+
     @ParameterizedTest
-    @EnumSource
+    @MethodSource("redeployments")
     @Order(Integer.MAX_VALUE - 1)
     void beansGoOnAfterARedeploymentOfTheNode(Product product) throws Exception {
-        servers.redeploy(nodes.get(product));
+        run(product, "load", "start");
+        try {
+            assertThat(run(product, "load", "faults")).as("faults before").isEqualTo("{}");
+            servers.redeploy(nodes.get(product));
+            assertThat(run(product, "load", "faults")).as("faults after").isEqualTo("{}");
+        } finally {
+            run(product, "load", "stop");
+        }
         assertThat(run(product, "beanRollsBack")).isEqualTo("[roll back once 2*]");
         assertThat(run(product, "subscriptions")).isEqualTo("[high, low, urgent high]");
         assertThat(run(product, "channels", "orders")).contains("order=2");
