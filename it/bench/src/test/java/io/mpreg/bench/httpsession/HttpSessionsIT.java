@@ -12,6 +12,7 @@ import io.mpreg.bench.server.Application;
 import io.mpreg.bench.server.ClusterSpecs;
 import io.mpreg.bench.server.NodeProbe;
 import io.mpreg.bench.server.NodeSpec;
+import io.mpreg.bench.server.QuickStart;
 import io.mpreg.bench.server.RunningNode;
 import io.mpreg.bench.server.ServerSetup;
 import io.mpreg.bench.server.Servers;
@@ -51,9 +52,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Timeout(300)
 class HttpSessionsIT {
-    private static final List<String> QUICK =
-            List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC");
-
     private final Servers servers = new Servers(Path.of("../..").toAbsolutePath().normalize());
     private final HttpClient http =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
@@ -116,7 +114,7 @@ class HttpSessionsIT {
                             .withSessions(true));
             servers.configure(spec, reaper);
         }
-        nodes.addAll(servers.run(specs, spec -> QUICK));
+        nodes.addAll(servers.run(specs, spec -> QuickStart.brief()));
         NodeProbe.awaitCluster(specs);
         assertThat(idle.ask(0, "glance")).isEqualTo("1 10");
     }
@@ -235,7 +233,7 @@ class HttpSessionsIT {
         kill(0);
         assertThat(active.ask(1, "visit")).isEqualTo("2 20");
 
-        nodes.set(0, servers.run(nodes.get(0).spec(), QUICK));
+        nodes.set(0, servers.run(nodes.get(0).spec(), QuickStart.brief()));
         assertThat(active.ask(0, "visit")).isEqualTo("3 30");
         assertIdleSessionExpires();
         assertThat(active.ask(1, "visit")).isEqualTo("4 40");

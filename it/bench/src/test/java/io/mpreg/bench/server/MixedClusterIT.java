@@ -71,8 +71,7 @@ class MixedClusterIT {
                     new ServerSetup(Optional.empty(), List.of(), ServerSetup.Profile.LEAN)
                             .withJms(List.of(war)));
         }
-        nodes.addAll(
-                servers.run(specs, spec -> List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC")));
+        nodes.addAll(servers.run(specs, spec -> QuickStart.brief()));
         for (NodeSpec spec : specs) {
             HttpRequest page =
                     HttpRequest.newBuilder(URI.create(spec.http() + "/mpreg/fabric"))

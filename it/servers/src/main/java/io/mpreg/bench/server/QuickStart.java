@@ -90,6 +90,11 @@ public final class QuickStart {
         return options(sharing(archive));
     }
 
+    /** Returns options for a short-lived JVM with a heap of 512 MiB and no archive of its own. */
+    public static List<String> brief() {
+        return options("-Xshare:auto");
+    }
+
     private static String sharing(Path archive) {
         return Files.exists(archive) ? "-XX:SharedArchiveFile=" + archive : "-Xshare:auto";
     }
