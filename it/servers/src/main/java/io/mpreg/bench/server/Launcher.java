@@ -14,11 +14,13 @@ interface Launcher {
     /** Puts a build of MPREG into an installed server that does not run. */
     void deploy(NodeSpec spec, Build build) throws IOException;
 
-    /** Makes MPREG the default provider of Jakarta Messaging in an installed server. */
-    void installAdapter(NodeSpec spec) throws IOException;
-
-    /** Applies the output of {@code mpreg jms configure} to an installed server. */
-    void configureJms(NodeSpec spec, Deployment application, Path folder) throws IOException;
+    /**
+     * Makes MPREG the default provider of Jakarta Messaging in an installed server, and turns on
+     * Reactive Messaging if an application uses it.
+     *
+     * @param folder the output of {@code mpreg jms configure} for the applications
+     */
+    void installJms(NodeSpec spec, List<Deployment> applications, Path folder) throws IOException;
 
     /** Applies a drop-in or a script to an installed server that does not run. */
     void configure(NodeSpec spec, Path file) throws IOException;

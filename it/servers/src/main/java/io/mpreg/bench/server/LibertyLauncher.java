@@ -75,13 +75,19 @@ final class LibertyLauncher implements Launcher {
     }
 
     @Override
-    public void installAdapter(NodeSpec spec) throws IOException {
+    public void installJms(NodeSpec spec, List<Deployment> applications, Path folder)
+            throws IOException {
         Files.copy(tree.adapter(), adapter(spec));
         Folders.copy(tree.messaging(Product.LIBERTY), defaults(spec));
+        if (applications.stream().anyMatch(Deployment::hasChannels)) {
+            configure(spec, tree.reactive(Product.LIBERTY));
+        }
+        for (Deployment application : applications) {
+            configureJms(spec, application, folder);
+        }
     }
 
-    @Override
-    public void configureJms(NodeSpec spec, Deployment application, Path folder)
+    private void configureJms(NodeSpec spec, Deployment application, Path folder)
             throws IOException {
         String dropIn = application.name() + "-jms.xml";
         Folders.replace(folder.resolve(dropIn), defaults(spec).resolve(dropIn));

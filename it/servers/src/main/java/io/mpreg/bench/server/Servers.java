@@ -179,15 +179,7 @@ public final class Servers {
                     .filter(line -> line.startsWith("Note: "))
                     .forEach(System.err::println);
         }
-        launcher.installAdapter(spec);
-        if (applications.stream().anyMatch(Deployment::hasChannels)) {
-            Path shipped = tree.reactive(spec.product());
-            launcher.configure(
-                    spec, Files.copy(shipped, spec.folder().resolve(shipped.getFileName())));
-        }
-        for (Deployment application : applications) {
-            launcher.configureJms(spec, application, written);
-        }
+        launcher.installJms(spec, applications, written);
     }
 
     /**

@@ -54,22 +54,23 @@ final class WildFlyLauncher implements Launcher {
     }
 
     @Override
-    public void installAdapter(NodeSpec spec) throws IOException {
+    public void installJms(NodeSpec spec, List<Deployment> applications, Path folder)
+            throws IOException {
         Path shipped = tree.messaging(Product.WILDFLY);
         Path module = spec.folder().resolve("modules/mpreg/jms/main");
         Folders.replace(shipped.resolve("module.xml"), module.resolve("module.xml"));
         Files.copy(tree.provider(), module.resolve("mpreg-jms.jar"));
         Files.copy(tree.adapter(), adapter(spec));
-        // A script runs in its own folder, where the tool may leave a log.
-        Path script = spec.folder().resolve("mpreg-jms.cli");
-        Files.copy(shipped.resolve("mpreg-jms.cli"), script);
-        configure(spec, script);
-    }
-
-    @Override
-    public void configureJms(NodeSpec spec, Deployment application, Path folder)
-            throws IOException {
-        configure(spec, folder.resolve(application.name() + "-jms.cli"));
+        List<String> scripts = new ArrayList<>();
+        scripts.add(Files.readString(shipped.resolve("mpreg-jms.cli")));
+        if (applications.stream().anyMatch(Deployment::hasChannels)) {
+            scripts.add(Files.readString(tree.reactive(Product.WILDFLY)));
+        }
+        for (Deployment application : applications) {
+            scripts.add(Files.readString(folder.resolve(application.name() + "-jms.cli")));
+        }
+        // One JVM runs all scripts, because loading the embedded server takes most of their time.
+        configure(spec, Files.write(folder.resolve("all.cli"), scripts));
     }
 
     @Override
@@ -83,7 +84,9 @@ final class WildFlyLauncher implements Launcher {
         builder.environment()
                 .put(
                         "JAVA_OPTS",
-                        "-Xmx256m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Djboss.server.base.dir="
+                        "-Xmx512m "
+                                + String.join(" ", QuickStart.brief())
+                                + " -Djboss.server.base.dir="
                                 + spec.folder().resolve("standalone"));
         Tool.run("the script " + file, builder, spec.folder().resolve("jboss-cli.out"));
     }
