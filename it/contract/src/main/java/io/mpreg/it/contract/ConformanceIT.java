@@ -8,23 +8,17 @@ import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import org.jboss.arquillian.container.test.api.Deployment;
 import org.jboss.arquillian.junit5.ArquillianExtension;
-import org.jboss.shrinkwrap.api.spec.EnterpriseArchive;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** The protocol's rules for handshakes, frames and limits, and one pass through all systems. */
 @ExtendWith(ArquillianExtension.class)
+@RunsOn(SharedNode.PLAIN)
 public class ConformanceIT {
 
     private static final int PAYLOAD = 16 << 20;
     private static final int FRAME = 24 << 20;
-
-    @Deployment(testable = false)
-    public static EnterpriseArchive mpreg() {
-        return Artefacts.ear();
-    }
 
     @Test
     void choosesASubprotocolThatItKnows() throws Exception {

@@ -17,19 +17,14 @@ import java.util.stream.Collectors;
 import java.util.zip.ZipFile;
 import org.jboss.arquillian.container.test.api.Deployment;
 import org.jboss.arquillian.junit5.ArquillianExtension;
-import org.jboss.shrinkwrap.api.spec.EnterpriseArchive;
 import org.jboss.shrinkwrap.api.spec.WebArchive;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** The numbers of the sample application match an independent count. */
 @ExtendWith(ArquillianExtension.class)
+@RunsOn(SharedNode.PLAIN)
 public class DeskIT {
-
-    @Deployment(name = "mpreg", order = 1, testable = false)
-    public static EnterpriseArchive mpreg() {
-        return Artefacts.ear();
-    }
 
     @Deployment(name = "desk", order = 2, testable = false)
     public static WebArchive desk() {

@@ -38,7 +38,6 @@ import java.util.function.Supplier;
 import org.assertj.core.api.SoftAssertions;
 import org.jboss.arquillian.container.test.api.Deployment;
 import org.jboss.arquillian.junit5.ArquillianExtension;
-import org.jboss.shrinkwrap.api.spec.EnterpriseArchive;
 import org.jboss.shrinkwrap.api.spec.WebArchive;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -46,12 +45,8 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 /** The injected client reaches its node in every way, and all four systems work through it. */
 @ExtendWith(ArquillianExtension.class)
+@RunsOn(SharedNode.PLAIN)
 public class InjectionIT {
-
-    @Deployment(name = "mpreg", order = 1, testable = false)
-    public static EnterpriseArchive mpreg() {
-        return Artefacts.ear();
-    }
 
     @Deployment(name = "shared", order = 2, testable = false)
     public static WebArchive shared() {

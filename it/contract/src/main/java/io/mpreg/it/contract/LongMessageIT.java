@@ -17,24 +17,17 @@ import java.util.Random;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.TimeUnit;
-import org.jboss.arquillian.container.test.api.Deployment;
 import org.jboss.arquillian.junit5.ArquillianExtension;
-import org.jboss.shrinkwrap.api.spec.EnterpriseArchive;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Payloads above the frame limit, sent in parts. */
 @ExtendWith(ArquillianExtension.class)
+@RunsOn(SharedNode.TUNED)
 public class LongMessageIT {
 
     private static final Duration LIMIT = Duration.ofSeconds(60);
     private static final int LONG = 20 << 20;
-
-    @Deployment(testable = false)
-    public static EnterpriseArchive node() {
-        return Artefacts.configured(
-                "mpreg.transport.max-payload=32MiB\nmpreg.transport.max-frame=32MiB\n");
-    }
 
     private static RemoteMpregClient connect() {
         return MpregClients.connect(

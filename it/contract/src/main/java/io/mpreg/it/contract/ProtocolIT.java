@@ -6,20 +6,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import org.jboss.arquillian.container.test.api.Deployment;
 import org.jboss.arquillian.junit5.ArquillianExtension;
-import org.jboss.shrinkwrap.api.spec.EnterpriseArchive;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** The client protocol over the server's WebSocket. */
 @ExtendWith(ArquillianExtension.class)
+@RunsOn(SharedNode.PLAIN)
 public class ProtocolIT implements RestContract {
-
-    @Deployment(testable = false)
-    public static EnterpriseArchive mpreg() {
-        return Artefacts.ear();
-    }
 
     @Test
     void greets() throws Exception {

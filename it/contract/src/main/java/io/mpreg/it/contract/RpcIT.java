@@ -15,19 +15,14 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.jboss.arquillian.container.test.api.Deployment;
 import org.jboss.arquillian.junit5.ArquillianExtension;
-import org.jboss.shrinkwrap.api.spec.EnterpriseArchive;
 import org.jboss.shrinkwrap.api.spec.WebArchive;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Graphs of functions over the connections of a server. */
 @ExtendWith(ArquillianExtension.class)
+@RunsOn(SharedNode.PLAIN)
 public class RpcIT {
-
-    @Deployment(name = "mpreg", order = 1, testable = false)
-    public static EnterpriseArchive mpreg() {
-        return Artefacts.ear();
-    }
 
     @Deployment(name = "shared", order = 2, testable = false)
     public static WebArchive shared() {

@@ -32,7 +32,6 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.jboss.arquillian.container.test.api.Deployment;
 import org.jboss.arquillian.junit5.ArquillianExtension;
-import org.jboss.shrinkwrap.api.spec.EnterpriseArchive;
 import org.jboss.shrinkwrap.api.spec.WebArchive;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -42,14 +41,10 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * an administrator, and bob, who has no role.
  */
 @ExtendWith(ArquillianExtension.class)
+@RunsOn(SharedNode.SECURED)
 public class SecurityIT {
 
     private static final String JSON = "mpreg.v1.json";
-
-    @Deployment(name = "mpreg", order = 1, testable = false)
-    public static EnterpriseArchive mpreg() {
-        return Artefacts.configured("mpreg.transport.secured=true\n");
-    }
 
     @Deployment(name = "secret", order = 2, testable = false)
     public static WebArchive application() throws IOException {

@@ -17,6 +17,8 @@ import io.mpreg.api.topic.SubscriptionSpec;
 import io.mpreg.client.RemoteMpregClient;
 import io.mpreg.it.contract.Artefacts;
 import io.mpreg.it.contract.Node;
+import io.mpreg.it.contract.RunsOn;
+import io.mpreg.it.contract.SharedNode;
 import io.mpreg.it.probe.AnnotatedBean;
 import io.mpreg.it.probe.AnnotatedServlet;
 import io.mpreg.it.probe.CallServlet;
@@ -37,7 +39,6 @@ import org.jboss.arquillian.junit5.ArquillianExtension;
 import org.jboss.arquillian.test.api.ArquillianResource;
 import org.jboss.shrinkwrap.api.asset.ByteArrayAsset;
 import org.jboss.shrinkwrap.api.asset.StringAsset;
-import org.jboss.shrinkwrap.api.spec.EnterpriseArchive;
 import org.jboss.shrinkwrap.api.spec.WebArchive;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -45,6 +46,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Security annotations and identities in beans, on each of the three ways to a node. */
 @ExtendWith(ArquillianExtension.class)
+@RunsOn(SharedNode.SECURED)
 public class IdentityIT {
     /** Begins with a byte order mark, as some editors save a file. */
     private static final String ACTING =
@@ -53,11 +55,6 @@ public class IdentityIT {
     @ArquillianResource @Nullable Deployer deployer;
 
     private final BlockingQueue<Message<String>> seen = new LinkedBlockingQueue<>(100);
-
-    @Deployment(name = "mpreg", testable = false)
-    public static EnterpriseArchive mpreg() {
-        return Artefacts.configured("mpreg.transport.secured=true\n");
-    }
 
     @Deployment(name = "SHARED", managed = false, testable = false)
     public static WebArchive shared() {

@@ -2,27 +2,22 @@ package io.mpreg.it.contract.security;
 
 import static org.awaitility.Awaitility.await;
 
-import io.mpreg.it.contract.Artefacts;
 import io.mpreg.it.contract.Protocol;
+import io.mpreg.it.contract.RunsOn;
+import io.mpreg.it.contract.SharedNode;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import org.jboss.arquillian.container.test.api.Deployment;
 import org.jboss.arquillian.junit5.ArquillianExtension;
-import org.jboss.shrinkwrap.api.spec.EnterpriseArchive;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** An open node says so, and serves clients whatever token they bring. */
 @ExtendWith(ArquillianExtension.class)
+@RunsOn(SharedNode.PLAIN)
 public class OpenNodeIT {
-    @Deployment(testable = false)
-    public static EnterpriseArchive mpreg() {
-        return Artefacts.configured("mpreg.node.id=open");
-    }
-
     @Test
     void saysThatItIsOpenAndWhereItListens() {
         await().atMost(Duration.ofSeconds(30))
@@ -31,8 +26,7 @@ public class OpenNodeIT {
                             String log =
                                     Files.readString(Path.of(System.getProperty("mpreg.test.log")));
                             String own =
-                                    log.substring(
-                                            Math.max(0, log.lastIndexOf("node open of cluster")));
+                                    log.substring(Math.max(0, log.lastIndexOf(" runs MPREG ")));
                             return own.contains("it is open: anyone")
                                     && own.contains("listens on the loopback address only");
                         });

@@ -7,9 +7,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.codec.Codecs;
 import io.mpreg.api.transaction.DeferredOperations;
-import io.mpreg.it.contract.Artefacts;
 import io.mpreg.it.contract.Protocol;
 import io.mpreg.it.contract.RestClient;
+import io.mpreg.it.contract.RunsOn;
+import io.mpreg.it.contract.SharedNode;
 import io.mpreg.wire.json.Json;
 import java.io.IOException;
 import java.io.InputStream;
@@ -26,9 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletionException;
-import org.jboss.arquillian.container.test.api.Deployment;
 import org.jboss.arquillian.junit5.ArquillianExtension;
-import org.jboss.shrinkwrap.api.spec.EnterpriseArchive;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -37,6 +36,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * to {@code target/roles.md} and compares it with {@code roles.txt}.
  */
 @ExtendWith(ArquillianExtension.class)
+@RunsOn(SharedNode.SECURED)
 public class RoleTableIT {
     private static final List<String> ROLES =
             List.of("anonymous", "none", "client", "viewer", "operator", "admin", "public-page");
@@ -46,19 +46,6 @@ public class RoleTableIT {
         String op() {
             return label.split(" ", 2)[0];
         }
-    }
-
-    @Deployment(testable = false)
-    public static EnterpriseArchive mpreg() {
-        // The key that secures the node stands behind a byte order mark.
-        return Artefacts.configured(
-                """
-                \uFEFFmpreg.transport.secured=true
-                mpreg.security.public-page.subscribe=listed.#
-                mpreg.security.public-page.call=mpreg.echo
-                mpreg.security.public-page.rate=1000
-                mpreg.security.public-page.user-rate=1000
-                """);
     }
 
     @Test

@@ -10,9 +10,10 @@ import io.mpreg.api.rpc.FunctionSpec;
 import io.mpreg.client.MpregClients;
 import io.mpreg.client.RemoteMpregClient;
 import io.mpreg.client.RemoteOptions;
-import io.mpreg.it.contract.Artefacts;
 import io.mpreg.it.contract.Node;
 import io.mpreg.it.contract.Protocol;
+import io.mpreg.it.contract.RunsOn;
+import io.mpreg.it.contract.SharedNode;
 import io.mpreg.it.contract.TestKeys;
 import io.mpreg.it.probe.security.NeighbourEjb;
 import io.mpreg.it.probe.security.NeighbourServlet;
@@ -36,8 +37,8 @@ import org.jboss.arquillian.container.test.api.Deployment;
 import org.jboss.arquillian.junit5.ArquillianExtension;
 import org.jboss.shrinkwrap.api.ShrinkWrap;
 import org.jboss.shrinkwrap.api.asset.StringAsset;
-import org.jboss.shrinkwrap.api.spec.EnterpriseArchive;
 import org.jboss.shrinkwrap.api.spec.WebArchive;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -46,8 +47,10 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * expiring tokens and pages of other origins.
  */
 @ExtendWith(ArquillianExtension.class)
+@RunsOn(SharedNode.SECURED)
+@Order(1) // It reads refusals in the log, and a node logs only so many in a second.
 public class SecuredServerIT {
-    private static final String SHOP = "https://shop.example";
+    private static final String SHOP = SharedNode.LISTED_ORIGIN;
     private static final String TICKET = "/mpreg/api/ticket";
     private static final String AUTHORIZATION = "Authorization";
     private static final String ALLOW_ORIGIN = "Access-Control-Allow-Origin";
@@ -72,17 +75,6 @@ public class SecuredServerIT {
             """;
 
     private final HttpClient http = HttpClient.newHttpClient();
-
-    @Deployment(name = "mpreg", order = 1, testable = false)
-    public static EnterpriseArchive mpreg() {
-        return Artefacts.configured(
-                "mpreg.transport.secured=true\nmpreg.transport.origins="
-                        + SHOP
-                        + "\nmpreg.transport.tcp="
-                        + Node.tcpAddress()
-                        + "\nmpreg.transport.tcp-tls="
-                        + System.getProperty("mpreg.test.tls"));
-    }
 
     @Deployment(name = "plain", order = 2, testable = false)
     public static WebArchive plain() {

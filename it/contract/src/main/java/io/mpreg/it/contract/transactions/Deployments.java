@@ -6,12 +6,9 @@ import io.mpreg.it.contract.Artefacts;
 import io.mpreg.it.probe.transactions.Script;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import org.jboss.shrinkwrap.api.ShrinkWrap;
 import org.jboss.shrinkwrap.api.asset.StringAsset;
-import org.jboss.shrinkwrap.api.spec.EnterpriseArchive;
 import org.jboss.shrinkwrap.api.spec.WebArchive;
 
 /** The archives of the transaction tests. Each application defines its data source. */
@@ -26,13 +23,6 @@ final class Deployments {
     private static final String PERSISTENCE = "META-INF/persistence.xml";
 
     private Deployments() {}
-
-    /** Returns a node without data that retries a delivery once, almost at once. */
-    static EnterpriseArchive node() throws IOException {
-        Path data = Files.createTempDirectory(Path.of("target").toAbsolutePath(), "transactions");
-        return Artefacts.configured(
-                "mpreg.queue.backoff=10ms\nmpreg.queue.max-retries=1\nmpreg.node.data-dir=" + data);
-    }
 
     /** Returns the probe with the server's API classes. */
     static WebArchive shared(String name, TestDatabase database, String... configuration) {

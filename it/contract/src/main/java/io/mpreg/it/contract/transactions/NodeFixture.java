@@ -9,6 +9,8 @@ import io.mpreg.client.MpregClients;
 import io.mpreg.client.RemoteMpregClient;
 import io.mpreg.client.RemoteOptions;
 import io.mpreg.it.contract.Node;
+import io.mpreg.it.contract.RunsOn;
+import io.mpreg.it.contract.SharedNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,9 +19,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.awaitility.core.ConditionFactory;
 import org.awaitility.core.ThrowingRunnable;
-import org.jboss.arquillian.container.test.api.Deployment;
 import org.jboss.arquillian.junit5.ArquillianExtension;
-import org.jboss.shrinkwrap.api.spec.EnterpriseArchive;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -29,17 +29,13 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * for each test.
  */
 @ExtendWith(ArquillianExtension.class)
+@RunsOn(SharedNode.TUNED)
 public abstract class NodeFixture {
 
     private static final AtomicInteger IDS = new AtomicInteger();
 
     final String id = newId();
     RemoteMpregClient client;
-
-    @Deployment(name = KeptNode.NAME, order = 1, testable = false)
-    public static EnterpriseArchive mpreg() throws IOException {
-        return Deployments.node();
-    }
 
     @BeforeEach
     void connect() {
