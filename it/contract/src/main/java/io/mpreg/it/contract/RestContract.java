@@ -13,12 +13,11 @@ import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -104,6 +103,7 @@ public interface RestContract {
     }
 
     @Test
+    @Tag("external")
     default void promtoolAcceptsTheScrape() throws Exception {
         send("POST", API + "/queues/scraped/messages", "{'payload':1}");
         String scrape = Node.get("/mpreg/metrics");
@@ -112,10 +112,8 @@ public interface RestContract {
                 .contains(
                         "mpreg_queue_messages{queue=\"scraped\",state=\"ready\"} 1",
                         "mpreg_journal_force_seconds_count");
-        Path promtool = Path.of("/usr/bin/promtool");
-        assumeTrue(Files.isExecutable(promtool), "promtool is not installed");
         Process check =
-                new ProcessBuilder(promtool.toString(), "check", "metrics")
+                new ProcessBuilder(Programs.find("promtool"), "check", "metrics")
                         .redirectErrorStream(true)
                         .start();
         try (var input = check.outputWriter(StandardCharsets.UTF_8)) {

@@ -3,7 +3,6 @@ package io.mpreg.it.contract.tools;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.mpreg.api.lock.FencedLock;
 import io.mpreg.api.queue.ConsumerSpec;
@@ -17,9 +16,9 @@ import io.mpreg.client.RemoteMpregClient;
 import io.mpreg.client.RemoteOptions;
 import io.mpreg.it.contract.Artefacts;
 import io.mpreg.it.contract.Node;
+import io.mpreg.it.contract.Programs;
 import io.mpreg.it.contract.security.Users;
 import java.io.ByteArrayOutputStream;
-import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintStream;
@@ -28,12 +27,11 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 import org.jboss.arquillian.container.test.api.Deployment;
 import org.jboss.arquillian.junit5.ArquillianExtension;
 import org.jboss.shrinkwrap.api.spec.EnterpriseArchive;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -57,15 +55,12 @@ public class ToolsIT {
     }
 
     @Test
+    @Tag("external")
     void theConsoleWorksInChromium() throws Exception {
-        assumeTrue(
-                System.getenv("CI") != null
-                        || (onPath("chromium").isPresent() && onPath("npm").isPresent()),
-                "Chromium or Node.js is not installed");
         execute(
-                "node",
+                Programs.find("node"),
                 System.getProperty("mpreg.test.console"),
-                onPath("chromium").orElseThrow(),
+                Programs.find("chromium"),
                 Boolean.getBoolean("mpreg.test.console-tls") ? Node.https() : Node.http(),
                 "target/console",
                 Users.bearer("vera", 600, "mpreg-viewer"));
@@ -317,13 +312,5 @@ public class ToolsIT {
         } finally {
             process.destroy();
         }
-    }
-
-    private static Optional<String> onPath(String program) {
-        return Stream.of(System.getenv().getOrDefault("PATH", "").split(File.pathSeparator))
-                .map(folder -> new File(folder, program))
-                .filter(File::canExecute)
-                .map(File::getPath)
-                .findFirst();
     }
 }

@@ -1,7 +1,6 @@
 package io.mpreg.it.contract.transactions;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.mpreg.it.probe.ejbmodule.Clerk;
 import org.jboss.arquillian.container.test.api.Deployer;
@@ -12,16 +11,17 @@ import org.jboss.shrinkwrap.api.asset.StringAsset;
 import org.jboss.shrinkwrap.api.spec.EnterpriseArchive;
 import org.jboss.shrinkwrap.api.spec.JavaArchive;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Transactions of an EAR without a web module: sends from callbacks, and data sources that cannot
  * join.
  */
+@Tag("external")
 public class EjbModuleIT extends NodeFixture {
 
-    private static final TestDatabase DATABASE =
-            TestDatabase.postgresql().orElseGet(TestDatabase::h2);
+    private static final TestDatabase DATABASE = TestDatabase.postgresql();
     private static final String OTHER = "mpreg.client.outbox=java:app/jdbc/";
 
     @ArquillianResource Deployer deployer;
@@ -150,7 +150,6 @@ public class EjbModuleIT extends NodeFixture {
 
     @Test
     void aSecondOnePhaseConnectionIsRefusedWithTheRemedy() {
-        assumeTrue(DATABASE.url().contains("postgresql"), "H2's connections can use XA");
         deploy("unshared");
         client.queues().send("write-first", id);
         eventually(

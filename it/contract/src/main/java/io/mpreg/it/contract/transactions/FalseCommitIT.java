@@ -5,46 +5,38 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.mpreg.it.probe.asynchronous.AsynchronousBean;
 import java.io.IOException;
 import java.util.List;
-import java.util.Optional;
 import org.jboss.arquillian.container.test.api.Deployment;
 import org.jboss.shrinkwrap.api.spec.WebArchive;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
-import org.junit.jupiter.api.condition.EnabledIf;
 import org.postgresql.xa.PGXADataSource;
 
 /**
  * Work that looks done and is not, with {@code JOIN} alone: PostgreSQL has rolled it back or was
  * lost in its commit, or another thread has yet to run it.
  */
-@EnabledIf(value = "isInstalled", disabledReason = "PostgreSQL is not installed")
+@Tag("external")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 public class FalseCommitIT extends NodeFixture {
 
-    private static final Optional<TestDatabase> DATABASE = PostgresqlIT.DATABASE;
+    private static final TestDatabase DATABASE = PostgresqlIT.DATABASE;
     private static final Probe PROBE = new Probe("probe");
     private static final List<Probe> PROBES = List.of(PROBE, new Probe("xa"));
 
-    private final TestDatabase database = DATABASE.orElseThrow();
-
-    static boolean isInstalled() {
-        return DATABASE.isPresent();
-    }
-
     @Deployment(name = "probe", order = 2, testable = false)
     public static WebArchive probe() {
-        return Deployments.shared("probe", DATABASE.orElseThrow(), Deployments.JOIN)
+        return Deployments.shared("probe", DATABASE, Deployments.JOIN)
                 .addPackage(AsynchronousBean.class.getPackage());
     }
 
     @Deployment(name = "xa", order = 3, testable = false)
     public static WebArchive xa() {
-        TestDatabase plain = DATABASE.orElseThrow();
         return Deployments.shared(
                 "xa",
-                new TestDatabase(PGXADataSource.class, plain.url(), plain.user()),
+                new TestDatabase(PGXADataSource.class, DATABASE.url(), DATABASE.user()),
                 Deployments.JOIN);
     }
 
@@ -56,7 +48,7 @@ public class FalseCommitIT extends NodeFixture {
                 flush(probe);
 
                 assertThat(outcome.failure()).as(probe + by).contains("has aborted");
-                assertThat(List.of(sent(id), database.rows(id))).as(probe + by).containsOnly(0L);
+                assertThat(List.of(sent(id), DATABASE.rows(id))).as(probe + by).containsOnly(0L);
             }
         }
     }
@@ -67,7 +59,7 @@ public class FalseCommitIT extends NodeFixture {
             client.queues().send(queue, id + queue + "|persist flush catch-sql-error|persist");
             awaitEmpty(queue);
 
-            assertThat(database.rows(id + queue)).as(queue).isOne();
+            assertThat(DATABASE.rows(id + queue)).as(queue).isOne();
         }
     }
 
@@ -75,7 +67,7 @@ public class FalseCommitIT extends NodeFixture {
     @Test
     @Order(Integer.MAX_VALUE)
     void aCommitThatLosesItsConnectionReleasesNoMessage() throws IOException {
-        database.execute(
+        DATABASE.execute(
                 """
                 CREATE TABLE probe_fatal (id INT);
                 CREATE FUNCTION probe_die() RETURNS trigger LANGUAGE plpgsql
@@ -89,18 +81,18 @@ public class FalseCommitIT extends NodeFixture {
 
             assertThat(outcome.completed()).isEqualTo("send persist die-in-commit");
             assertThat(outcome.failure()).as("%s", probe).isNotEmpty();
-            assertThat(List.of(sent(id), database.rows(id))).as("%s", probe).containsOnly(0L);
+            assertThat(List.of(sent(id), DATABASE.rows(id))).as("%s", probe).containsOnly(0L);
         }
         assertThat(serverLog()).anyMatch(line -> line.contains("has the outcome UNKNOWN"));
     }
 
     @Test
     void aDatabaseThatShutsDownCostsAConsumerNoAttempt() {
-        database.execute("CREATE SEQUENCE probe_shutdowns");
+        DATABASE.execute("CREATE SEQUENCE probe_shutdowns");
         client.queues().send("annotation", id + "|shut-down-three-times persist");
         awaitEmpty("annotation");
 
-        assertThat(database.rows(id)).isOne();
+        assertThat(DATABASE.rows(id)).isOne();
     }
 
     @Test
@@ -111,7 +103,7 @@ public class FalseCommitIT extends NodeFixture {
                 client.queues().send(queue, job + "|persist " + failure + "|persist persist");
                 awaitEmpty(queue);
 
-                assertThat(database.rows(job)).as(queue + " " + failure).isEqualTo(2);
+                assertThat(DATABASE.rows(job)).as(queue + " " + failure).isEqualTo(2);
             }
         }
     }

@@ -4,32 +4,26 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.mpreg.api.Attachment;
 import java.time.Duration;
-import java.util.Optional;
 import org.jboss.arquillian.container.test.api.Deployment;
 import org.jboss.shrinkwrap.api.spec.WebArchive;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIf;
 
 /**
  * The contract with shared API classes and an outbox in PostgreSQL, whose data source has no XA.
  */
-@EnabledIf(value = "isInstalled", disabledReason = "PostgreSQL is not installed")
+@Tag("external")
 public class PostgresqlIT extends TransactionContract {
 
-    static final Optional<TestDatabase> DATABASE = TestDatabase.postgresql();
+    static final TestDatabase DATABASE = TestDatabase.postgresql();
 
     PostgresqlIT() {
-        super(Attachment.SHARED, DATABASE.orElseThrow());
-    }
-
-    static boolean isInstalled() {
-        return DATABASE.isPresent();
+        super(Attachment.SHARED, DATABASE);
     }
 
     @Deployment(name = "probe", order = 2, testable = false)
     public static WebArchive probe() {
-        return Deployments.shared(
-                "probe", DATABASE.orElseThrow(), Deployments.JOIN, Deployments.OUTBOX);
+        return Deployments.shared("probe", DATABASE, Deployments.JOIN, Deployments.OUTBOX);
     }
 
     @Test

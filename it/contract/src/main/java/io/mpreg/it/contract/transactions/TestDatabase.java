@@ -2,6 +2,7 @@ package io.mpreg.it.contract.transactions;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.mpreg.it.contract.Programs;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -11,7 +12,6 @@ import java.sql.DriverManager;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
-import java.util.Optional;
 import java.util.UUID;
 import javax.sql.CommonDataSource;
 import org.h2.jdbcx.JdbcDataSource;
@@ -47,8 +47,8 @@ record TestDatabase(Class<? extends CommonDataSource> dataSource, String url, St
         }
     }
 
-    /** Starts a PostgreSQL database; empty if PostgreSQL is not installed, except in CI. */
-    static Optional<TestDatabase> postgresql() {
+    /** Starts a PostgreSQL database. */
+    static TestDatabase postgresql() {
         try {
             Process script =
                     new ProcessBuilder(
@@ -61,17 +61,12 @@ record TestDatabase(Class<? extends CommonDataSource> dataSource, String url, St
             if (url != null) {
                 TestDatabase database = new TestDatabase(PGSimpleDataSource.class, url, OWNER);
                 database.execute(ROWS);
-                return Optional.of(database);
+                return database;
             }
             if (script.onExit().join().exitValue() != NOT_INSTALLED) {
                 throw new IOException(new String(script.getErrorStream().readAllBytes(), UTF_8));
             }
-            if (System.getenv("CI") != null) {
-                throw new IOException("it is not installed");
-            }
-            System.out.println(
-                    "Skipping the tests with PostgreSQL: it is not installed (apt-get install postgresql)");
-            return Optional.empty();
+            throw Programs.missing("PostgreSQL's initdb");
         } catch (IOException e) {
             throw new UncheckedIOException("PostgreSQL did not start", e);
         }
