@@ -40,12 +40,14 @@ import org.jboss.arquillian.container.test.api.Deployment;
 import org.jboss.arquillian.junit5.ArquillianExtension;
 import org.jboss.shrinkwrap.api.spec.WebArchive;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** The injected client reaches its node in every way, and all four systems work through it. */
 @ExtendWith(ArquillianExtension.class)
 @RunsOn(SharedNode.PLAIN)
+@Tag("smoke")
 public class InjectionIT {
 
     @Deployment(name = "shared", order = 2, testable = false)
