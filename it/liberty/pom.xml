@@ -13,7 +13,7 @@
   <properties>
     <test.port>21380</test.port>
     <test.https.port>21381</test.https.port>
-    <keys>${project.build.directory}/keys</keys>
+    <keys>${project.basedir}/../contract/target/keys</keys>
     <servers>${project.basedir}/../../liberty-config/${servers.folder}</servers>
   </properties>
 
@@ -111,11 +111,9 @@
               <goal>run</goal>
             </goals>
             <configuration>
+              <skip>${skipTests}</skip>
               <target>
                 <property name="server" location="${project.build.directory}/usr/servers/contract"/>
-                <java classname="io.mpreg.it.contract.TestKeys" classpathref="maven.test.classpath" fork="true" failonerror="true">
-                  <arg value="${keys}"/>
-                </java>
                 <delete dir="${server}"/>
                 <!-- As users get it. -->
                 <copy todir="${server}/configDropins/defaults">

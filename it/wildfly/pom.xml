@@ -13,7 +13,7 @@
   <properties>
     <test.port>21390</test.port>
     <test.https.port>21753</test.https.port>
-    <keys>${project.build.directory}/keys</keys>
+    <keys>${project.basedir}/../contract/target/keys</keys>
     <servers>${project.basedir}/../../liberty-config/${servers.folder}</servers>
   </properties>
 
@@ -86,35 +86,55 @@
               <goal>run</goal>
             </goals>
             <configuration>
+              <skip>${skipTests}</skip>
               <target>
                 <property name="base" location="${project.build.directory}/base"/>
                 <property name="module" location="${project.build.directory}/modules/mpreg/api/main"/>
+                <property name="drivers" location="${project.build.directory}/modules/drivers/main"/>
+                <property name="home" location="${servers}/wildfly-${wildfly.version}"/>
+                <property name="secured" location="../../liberty-config/src/main/wildfly/secured.cli"/>
+                <property name="configured" location="${project.build.directory}/standalone-${wildfly.version}.xml"/>
                 <delete dir="${base}"/>
                 <copy todir="${base}">
-                  <fileset dir="${servers}/wildfly-${wildfly.version}/standalone"/>
+                  <fileset dir="${home}/standalone"/>
                 </copy>
-                <java classname="io.mpreg.it.contract.TestKeys" classpathref="maven.test.classpath" fork="true" failonerror="true">
-                  <arg value="${keys}"/>
-                </java>
-                <!-- First without its optional paragraphs, then whole, then once more: the suite tests the result. -->
-                <property name="secured" location="../../liberty-config/src/main/wildfly/secured.cli"/>
-                <copy file="${secured}" tofile="${base}/trimmed.cli"/>
-                <replaceregexp file="${base}/trimmed.cli" match="# Optional.*?end-if" replace="" flags="gs"/>
-                <concat destfile="${base}/secured.cli">
-                  <file file="${base}/trimmed.cli"/>
-                  <file file="${secured}"/>
-                  <file file="${secured}"/>
-                  <filterchain><tokenfilter><filetokenizer/><replaceregex pattern="stop-embedded-server.*?embed-server [^\n]*" replace="" flags="gs"/></tokenfilter></filterchain>
-                </concat>
-                <exec executable="${servers}/wildfly-${wildfly.version}/bin/jboss-cli.sh" failonerror="true">
-                  <env key="JAVA_OPTS" value="-Xmx256m ${short-lived.argLine} -Djboss.server.base.dir=${base} -Dtokens.store=${keys}/tokens.p12"/>
-                  <arg value="--file=${base}/secured.cli"/>
-                </exec>
+                <uptodate property="current" targetfile="${configured}">
+                  <srcresources>
+                    <file file="${home}/standalone/configuration/standalone-mpreg.xml"/>
+                    <file file="${secured}"/>
+                    <file file="src/test/wildfly/drivers.cli"/>
+                    <file file="pom.xml"/>
+                  </srcresources>
+                </uptodate>
+                <sequential xmlns:unless="ant:unless" unless:set="current">
+                  <!-- First without its optional paragraphs, then whole, then once more: the suite tests the result. -->
+                  <copy file="${secured}" tofile="${base}/trimmed.cli"/>
+                  <replaceregexp file="${base}/trimmed.cli" match="# Optional.*?end-if" replace="" flags="gs"/>
+                  <concat destfile="${base}/secured.cli">
+                    <file file="${base}/trimmed.cli"/>
+                    <file file="${secured}"/>
+                    <file file="${secured}"/>
+                    <file file="src/test/wildfly/drivers.cli"/>
+                    <filterchain><tokenfilter><filetokenizer/><replaceregex pattern="stop-embedded-server.*?embed-server [^\n]*" replace="" flags="gs"/></tokenfilter></filterchain>
+                  </concat>
+                  <exec executable="${home}/bin/jboss-cli.sh" output="${project.build.directory}/jboss-cli.log" resultproperty="exit">
+                    <env key="JAVA_OPTS" value="-Xmx256m ${short-lived.argLine} -Djboss.server.base.dir=${base} -Dtokens.store=${keys}/tokens.p12"/>
+                    <arg value="--file=${base}/secured.cli"/>
+                  </exec>
+                  <fail message="jboss-cli failed, see ${project.build.directory}/jboss-cli.log">
+                    <condition><isfailure code="${exit}"/></condition>
+                  </fail>
+                  <copy file="${base}/configuration/standalone-mpreg.xml" tofile="${configured}" overwrite="true"/>
+                </sequential>
+                <copy file="${configured}" tofile="${base}/configuration/standalone-mpreg.xml" overwrite="true"/>
                 <!-- Users ann, bob and cleo, whose passwords are NAME-secret; the digests are those of WildFly's add-user script. -->
                 <echo file="${base}/configuration/application-users.properties">ann=29fa363c6f361fe427800d309a4d66f0${line.separator}bob=8953c07c6fdccfba5a772611b245eb31${line.separator}cleo=bbeb2d00ab831de33910d8300e64247a${line.separator}</echo>
                 <echo file="${base}/configuration/application-roles.properties">ann=mpreg-admin${line.separator}cleo=clerk${line.separator}</echo>
                 <copy file="${project.basedir}/../../mpreg-api/target/mpreg-api-${project.version}.jar" tofile="${module}/mpreg-api.jar" overwrite="true"/>
                 <copy file="${project.basedir}/../../liberty-config/src/main/wildfly/module.xml" tofile="${module}/module.xml" overwrite="true"/>
+                <copy file="${com.h2database:h2:jar}" tofile="${drivers}/h2.jar" overwrite="true"/>
+                <copy file="${org.postgresql:postgresql:jar}" tofile="${drivers}/postgresql.jar" overwrite="true"/>
+                <copy file="src/test/wildfly/module.xml" todir="${drivers}" overwrite="true"/>
               </target>
             </configuration>
           </execution>

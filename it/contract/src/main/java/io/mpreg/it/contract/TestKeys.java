@@ -78,7 +78,8 @@ public final class TestKeys {
         List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "keytool").toString());
         command.add("-J-XX:TieredStopAtLevel=1");
-        command.addAll(List.of("-genkeypair", "-alias", alias, "-dname", name, "-validity", "30"));
+        command.addAll(
+                List.of("-genkeypair", "-alias", alias, "-dname", name, "-validity", "3650"));
         command.addAll(List.of("-storetype", "PKCS12", "-storepass", PASSWORD));
         command.addAll(List.of("-keystore", folder.resolve(ALL + ".p12").toString()));
         if (!more.contains("-keyalg")) {

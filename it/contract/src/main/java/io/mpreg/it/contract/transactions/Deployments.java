@@ -87,12 +87,6 @@ final class Deployments {
                                 database.url(),
                                 database.user(),
                                 TestDatabase.PASSWORD);
-        // Open Liberty takes drivers only from a shared library, where its module puts them.
-        if ("wildfly".equals(System.getProperty("arquillian.launch"))) {
-            war.addAsLibrary(
-                    database.dataSource().getProtectionDomain().getCodeSource().getLocation(),
-                    "driver.jar");
-        }
         return war.setWebXML(new StringAsset(descriptor));
     }
 }

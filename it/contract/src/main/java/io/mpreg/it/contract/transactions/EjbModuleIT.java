@@ -83,9 +83,6 @@ public class EjbModuleIT extends NodeFixture {
         return ShrinkWrap.create(EnterpriseArchive.class, name + ".ear")
                 .addAsModule(module)
                 .addAsLibrary(configuration)
-                .addAsLibrary(
-                        DATABASE.dataSource().getProtectionDomain().getCodeSource().getLocation(),
-                        "driver.jar")
                 .setApplicationXML(new StringAsset(descriptor))
                 .addAsManifestResource(
                         new StringAsset(structure), "jboss-deployment-structure.xml");
