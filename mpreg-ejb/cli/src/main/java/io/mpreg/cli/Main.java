@@ -4,40 +4,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.mpreg.api.Guarantee;
 import io.mpreg.api.stream.StreamPosition;
-import io.mpreg.cli.access.RuleCommands;
-import io.mpreg.cli.access.UserCommands;
-import io.mpreg.cli.application.ApplicationMonitorCommands;
-import io.mpreg.cli.application.OutboxCommands;
-import io.mpreg.cli.backup.BackupCommand;
-import io.mpreg.cli.backup.RestoreCommand;
-import io.mpreg.cli.command.BenchCommand;
-import io.mpreg.cli.command.CacheCommands;
-import io.mpreg.cli.command.CallCommand;
-import io.mpreg.cli.command.ClusterCommands;
-import io.mpreg.cli.command.ContextCommands;
-import io.mpreg.cli.command.DeadLetterCommands;
-import io.mpreg.cli.command.JournalCommands;
-import io.mpreg.cli.command.LinkCommands;
-import io.mpreg.cli.command.ListCommand;
-import io.mpreg.cli.command.MonitorCommands;
-import io.mpreg.cli.command.QueueCommands;
-import io.mpreg.cli.command.QueueMessageCommands;
-import io.mpreg.cli.command.ReplicaCommands;
-import io.mpreg.cli.command.StreamCommands;
-import io.mpreg.cli.command.TopCommand;
-import io.mpreg.cli.command.TopicCommands;
 import io.mpreg.cli.connection.Connector;
-import io.mpreg.cli.coordination.BranchCommands;
-import io.mpreg.cli.coordination.CounterCommands;
-import io.mpreg.cli.coordination.LockCommands;
-import io.mpreg.cli.coordination.ScheduleCommands;
-import io.mpreg.cli.definitions.DefinitionsCommands;
-import io.mpreg.cli.jms.JmsCommands;
-import io.mpreg.cli.message.RepairCommands;
 import io.mpreg.cli.terminal.CommandFailure;
 import io.mpreg.cli.terminal.PositionText;
 import io.mpreg.cli.terminal.Terminal;
-import io.mpreg.cli.workflow.WorkflowCommands;
 import io.mpreg.wire.DurationText;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
@@ -114,7 +84,7 @@ public final class Main {
     public static int run(Terminal terminal, String... arguments) {
         try (Connector connector = new Connector(terminal)) {
             int exitCode =
-                    commands(terminal, connector)
+                    commands(terminal, connector, arguments.length == 0 ? "" : arguments[0])
                             .setExpandAtFiles(false)
                             .setCaseInsensitiveEnumValuesAllowed(true)
                             .registerConverter(Duration.class, Main::duration)
@@ -158,44 +128,15 @@ public final class Main {
         return command.getCommandSpec().exitCodeOnInvalidInput();
     }
 
-    private static CommandLine commands(Terminal terminal, Connector connector) {
+    private static CommandLine commands(Terminal terminal, Connector connector, String firstWord) {
         CommandLine root =
                 new CommandLine(new Main())
                         .addMixin("terminal", terminal)
                         .addMixin("connector", connector);
         root.getCommandSpec()
                 .version("mpreg " + Main.class.getPackage().getImplementationVersion());
-        CommandLine queue = new CommandLine(new QueueCommands(connector));
-        new QueueMessageCommands(connector).all().forEach(queue::addSubcommand);
-        new StreamCommands(connector).all().forEach(queue::addSubcommand);
-        new DeadLetterCommands(connector).all().forEach(queue::addSubcommand);
-        new RepairCommands(connector).all().forEach(queue::addSubcommand);
-        new TopicCommands(connector).all().forEach(root::addSubcommand);
-        root.addSubcommand(new CallCommand(connector))
-                .addSubcommand(new WorkflowCommands(connector))
-                .addSubcommand(queue)
-                .addSubcommand(new CacheCommands(connector))
-                .addSubcommand(new LockCommands(connector))
-                .addSubcommand(new OutboxCommands(connector))
-                .addSubcommand(new ApplicationMonitorCommands(connector))
-                .addSubcommand(new CounterCommands(connector))
-                .addSubcommand(new ScheduleCommands(connector))
-                .addSubcommand(new DefinitionsCommands(connector))
-                .addSubcommand(new TopCommand(connector));
-        new MonitorCommands(connector).all().forEach(root::addSubcommand);
-        root.addSubcommand(new ClusterCommands(connector))
-                .addSubcommand(new BackupCommand(connector))
-                .addSubcommand(new RestoreCommand(connector))
-                .addSubcommand(new ReplicaCommands(connector))
-                .addSubcommand(new LinkCommands(connector))
-                .addSubcommand(new RuleCommands(connector))
-                .addSubcommand(new UserCommands(connector))
-                .addSubcommand(new BranchCommands(connector));
-        ListCommand.nouns(connector).forEach(root::addSubcommand);
-        return root.addSubcommand(new JournalCommands(terminal))
-                .addSubcommand(JmsCommands.create(terminal))
-                .addSubcommand(new BenchCommand(connector))
-                .addSubcommand(new ContextCommands(connector));
+        Subcommands.addTo(root, terminal, connector, firstWord);
+        return root;
     }
 
     private static Duration duration(String text) {

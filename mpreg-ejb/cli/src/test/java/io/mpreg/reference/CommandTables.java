@@ -33,11 +33,13 @@ final class CommandTables {
                         System.err,
                         Map.of(),
                         false);
-        Method commands = Main.class.getDeclaredMethod("commands", Terminal.class, Connector.class);
+        Method commands =
+                Main.class.getDeclaredMethod(
+                        "commands", Terminal.class, Connector.class, String.class);
         commands.setAccessible(true);
         try (Connector connector = new Connector(terminal)) {
             CommandSpec root =
-                    ((CommandLine) commands.invoke(null, terminal, connector)).getCommandSpec();
+                    ((CommandLine) commands.invoke(null, terminal, connector, "")).getCommandSpec();
             Stream<List<String>> options =
                     root.options().stream()
                             .map(
