@@ -3,6 +3,7 @@ package io.mpreg.client;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.fail;
 
+import io.mpreg.engine.system.NodeIdentity;
 import io.mpreg.wire.json.Json;
 import io.mpreg.wire.json.RawJson;
 import java.io.IOException;
@@ -19,7 +20,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The lines that a test produces, to be compared with a file in {@link #FOLDER}. */
-final class Recording {
+public final class Recording {
 
     static final Path FOLDER = Path.of("src", "test", "resources", "protocol");
 
@@ -59,8 +60,14 @@ final class Recording {
         return unordered.contains(name);
     }
 
+    /** Replaces the version of the jar under test by that of unpacked classes, as recorded. */
+    public static String withoutVersion(String line) {
+        String version = new NodeIdentity("any", "any").info().version();
+        return line.replace("\"version\":\"" + version + "\"", "\"version\":\"development\"");
+    }
+
     void add(String line) {
-        String known = ULID.matcher(line.replace("\n", "\\n")).replaceAll("<ulid>");
+        String known = ULID.matcher(withoutVersion(line).replace("\n", "\\n")).replaceAll("<ulid>");
         lines.add(LONG_TEXT.matcher(known).replaceAll(xs -> "<" + xs.group().length() + " x>"));
     }
 

@@ -7,6 +7,7 @@ import io.mpreg.api.Ulid;
 import io.mpreg.api.queue.Consumer;
 import io.mpreg.api.queue.QueueClient;
 import io.mpreg.api.transaction.Acknowledgement;
+import io.mpreg.client.Recording;
 import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.node.SimulatedFederation;
 import io.mpreg.engine.queue.spi.hold.HoldId;
@@ -117,6 +118,7 @@ class RecordedRestTest extends RestFixture {
                 prepare(filled(line));
             }
         }
+        actual.replaceAll(Recording::withoutVersion);
         Files.write(Files.createDirectories(Path.of("target/rest")).resolve(name + ".txt"), actual);
         for (int i = 0; i < Math.min(actual.size(), recorded.size()); i++) {
             assertThat(actual.get(i)).as("%s.txt:%d", name, i + 1).isEqualTo(recorded.get(i));

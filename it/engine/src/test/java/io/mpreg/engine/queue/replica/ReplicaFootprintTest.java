@@ -12,7 +12,6 @@ import io.mpreg.api.queue.QueueSpec;
 import io.mpreg.api.queue.SendReceipt;
 import io.mpreg.api.stream.StreamPosition;
 import io.mpreg.engine.cluster.SimulatedNetwork;
-import io.mpreg.engine.journal.SimDisk;
 import io.mpreg.engine.node.ConfigKeys;
 import io.mpreg.engine.node.LocalNode;
 import io.mpreg.engine.node.SimulatedNodes;
@@ -20,7 +19,7 @@ import io.mpreg.engine.queue.MemoryStore;
 import io.mpreg.engine.system.NodeIdentity;
 import io.mpreg.engine.system.NodeSettings;
 import io.mpreg.engine.system.NodeStores;
-import io.mpreg.engine.time.VirtualTime;
+import java.io.File;
 import java.lang.ref.WeakReference;
 import java.net.URL;
 import java.net.URLClassLoader;
@@ -78,10 +77,11 @@ class ReplicaFootprintTest {
     @Test
     void microRaftIsLoadedOnlyInACluster() throws Exception {
         Set<String> asked = ConcurrentHashMap.newKeySet();
-        URL[] engine =
-                Stream.of(LocalNode.class, VirtualTime.class, SimDisk.class, OneQueue.class)
-                        .map(type -> type.getProtectionDomain().getCodeSource().getLocation())
-                        .toArray(URL[]::new);
+        String[] classPath = System.getProperty("java.class.path").split(File.pathSeparator);
+        URL[] engine = new URL[classPath.length];
+        for (int i = 0; i < engine.length; i++) {
+            engine[i] = Path.of(classPath[i]).toUri().toURL();
+        }
         try (URLClassLoader fresh =
                 new URLClassLoader(engine, getClass().getClassLoader()) {
                     @Override
