@@ -128,6 +128,8 @@
     <!-- The quick tier. The profiles slow, all and release select other tags. -->
     <unit.tags>!slow &amp; !external &amp; !release</unit.tags>
     <server.tags>smoke</server.tags>
+    <!-- The quick tests of a module end before a second JVM pays. -->
+    <engine.forks>1</engine.forks>
     <tier.left>
       Left to .ci/run: format and lint, the tests tagged slow or external, the rest of the contract suite, adapters and faults on servers, coverage.
       ${release.left}
@@ -670,6 +672,7 @@
       <id>slow</id>
       <properties>
         <unit.tags>slow | external</unit.tags>
+        <engine.forks>2</engine.forks>
         <server.tags>!smoke</server.tags>
         <tier.left>${release.left}</tier.left>
       </properties>
@@ -679,6 +682,7 @@
       <id>all</id>
       <properties>
         <unit.tags>!release</unit.tags>
+        <engine.forks>2</engine.forks>
         <server.tags>any() | none()</server.tags>
         <tier.left>${release.left}</tier.left>
       </properties>

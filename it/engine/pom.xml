@@ -12,10 +12,6 @@
   <name>MPREG :: Tests of whole nodes</name>
   <description>Tests of each system that need other systems, a client, or simulated clusters</description>
 
-  <properties>
-    <forkCount>2</forkCount>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>io.mpreg</groupId>
@@ -158,6 +154,7 @@
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
           <argLine>${test.argLine} ${short-lived.argLine} @{coverage.agent}</argLine>
+          <forkCount>2</forkCount>
         </configuration>
       </plugin>
       <plugin>

@@ -64,6 +64,7 @@
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
           <argLine>${test.argLine} ${short-lived.argLine} @{coverage.agent}</argLine>
+          <forkCount>${engine.forks}</forkCount>
         </configuration>
       </plugin>
       <plugin>

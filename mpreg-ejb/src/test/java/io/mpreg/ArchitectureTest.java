@@ -14,6 +14,7 @@ import com.tngtech.archunit.core.domain.JavaCall;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.junit.AnalyzeClasses;
+import com.tngtech.archunit.junit.ArchTag;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.junit.ArchTests;
 import com.tngtech.archunit.junit.CacheMode;
@@ -37,6 +38,7 @@ import java.util.Set;
         importOptions = ReleasedClasses.class,
         // Cached classes would crowd the heap of the later tests.
         cacheMode = CacheMode.PER_CLASS)
+@ArchTag("slow")
 class ArchitectureTest {
 
     @ArchTest static final ArchTests subpackages = ArchTests.in(SubpackageRules.class);

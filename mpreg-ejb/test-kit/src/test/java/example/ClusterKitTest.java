@@ -38,9 +38,11 @@ import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The differences between one node and three, as an application's test sees them. */
+@Tag("slow")
 class ClusterKitTest {
     private static final Duration FAILOVER = Duration.ofSeconds(10);
 

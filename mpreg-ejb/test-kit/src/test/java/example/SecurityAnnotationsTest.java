@@ -32,9 +32,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Security annotations hold for every way in which the node calls a bean. */
+@Tag("slow")
 class SecurityAnnotationsTest {
     /** A bean for clerks. */
     @ApplicationScoped

@@ -27,10 +27,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A workflow of annotated beans that takes weeks. */
 @MpregTest(beans = WorkflowTest.Subscriptions.class)
+@Tag("slow")
 class WorkflowTest {
 
     @ApplicationScoped

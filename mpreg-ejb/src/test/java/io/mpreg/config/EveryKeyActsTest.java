@@ -25,12 +25,14 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Every configuration key changes a setting, and something outside the configuration reads that
  * setting. Nothing is listed here: a new key without an effect fails.
  */
+@Tag("slow")
 class EveryKeyActsTest {
 
     /** Values of all kinds, of which one is valid for any key and is not its default. */

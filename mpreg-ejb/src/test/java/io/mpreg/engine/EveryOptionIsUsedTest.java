@@ -28,11 +28,13 @@ import io.mpreg.api.topic.SubscriptionSpec;
 import java.lang.reflect.RecordComponent;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 
 /** An option that nothing reads cannot act. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("slow")
 class EveryOptionIsUsedTest {
 
     /* Not static: the classes would fill a third of the heap of all later tests. */

@@ -48,6 +48,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -56,6 +57,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** Taking and browsing are the same in the node's JVM, and over both forms of the protocol. */
 @Timeout(60)
+@Tag("slow")
 class PullClientTest {
 
     private static final ConsumerSpec SPEC = ConsumerSpec.of("q");

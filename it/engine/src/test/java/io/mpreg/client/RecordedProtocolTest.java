@@ -21,6 +21,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -29,6 +30,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * A node answers the JSON protocol as it was recorded. The files {@code node-*.txt} hold both the
  * requests and the answers; the README beside them explains their lines.
  */
+@Tag("slow")
 class RecordedProtocolTest {
 
     private static final Pattern VARIABLE = Pattern.compile("\\$\\{(\\w+)}");

@@ -10,12 +10,14 @@ import io.mpreg.wire.bin.StringCache;
 import io.mpreg.wire.json.Json;
 import io.mpreg.wire.json.JsonException;
 import io.mpreg.wire.json.RawPaths;
+import org.junit.jupiter.api.Tag;
 
 /**
  * A decoder either reads its input or refuses it with its own exception, and every decoded value
  * can be encoded again. With {@code JAZZER_FUZZ=1} in the environment Jazzer searches for
  * counterexamples; otherwise the stored inputs are run.
  */
+@Tag("slow")
 class DecoderFuzzTest {
 
     @FuzzTest

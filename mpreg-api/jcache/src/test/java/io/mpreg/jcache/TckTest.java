@@ -18,6 +18,7 @@ import java.util.stream.Stream;
 import javax.cache.Caching;
 import org.jsr107.tck.CacheTest;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.runner.Description;
 import org.junit.runner.JUnitCore;
@@ -25,6 +26,7 @@ import org.junit.runner.notification.Failure;
 import org.junit.runner.notification.RunListener;
 
 /** The tests of the JCache TCK but those of the annotations, against a node in this process. */
+@Tag("slow")
 class TckTest {
     private static final Map<String, String> PROPERTIES =
             Map.of(

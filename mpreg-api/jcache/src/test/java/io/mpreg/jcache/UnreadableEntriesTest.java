@@ -29,6 +29,7 @@ import javax.cache.Cache;
 import javax.cache.CacheException;
 import javax.cache.configuration.MutableConfiguration;
 import javax.tools.ToolProvider;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -84,6 +85,7 @@ class UnreadableEntriesTest extends OneNodeCase {
     }
 
     @Test
+    @Tag("slow")
     void aClassThatHasChangedIsAMissOnWhichEveryOperationGoesOn() throws Exception {
         Path first = compiled("v1", "int price = 1;");
         Cache<Object, Object> before = application(first);
@@ -246,6 +248,7 @@ class UnreadableEntriesTest extends OneNodeCase {
     }
 
     @Test
+    @Tag("slow")
     void noDamageToAnEntryFailsARead() {
         Cache<Object, Object> cache = fresh("damaged");
         cache.put(
@@ -315,6 +318,7 @@ class UnreadableEntriesTest extends OneNodeCase {
     }
 
     @Test
+    @Tag("slow")
     void setsThatShareTheirMembersAreNotHashedForEver() {
         Set<Object> root = new HashSet<>();
         List<Set<Object>> level = List.of(root);

@@ -15,6 +15,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 import org.reactivestreams.Publisher;
 import org.reactivestreams.Subscriber;
@@ -27,6 +28,7 @@ import org.testng.TestListenerAdapter;
 import org.testng.TestNG;
 
 /** The TCK of Reactive Streams against a node. TestNG runs it, and each result becomes a test. */
+@Tag("slow")
 class ReactiveStreamsTest {
 
     private static final List<Channels> OPENED = new CopyOnWriteArrayList<>();

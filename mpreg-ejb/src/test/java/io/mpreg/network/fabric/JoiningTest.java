@@ -17,9 +17,11 @@ import java.util.List;
 import java.util.Optional;
 import org.h2.jdbcx.JdbcDataSource;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The three ways to find a cluster, and the mistakes in their keys. */
+@Tag("slow")
 class JoiningTest {
     private final FabricNodes nodes = new FabricNodes();
 

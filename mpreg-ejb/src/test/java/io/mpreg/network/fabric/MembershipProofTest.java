@@ -20,6 +20,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -85,6 +86,7 @@ class MembershipProofTest {
     }
 
     @Test
+    @Tag("slow")
     void overTlsOnlyAMembersCertificateJoins() throws Exception {
         keytool("authority", "CN=authority", "-ext", "bc:c");
         keytool("node", "CN=node,O=shop", "-signer", "authority", "-ext", "san=ip:127.0.0.1");

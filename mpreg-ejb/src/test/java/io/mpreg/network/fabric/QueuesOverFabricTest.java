@@ -22,10 +22,12 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Queues on whole nodes, with threads, journals and sockets. */
+@Tag("slow")
 class QueuesOverFabricTest {
     private static final int MESSAGES = 6_000;
     private static final int IN_FLIGHT = 512;

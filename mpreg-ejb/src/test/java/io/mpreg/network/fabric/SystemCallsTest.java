@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -30,6 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
  * room for heartbeats and the acknowledgements of the link, but not for one more write.
  */
 @EnabledOnOs(value = OS.LINUX, disabledReason = "it reads /proc")
+@Tag("slow")
 class SystemCallsTest {
 
     private static final int MESSAGES = 400;

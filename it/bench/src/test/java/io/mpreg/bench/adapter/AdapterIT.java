@@ -8,6 +8,7 @@ import io.mpreg.bench.adapter.app.Rules;
 import io.mpreg.bench.server.Application;
 import io.mpreg.bench.server.NodeSpec;
 import io.mpreg.bench.server.Product;
+import io.mpreg.bench.server.QuickStart;
 import io.mpreg.bench.server.RunningNode;
 import io.mpreg.bench.server.ServerSetup;
 import io.mpreg.bench.server.Servers;
@@ -91,9 +92,7 @@ class AdapterIT {
             servers.configure(spec, factories(spec, folder));
             specs.add(spec);
         }
-        for (RunningNode node :
-                servers.run(
-                        specs, spec -> List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC"))) {
+        for (RunningNode node : servers.run(specs, spec -> QuickStart.brief())) {
             nodes.put(node.spec().product(), node);
         }
     }

@@ -16,9 +16,11 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Backups of confirmed messages that have not reached their queue. */
+@Tag("slow")
 class BackupInTransitTest extends BackupFixture {
 
     private static final FederationRule QUAKES = FederationRule.of("quakes", "quakes.#");

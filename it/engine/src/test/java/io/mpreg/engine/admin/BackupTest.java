@@ -21,12 +21,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import java.util.zip.CRC32C;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Backups and restores through REST, on simulated nodes. */
+@Tag("slow")
 class BackupTest extends BackupFixture {
     private static final Path RELEASED = Path.of("src/test/resources/backup/format-1.backup");
 

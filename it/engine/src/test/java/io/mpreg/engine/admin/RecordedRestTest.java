@@ -36,6 +36,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.FieldSource;
@@ -104,6 +105,7 @@ class RecordedRestTest extends RestFixture {
 
     @ParameterizedTest
     @FieldSource("FILES")
+    @Tag("slow")
     void everyResponseIsAsRecorded(String name) throws IOException {
         keys.put("mpreg.node.memory", "64MiB");
         List<String> recorded = lines(name);

@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.mpreg.engine.node.LocalNode;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The registry as an operator sees and repairs it. */
+@Tag("slow")
 class RestRegistryTest extends RestFixture {
 
     private RestObject change(int status, String line) {

@@ -14,9 +14,11 @@ import java.util.logging.Logger;
 import java.util.logging.SimpleFormatter;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Streams as operators see them: over REST, in the metrics and in the alerts. */
+@Tag("slow")
 class RestStreamsTest extends RestFixture {
     @BeforeEach
     void securedNode() {

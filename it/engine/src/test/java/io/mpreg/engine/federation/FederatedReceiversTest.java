@@ -16,10 +16,12 @@ import io.mpreg.api.rpc.FunctionSpec;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Messages missed the new receivers of other clusters, or went to the wrong cluster. */
+@Tag("slow")
 class FederatedReceiversTest extends FederationFixture {
     private final List<Integer> got = new ArrayList<>();
 

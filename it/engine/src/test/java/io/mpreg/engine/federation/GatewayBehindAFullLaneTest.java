@@ -10,11 +10,13 @@ import io.mpreg.api.federation.FederationRule;
 import io.mpreg.engine.cluster.FullLanes;
 import io.mpreg.engine.cluster.spi.Lane;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A full lane between two nodes of a cluster delays what a gateway must know, and loses none. */
+@Tag("slow")
 class GatewayBehindAFullLaneTest extends FederationFixture {
 
     private void block(String from, String to, Lane lane) {

@@ -14,12 +14,14 @@ import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Two clusters with replicas, each of which loses any one node with its disk, while their link
  * fails and one of two bound queues is full now and then.
  */
+@Tag("slow")
 class NodeLossSimulationTest {
 
     private static final int MESSAGES = 240;

@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -20,6 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * regenerated. In it, a has learned of b's queue {@code quakes.jobs}. Publication 0 has arrived at
  * b, but its acknowledgement was lost, so it waits at a together with publication 1.
  */
+@Tag("slow")
 class ReleasedFederationDataTest extends FederationFixture {
 
     private List<String> stateQueues() {

@@ -11,9 +11,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A ring of four clusters whose links fail at random, and whose target loses its gateway. */
+@Tag("slow")
 class ReliableDeliverySimulationTest {
 
     private static final List<String> RING = List.of("a", "b", "c", "d");

@@ -16,11 +16,13 @@ import java.time.Clock;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** With replicas, federation loses nothing with any one node. A node that starts again is empty. */
+@Tag("slow")
 class ReplicatedFederationTest extends FederationFixture {
 
     private static final List<String> A = List.of("a-1", "a-2", "a-3");

@@ -18,6 +18,7 @@ import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -26,6 +27,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Whole nodes in rings, hubs and meshes: every cluster gets every message once and in order, also
  * across a cut. The build runs small federations, and {@code it/bench/simulate} up to 100 clusters.
  */
+@Tag("slow")
 class TopologySimulationTest extends FederationFixture {
 
     private static final int MESSAGES = 10;

@@ -17,12 +17,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Callers on all nodes contend for a lock and raise a counter, while nodes stop, crash, sleep, are
  * wiped and cut off. Both histories must be linearizable.
  */
+@Tag("slow")
 class LockSimulationTest {
 
     private static final int[] SIZES = {3, 3, 2, 5, 3, 1};

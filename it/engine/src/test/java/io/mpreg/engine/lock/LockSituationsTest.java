@@ -22,9 +22,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The sentences of the manual about locks and counters, in a cluster. */
+@Tag("slow")
 class LockSituationsTest {
 
     private final LockSteps lab = new LockSteps(1);

@@ -21,6 +21,7 @@ import java.time.Duration;
 import java.time.LocalDate;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -30,6 +31,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * virtual time, and the tests' JIT compiler removes no allocation, so the machine does not matter.
  * A budget is a tenth above the count, which a failure shows.
  */
+@Tag("slow")
 class AllocationTest {
 
     private static final int BURST = 100;

@@ -15,6 +15,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
  * The node reads each field that the reference lists for an operation: a value that makes no sense
  * is refused, and the error names the field.
  */
+@Tag("slow")
 class EveryFieldIsReadTest {
 
     /** A value that is wrong for every field that does not take any JSON. */

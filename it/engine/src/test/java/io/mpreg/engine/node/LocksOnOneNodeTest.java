@@ -19,12 +19,14 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Locks and counters on a node without a cluster: connections, restarts, limits and permissions.
  */
+@Tag("slow")
 class LocksOnOneNodeTest {
 
     private static final String LOCK = "'lock':'l','ttlMs':60000";

@@ -40,10 +40,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Rules hold on every way to a topic, queue, function or region. */
+@Tag("slow")
 class PermissionRulesTest {
     private static final String SECRET = "deny all on secret.# to everyone except user:root";
 

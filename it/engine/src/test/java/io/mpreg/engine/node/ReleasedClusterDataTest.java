@@ -26,6 +26,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -46,6 +47,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  *       for {@code mail}, and prepares a transaction. Then a and b crash.
  * </ol>
  */
+@Tag("slow")
 class ReleasedClusterDataTest {
 
     private static final String ARCHIVE = "/cluster-0.2.0.zip";

@@ -21,6 +21,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -38,6 +39,7 @@ import org.junit.jupiter.api.io.TempDir;
  * event      was waiting for the topic "approved"
  * </pre>
  */
+@Tag("slow")
 class ReleasedRequestsTest {
 
     private static final Instant WRITTEN = Instant.parse("2026-01-01T00:00:10Z");

@@ -16,12 +16,14 @@ import io.mpreg.engine.system.NodeSettings;
 import io.mpreg.engine.time.MessageSeries;
 import java.nio.file.Path;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The progress of a series outlasts its messages, the window and a restart, in a real journal. */
+@Tag("slow")
 class SeriesMarksTest {
 
     private static final long SERIES = 42;

@@ -5,10 +5,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.mpreg.api.MpregLimitException;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Another spelling of a user or of a name neither escapes a rule nor gains by one. */
+@Tag("slow")
 class SpellingPermissionsTest {
     private static final String CALL = "rpc.call 'commands':[{'name':'c','function':'mpreg.node'}]";
 

@@ -5,10 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
 import org.junit.jupiter.api.RepeatedTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Owners outlast a restart, and things without an owner stay open to clients. */
+@Tag("slow")
 class StoredOwnersTest {
     private static final String CALL =
             "'requestId':'r','delivery':'AT_LEAST_ONCE','commands':[{'name':'a','function':'mpreg.node'}]";

@@ -21,10 +21,12 @@ import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Routing policies and federation rules that were put, as definitions of the registry. */
+@Tag("slow")
 class StoredRulesTest {
 
     private static final FederationRule RULE = FederationRule.of("quakes", "quakes.#").to("us");

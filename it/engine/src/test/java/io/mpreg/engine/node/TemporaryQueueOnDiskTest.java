@@ -25,10 +25,12 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A temporary queue on a node that is alone and has a real journal. */
+@Tag("slow")
 class TemporaryQueueOnDiskTest {
     private static final Ulid TRANSACTION = new Ulid(1, 0);
     private static final int MESSAGE_RECORD = 2;

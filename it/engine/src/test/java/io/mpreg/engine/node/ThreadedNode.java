@@ -88,6 +88,8 @@ public final class ThreadedNode implements AutoCloseable {
         Map<String, String> keys = new HashMap<>();
         keys.put("mpreg.node.data-dir", data.toString());
         keys.put("mpreg.transport.secured", "true");
+        // Tests of rights restart often, and each start reads the journal files to their end.
+        keys.put("mpreg.journal.segment-size", "2MiB");
         for (int i = 0; i < lines.length; i++) {
             String[] parts = lines[i].split("=", 2);
             keys.put(

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -84,6 +85,7 @@ class TransactionOwnersTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"SEND", "SEND_VIA", "PUBLISH", "INVALIDATE", "CALL"})
+    @Tag("slow")
     void anOperationNeedsTheRightOfItsPlainForm(String kind) {
         String operation =
                 "'kind':'"

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -185,6 +186,7 @@ class WireConformanceFieldsTest {
                 "monitor.timeline|'trackingId':7|trackingId",
                 "cluster.catalog|'kind':7|kind",
             })
+    @Tag("slow")
     void namesTheFieldThatIsWrong(String line) {
         String[] parts = line.split("\\|");
         WirePeer peer = node.peer();

@@ -11,6 +11,7 @@ import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -41,6 +42,7 @@ class WireConformanceOrderTest {
     }
 
     @Test
+    @Tag("slow")
     void pushesOfASubscriptionStayBetweenItsReplies() {
         WirePeer from = node.peer();
         WirePeer to = node.peer();
@@ -55,6 +57,7 @@ class WireConformanceOrderTest {
     }
 
     @Test
+    @Tag("slow")
     void deliveriesStayBetweenTheRepliesOfTheirConsumer() {
         WirePeer from = node.peer();
         WirePeer to = node.peer();

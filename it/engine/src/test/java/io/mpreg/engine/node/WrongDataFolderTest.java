@@ -20,10 +20,12 @@ import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A data folder that a member cannot use refuses the start, and the remedy loses nothing. */
+@Tag("slow")
 class WrongDataFolderTest {
 
     private static final String REMEDY = "move the folder 'registry' out of the data folder";

@@ -18,10 +18,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Browsing a hundred messages of a megabyte ended the connection. */
+@Tag("slow")
 class BrowsingLongMessagesTest {
 
     private static final String LONG = "m".repeat(1_500_000);

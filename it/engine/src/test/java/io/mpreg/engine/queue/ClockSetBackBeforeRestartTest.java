@@ -23,6 +23,7 @@ import java.util.logging.Logger;
 import java.util.logging.SimpleFormatter;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -30,6 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
  * The clock of a server is set back an hour while its node is stopped: new message ids sorted
  * before the old ones, delays grew by the hour, and the log said nothing.
  */
+@Tag("slow")
 class ClockSetBackBeforeRestartTest {
 
     private static final long NOON = 1_767_268_800_000L;

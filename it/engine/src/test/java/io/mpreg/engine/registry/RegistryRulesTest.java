@@ -35,12 +35,14 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The rules by which nodes that were slow, away or apart confirm nothing on a guess. */
+@Tag("slow")
 class RegistryRulesTest {
     private static final QueueMessage ONCE =
             QueueMessage.of(1).guarantee(Guarantee.EXACTLY_ONCE).dedupeId("night");

@@ -21,6 +21,7 @@ import java.util.SplittableRandom;
 import java.util.TreeSet;
 import java.util.concurrent.CompletionStage;
 import java.util.logging.Logger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -28,6 +29,7 @@ import org.junit.jupiter.api.Test;
  * message must reach every receiver that was confirmed before it, a deleted queue must stay
  * deleted, and the nodes must end in one registry without an operator.
  */
+@Tag("slow")
 class RegistrySimulationTest {
     private static final Logger LOG = Logger.getLogger("io.mpreg");
     private static final int[] SIZES = {3, 2, 3, 5, 3, 2, 3, 1, 4, 3};

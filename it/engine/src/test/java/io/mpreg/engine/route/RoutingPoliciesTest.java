@@ -29,12 +29,14 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Routing policies could not be set, and explanations listed receivers that no operation reaches.
  */
+@Tag("slow")
 class RoutingPoliciesTest {
 
     private static final Map<String, String> KEYS =

@@ -39,12 +39,14 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** A durable request ran again and again when its result could not be stored or published. */
+@Tag("slow")
 class ResultThatCannotBeStoredTest {
 
     /** Longer than a provider remembers an idempotency key. */

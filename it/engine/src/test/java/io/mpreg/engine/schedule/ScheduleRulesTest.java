@@ -46,11 +46,13 @@ import java.util.Random;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The manual's rules for schedules, on a node that is alone. */
+@Tag("slow")
 class ScheduleRulesTest {
 
     private static final String START = "2027-01-01T00:00:00Z";

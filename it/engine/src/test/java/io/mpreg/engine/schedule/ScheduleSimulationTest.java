@@ -22,11 +22,13 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeSet;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Schedules that fire twice a second on three nodes with different clocks, through random faults.
  */
+@Tag("slow")
 class ScheduleSimulationTest {
 
     private static final int SEEDS = 4;

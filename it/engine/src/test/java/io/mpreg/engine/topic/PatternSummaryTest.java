@@ -15,6 +15,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -71,6 +72,7 @@ class PatternSummaryTest {
     }
 
     @Test
+    @Tag("slow")
     void twoMillionPatternsCostAnotherNodeUnderAMegabyte(@TempDir Path data) {
         try (SimulatedNodes nodes =
                 new SimulatedNodes(1, data).inMemory().start("a", "b", "c", "d", "e")) {

@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -26,6 +27,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * A consumer at node a receives from a queue of b and from a replicated one, and sends to two such
  * queues in the same commit, while a node loses its power.
  */
+@Tag("slow")
 class ClusterCommitCrashTest {
     private static final List<String> INPUTS = List.of("in-b", "in-replicated");
 

@@ -60,12 +60,14 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Deferred operations and queue changes act alike in the node's process and over the protocol. */
+@Tag("slow")
 class CommitOnBothClientsTest {
     private final DeferredOperations deferred =
             new DeferredOperations(Codecs.plain(), Clock.systemUTC());

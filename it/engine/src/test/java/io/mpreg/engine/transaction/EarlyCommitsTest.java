@@ -26,11 +26,13 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** All nodes have lost their power, and node a is back alone while an application there sends. */
+@Tag("slow")
 class EarlyCommitsTest {
     private final CommitSteps lab = new CommitSteps(Long.getLong("mpreg.seed", 2));
     private final DeferredOperations operations =

@@ -34,6 +34,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The rules of prepared transactions and outbox deliveries. */
@@ -100,6 +101,7 @@ class PreparedTransactionTest {
     }
 
     @Test
+    @Tag("slow")
     void tenThousandRollbacksLeaveNothing() {
         for (int i = 0; i < 10_000; i++) {
             node.transactions.rollback(node.prepare(node.send("a", "x")));

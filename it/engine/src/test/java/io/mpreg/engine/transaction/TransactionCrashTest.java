@@ -25,12 +25,14 @@ import java.util.Random;
 import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Crashes at each operation of the disk, a full disk, and compaction. */
+@Tag("slow")
 class TransactionCrashTest {
     private static final int MESSAGES = 12;
 

@@ -68,12 +68,14 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 
 /**
  * Changing any member of any annotation changes the calls that reach the node. A member that is
  * only validated fails here.
  */
+@Tag("slow")
 class EveryMemberActsTest {
 
     /** Values for members that do not accept an arbitrary name. */

@@ -18,10 +18,12 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Random operations on a region that never gets full, compared with a map. */
+@Tag("slow")
 class CacheModelTest {
 
     private record Kept(Long value, Set<String> tags, long ends, long version) {}

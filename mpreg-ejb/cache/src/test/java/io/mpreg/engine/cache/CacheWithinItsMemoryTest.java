@@ -16,6 +16,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Queue;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -48,6 +49,7 @@ class CacheWithinItsMemoryTest {
 
     @ParameterizedTest
     @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "NO_EVICTION")
+    @Tag("slow")
     void allRegionsTogetherStayWithinTheBudget(RegionSpec.Policy policy) {
         List<CacheClient> regions = regions(policy);
         String value = "x".repeat(6000);

@@ -11,6 +11,7 @@ import io.mpreg.api.cache.StructureType;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -32,6 +33,7 @@ class LargeStructuresTest {
         "LIST, append, pop", "QUEUE, enqueue, dequeue", "STACK, push, pop"
     })
     @Timeout(value = 20, unit = TimeUnit.SECONDS)
+    @Tag("slow")
     void aChangeCostsWhatItChanges(StructureType type, String adds, String takes) {
         for (int i = 0; i < MANY; i++) {
             long size = region.structure("k", type, adds, arguments(type, i)).size();

@@ -2,9 +2,11 @@ package io.mpreg.engine.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The speed and the cost of gossip in large clusters, on virtual time. */
+@Tag("slow")
 class GossipSimulationTest {
     @Test
     void aDeltaThatNobodyReceivedReachesFiftyNodesWithinThreeRounds() {

@@ -14,9 +14,11 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Links and catalog under random faults. The invariants are checked at every frame and step. */
+@Tag("slow")
 class MembershipSimulationTest {
     private static final FrameType NUMBERED = FrameType.TOPIC_BACKLOG;
 

@@ -13,12 +13,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * A router after many changes answers like a new one: no route is stale, and the same state always
  * gives the same routes.
  */
+@Tag("slow")
 class RoutingPropertyTest {
 
     private static final NodeInfo NODE = new NodeInfo("n1", "a", "0");

@@ -8,9 +8,11 @@ import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Compares covering and overlapping with the enumerated sets of topics. */
+@Tag("slow")
 class CoveringTest {
     private static final List<String> SEGMENTS = List.of("a", "b", "*", "#");
 

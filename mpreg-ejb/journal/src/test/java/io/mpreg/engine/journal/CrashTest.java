@@ -6,6 +6,7 @@ import io.mpreg.api.MpregException;
 import io.mpreg.engine.journal.spi.JournalStatus;
 import java.util.Random;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -16,6 +17,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * <p>{@code -Dmpreg.journal.rounds=n} multiplies the work by n.
  */
 @ExtendWith(QuietJournalLog.class)
+@Tag("slow")
 class CrashTest {
 
     private static final int ROUNDS = Integer.getInteger("mpreg.journal.rounds", 1);

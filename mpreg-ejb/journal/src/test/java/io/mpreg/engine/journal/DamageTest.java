@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * <p>{@code -Dmpreg.journal.rounds=n} multiplies the work by n.
  */
 @ExtendWith(QuietJournalLog.class)
+@Tag("slow")
 class DamageTest {
 
     private static final int ROUNDS = Integer.getInteger("mpreg.journal.rounds", 1);

@@ -12,9 +12,11 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Arbitrary input gets exactly one reply per request, causes no incident and leaks nothing. */
+@Tag("slow")
 class SessionFuzzTest {
 
     private static final List<String> WORDS =

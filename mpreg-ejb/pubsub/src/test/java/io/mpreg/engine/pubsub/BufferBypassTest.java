@@ -27,6 +27,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Batch listeners, which may bypass the buffer on the publisher's thread. */
@@ -211,6 +212,7 @@ class BufferBypassTest {
     }
 
     @Test
+    @Tag("slow")
     void everybodyGetsEverythingInOrderWithinItsCredit() {
         for (long seed = 0; seed < SEEDS; seed++) {
             String as = "seed " + seed;

@@ -49,6 +49,7 @@ import java.util.logging.Logger;
 import java.util.stream.StreamSupport;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -57,6 +58,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * next start must have every name with its terms, and every message once and in order.
  */
 @ExtendWith(QuietJournalLog.class)
+@Tag("slow")
 class MigrationCrashTest {
 
     private static final int SEEDS = Integer.getInteger("mpreg.migration.seeds", 1);

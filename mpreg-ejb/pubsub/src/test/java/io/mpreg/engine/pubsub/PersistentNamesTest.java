@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class PersistentNamesTest {
@@ -123,6 +124,7 @@ class PersistentNamesTest {
     }
 
     @Test
+    @Tag("slow")
     void nothingIsLostNorLeftWhateverThePolicy() {
         for (long seed = 0; seed < 100; seed++) {
             Random random = new Random(seed);

@@ -27,6 +27,7 @@ import java.util.logging.Level;
 import java.util.logging.Logger;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -34,6 +35,7 @@ import org.junit.jupiter.api.Test;
  * disk fails at random. A message must reach all its addressees, never follow a confirmed
  * acknowledgement, and end when all are done.
  */
+@Tag("slow")
 class AddressingModelTest {
 
     private static final int SEEDS = Integer.getInteger("mpreg.queue.seeds", 80);

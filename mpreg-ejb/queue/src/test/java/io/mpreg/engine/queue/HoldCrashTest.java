@@ -24,12 +24,14 @@ import java.util.logging.Level;
 import java.util.logging.Logger;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Stops the disk at each operation of a history of holds and settlements. A coordinator with a disk
  * of its own goes on after the restart. Each group must commit each message exactly once.
  */
+@Tag("slow")
 class HoldCrashTest {
     private static final int SEEDS = Integer.getInteger("mpreg.hold.seeds", 4);
     private static final int MESSAGES = 6;

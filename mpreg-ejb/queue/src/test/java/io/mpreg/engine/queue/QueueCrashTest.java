@@ -28,12 +28,14 @@ import java.util.logging.Level;
 import java.util.logging.Logger;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Repeatedly stops the disk at a random operation and drops unforced writes. Every confirmed send
  * must survive, unless it was acknowledged; no confirmed acknowledgement may be lost.
  */
+@Tag("slow")
 class QueueCrashTest {
 
     private static final int SEEDS = Integer.getInteger("mpreg.queue.seeds", 60);

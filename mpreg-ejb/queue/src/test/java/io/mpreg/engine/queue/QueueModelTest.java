@@ -32,12 +32,14 @@ import java.util.OptionalDouble;
 import java.util.Random;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Runs random operations. After each one, the queue must be consistent and agree with a model of
  * the sends, deliveries and settlements.
  */
+@Tag("slow")
 class QueueModelTest {
 
     private static final int SEEDS = Integer.getInteger("mpreg.queue.seeds", 150);

@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Read-ahead from the journal, with arbitrary events between the read and the delivery. */
@@ -31,6 +32,7 @@ class ReadAheadTest {
     private static final List<String> QUEUES = List.of("a", "b");
 
     @Test
+    @Tag("slow")
     void everyoneGetsWhatWasSent() {
         for (int seed = 0; seed < SEEDS; seed++) {
             Run run = new Run(seed);

@@ -23,9 +23,11 @@ import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Runs random histories of a stream with several groups against a model of their progress. */
+@Tag("slow")
 class StreamModelTest {
 
     private static final int SEEDS = Integer.getInteger("stream.seeds", 60);

@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -217,6 +218,7 @@ public class ThrottleTest {
     }
 
     @Test
+    @Tag("slow")
     void aRandomHistoryKeepsBothLimitsAndLeavesNothingBehind() {
         for (int seed = 0; seed < 30; seed++) {
             world = new QueueFixture(QueueEngineSettings.defaults(), seed, new MemoryStore());

@@ -21,11 +21,13 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Messages that the old version of an application, which reads only numbers, cannot decode. */
+@Tag("slow")
 class UnreadableMessagesTest {
 
     private static final ConsumerSpec SPEC = ConsumerSpec.of("q");

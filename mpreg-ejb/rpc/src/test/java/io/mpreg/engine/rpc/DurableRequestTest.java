@@ -26,6 +26,7 @@ import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class DurableRequestTest {
@@ -257,6 +258,7 @@ class DurableRequestTest {
     }
 
     @Test
+    @Tag("slow")
     void randomCrashesLoseNoRequest() {
         for (long seed = 0; seed < 200; seed++) {
             simulate(seed, RpcFixture.durable(seed));
@@ -264,6 +266,7 @@ class DurableRequestTest {
     }
 
     @Test
+    @Tag("slow")
     void powerLossesLoseNoRequest() {
         for (long seed = 0; seed < 100; seed++) {
             simulate(seed, RpcFixture.onJournal(seed));

@@ -21,12 +21,14 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A node that slept or was cut off does not take the silence for "nothing was invalidated". */
+@Tag("slow")
 class CacheAfterAnAbsenceTest {
     private final SimulatedNodes nodes = new SimulatedNodes(1, Path.of("unused")).inMemory();
 

@@ -20,12 +20,14 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Conditional writes and removals among whole nodes are linearizable, mostly in a default region,
  * while one node at a time is cut off, paused, loses messages, crashes or restarts.
  */
+@Tag("slow")
 class CompareAndSetSimulationTest {
     private static final List<String> NODES = List.of("a", "b", "c");
 

@@ -19,11 +19,13 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** A cluster has one counter and one lock for a key, as a single node has. */
+@Tag("slow")
 class CountersOnSeveralNodesTest {
     private static final List<String> ALL = List.of("a", "b", "c");
 

@@ -23,12 +23,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Atomic operations of whole nodes that have a majority, or lack it. */
+@Tag("slow")
 class MajorityTest {
     private CacheSettings cache = CacheSettings.defaults();
     private final SimulatedNodes nodes =

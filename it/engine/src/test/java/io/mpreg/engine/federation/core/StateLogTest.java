@@ -17,6 +17,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -128,6 +129,7 @@ class StateLogTest {
 
     @ParameterizedTest
     @ValueSource(ints = {0, 1, 2, 3})
+    @Tag("slow")
     void aCrashAtAnyWriteOfTheMigrationLosesNoRecord(int seed) {
         List<String> earlier =
                 Stream.of("a", "b", "c").map(letter -> letter.repeat(1_800)).toList();

@@ -11,11 +11,13 @@ import io.mpreg.api.topic.Publication;
 import io.mpreg.api.topic.TopicClient;
 import io.mpreg.engine.node.SimulatedNodes;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A queue that is bound for all gets the publications without a guarantee too. */
+@Tag("slow")
 class BindingForAllTest extends ThreeNodes {
 
     private void bind(QueueSpec queue, boolean all) {

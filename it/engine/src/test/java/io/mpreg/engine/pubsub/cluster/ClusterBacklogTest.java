@@ -9,10 +9,12 @@ import io.mpreg.api.topic.SubscriptionSpec;
 import io.mpreg.engine.cluster.SimulatedNetwork;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Tag("slow")
 class ClusterBacklogTest extends ThreeNodes {
     private static final SubscriptionSpec PAST =
             SubscriptionSpec.of("q.#").backlog(Duration.ofMinutes(1));

@@ -22,8 +22,10 @@ import io.mpreg.engine.node.SimulatedNodes;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 class ClusterGuaranteeTest extends ThreeNodes {
     private static final SubscriptionSpec STORED =
             SubscriptionSpec.of("q").durable("billing").persistent(true);

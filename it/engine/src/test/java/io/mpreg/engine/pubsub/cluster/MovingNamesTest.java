@@ -15,11 +15,13 @@ import io.mpreg.engine.pubsub.spi.MessageBatch;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A durable name follows its subscriber from node to node. */
+@Tag("slow")
 class MovingNamesTest extends ThreeNodes {
     private static final SubscriptionSpec NAME =
             SubscriptionSpec.of("q").durable("billing").backlog(Duration.ofMinutes(1));

@@ -21,10 +21,12 @@ import java.util.Random;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Every node publishes rising numbers, while subscribers come and go or nodes fail. */
+@Tag("slow")
 class TopicSimulationTest {
     private static final List<String> IDS = List.of("a", "b", "c");
     private static final SubscriptionSpec ALL = SubscriptionSpec.of("q.*");

@@ -9,11 +9,13 @@ import io.mpreg.engine.pubsub.names.NameSteps.Listener;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** An application that listens under one persistent name in the JVMs of several nodes. */
+@Tag("slow")
 class NameInstancesTest {
 
     @Test

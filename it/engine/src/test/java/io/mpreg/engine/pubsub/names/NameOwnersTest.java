@@ -12,11 +12,13 @@ import io.mpreg.api.topic.SubscriptionSpec;
 import io.mpreg.api.topic.TopicClient;
 import io.mpreg.engine.pubsub.names.NameSteps.Listener;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A persistent name whose queue loses its owner or its leader. */
+@Tag("slow")
 class NameOwnersTest {
 
     @Test

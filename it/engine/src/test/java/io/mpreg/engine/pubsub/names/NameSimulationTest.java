@@ -16,12 +16,14 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Every node publishes while nodes are stopped, killed and cut off, and subscribers come and go. No
  * name may lose a confirmed message, and a replicated one keeps each publisher's order.
  */
+@Tag("slow")
 class NameSimulationTest {
 
     private static final List<String> NAMES = List.of("safe", "plain");

@@ -23,11 +23,13 @@ import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The subscribers of a persistent name on several nodes. */
+@Tag("slow")
 class NameSubscribersTest {
 
     private static final SubscriptionSpec SHARED = NAME.shared(true);

@@ -24,9 +24,11 @@ import java.util.List;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Refusals, parking and transactions for the queues of node a. */
+@Tag("slow")
 class AbsentOwnerTest {
     private static final Publication KEPT =
             Publication.on("t").payload(7).guarantee(Guarantee.AT_LEAST_ONCE);

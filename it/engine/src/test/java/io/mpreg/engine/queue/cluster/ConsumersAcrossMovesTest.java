@@ -16,11 +16,13 @@ import io.mpreg.engine.queue.cluster.MovingQueue.Move;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** A queue's new owner took the consumers that had attached so far for all of them. */
+@Tag("slow")
 class ConsumersAcrossMovesTest {
 
     private static QueueMessage broadcast(int number) {

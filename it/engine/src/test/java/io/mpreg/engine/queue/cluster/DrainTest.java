@@ -30,9 +30,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** An operator drains a node. */
+@Tag("slow")
 class DrainTest {
 
     @AutoClose private final OwnerSteps lab = new OwnerSteps(1, "mpreg.queue.hand-over-time", "0s");

@@ -35,10 +35,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Operations on a queue of another node. */
+@Tag("slow")
 class ForwardingTest {
     private final OwnerSteps lab = new OwnerSteps(1, "mpreg.queue.no-match", "dead_letter");
     private final QueueClient b = lab.at("b");

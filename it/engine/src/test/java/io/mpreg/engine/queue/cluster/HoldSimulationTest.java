@@ -20,12 +20,14 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * A consumer and a coordinator on each of three nodes, through restarts, kills, cuts and pauses,
  * which move the queue, give it new homes and merge it, or change its leader.
  */
+@Tag("slow")
 class HoldSimulationTest {
     private static final int SEEDS = 4;
     private static final int FAULTS = 4;

@@ -14,9 +14,11 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A sender and a consumer on each of three nodes, through random faults. */
+@Tag("slow")
 class OwnerSimulationTest {
     private static final int SEEDS = 8;
 

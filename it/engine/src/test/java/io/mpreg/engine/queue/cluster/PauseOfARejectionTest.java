@@ -16,6 +16,7 @@ import io.mpreg.engine.time.UlidSource;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -66,6 +67,7 @@ class PauseOfARejectionTest {
 
     @ParameterizedTest
     @EnumSource(names = {"AT_LEAST_ONCE", "BROADCAST"})
+    @Tag("slow")
     void aPauseOutlastsTheRestartOfASingleNode(Guarantee guarantee, @TempDir Path data) {
         try (QueueFixture node = QueueFixture.inOrder()) {
             Runnable restart =

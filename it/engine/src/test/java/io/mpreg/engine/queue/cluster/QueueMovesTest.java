@@ -36,9 +36,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Hand-overs and merges. */
+@Tag("slow")
 class QueueMovesTest {
     private static final ConsumerSpec SPEC = ConsumerSpec.of("q");
     private final OwnerSteps lab = new OwnerSteps(1);

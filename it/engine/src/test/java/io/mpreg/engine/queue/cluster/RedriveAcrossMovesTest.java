@@ -16,6 +16,7 @@ import io.mpreg.engine.queue.cluster.MovingQueue.Move;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -75,6 +76,7 @@ class RedriveAcrossMovesTest {
     }
 
     @Test
+    @Tag("slow")
     void aPurgeDuringAChangeOfTheLeaderEndsWhole() {
         try (MovingQueue lab = new MovingQueue(Move.NEW_LEADER)) {
             lab.client("b").replicas().place("q", IDS, Optional.of("b"));

@@ -13,12 +13,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * A queue or stream with a backlog, a sender and two groups changes its replicas and is drained,
  * while a node is killed at a random point.
  */
+@Tag("slow")
 class ReplicaChangeSimulationTest {
 
     private static final int SEEDS = 6;

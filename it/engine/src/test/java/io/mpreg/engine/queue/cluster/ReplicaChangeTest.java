@@ -23,9 +23,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** An existing queue gains and loses replicas. */
+@Tag("slow")
 class ReplicaChangeTest {
 
     @AutoClose private final OwnerSteps lab = new OwnerSteps(1);

@@ -23,9 +23,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Hand-overs and merges of streams. */
+@Tag("slow")
 class StreamMovesTest {
     private static final ConsumerSpec SPEC = ConsumerSpec.of("q");
     private static final QueueSpec STREAM = QueueSpec.builder("q").retainBytes(1L << 30).build();

@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -88,6 +89,7 @@ class ErrorInAReplicaTest {
     /* The transport asks the disk too, whether it is full. */
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
+    @Tag("slow")
     void anErrorInAnyCallbackEndsTheRunAndLosesNothing(boolean onLeader) {
         int rounds = 8;
         for (int n = 1; n <= rounds; n++) {

@@ -36,10 +36,12 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.IntConsumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The classes, the heap and the files that replication takes. */
+@Tag("slow")
 class ReplicaFootprintTest {
     private static final int MESSAGES = 400;
     private static final int BYTES = 32 << 10;

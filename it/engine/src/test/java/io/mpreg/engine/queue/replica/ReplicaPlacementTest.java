@@ -16,9 +16,11 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Replicas move by command and by themselves, and their messages with them. */
+@Tag("slow")
 class ReplicaPlacementTest {
     private static final int MESSAGES = 100;
 

@@ -33,9 +33,11 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The promises of a replicated queue, one fault at a time. */
+@Tag("slow")
 class ReplicatedQueueTest {
     private final ReplicaSteps lab =
             new ReplicaSteps(

@@ -22,9 +22,11 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A replicated queue of records. */
+@Tag("slow")
 class ReplicatedRecordsTest {
 
     /** A name that the node's durable requests leave alone. */

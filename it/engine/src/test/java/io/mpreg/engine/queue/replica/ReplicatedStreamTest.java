@@ -23,9 +23,11 @@ import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The promises of a replicated stream, one fault at a time. */
+@Tag("slow")
 class ReplicatedStreamTest {
     private static final List<String> NODES = List.of("a", "b", "c");
     private static final String PADDING = "x".repeat(4_000);

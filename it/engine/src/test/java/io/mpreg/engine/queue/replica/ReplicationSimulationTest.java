@@ -9,12 +9,14 @@ import io.mpreg.engine.queue.replica.FaultRun.Fault;
 import io.mpreg.history.QueueAudit;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * A queue with three replicas on four nodes, with senders and consumers on all, under random
  * faults.
  */
+@Tag("slow")
 class ReplicationSimulationTest {
     private static final int FAULTS = 6;
 

@@ -19,9 +19,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A replicated stream under the random faults of a replicated queue, and the loss of its files. */
+@Tag("slow")
 class StreamReplicationSimulationTest {
     private static final int FAULTS = 6;
     private static final String PADDING = "x".repeat(400);

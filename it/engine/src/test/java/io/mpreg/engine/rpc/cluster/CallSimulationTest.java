@@ -20,12 +20,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Calls under seeded faults. Each ends with its own value or an expected error, runs twice only if
  * it is idempotent, and leaves nothing open.
  */
+@Tag("slow")
 class CallSimulationTest {
     private static final List<String> IDS = List.of("a", "b", "c");
 

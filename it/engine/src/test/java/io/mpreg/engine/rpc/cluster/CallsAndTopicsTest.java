@@ -20,11 +20,13 @@ import io.mpreg.api.topic.Publication;
 import io.mpreg.api.topic.TopicClient;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Triggers, awaited events and progress topics across nodes. */
+@Tag("slow")
 class CallsAndTopicsTest extends ClusterFixture {
     private static final FunctionSpec F = FunctionSpec.named("f");
     private static final FunctionSpec TRIGGERED = F.topics("in").publishTo("out");

@@ -28,11 +28,13 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Calls whose providers are on other nodes. */
+@Tag("slow")
 class RemoteCallTest extends ClusterFixture {
     private static final FunctionSpec F = FunctionSpec.named("f");
     private static final Command X = Command.of("x", "f");

@@ -13,9 +13,11 @@ import io.mpreg.api.route.RoutingClient;
 import io.mpreg.api.rpc.FunctionSpec;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Routing policies on several nodes. */
+@Tag("slow")
 class SharedPoliciesTest extends ClusterFixture {
 
     private static final RoutePolicy STRICT =

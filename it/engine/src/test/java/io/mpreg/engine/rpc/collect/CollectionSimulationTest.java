@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.Test;
  * confirmed event of a confirmed wait has its effect, in the store of node a and in the replicated
  * one.
  */
+@Tag("slow")
 class CollectionSimulationTest {
 
     private static final List<String> IDS = List.of("a", "b", "c");

@@ -22,9 +22,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.function.BooleanSupplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Random sagas under random faults, by the rules of {@link SagaAudit}. */
+@Tag("slow")
 class SagaSimulationTest {
 
     private static final List<String> NODES = List.of("a", "b", "c");

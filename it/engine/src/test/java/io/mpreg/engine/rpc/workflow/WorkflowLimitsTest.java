@@ -21,9 +21,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Workflows at the limits of their sizes, of the disk and of their targets. */
+@Tag("slow")
 class WorkflowLimitsTest {
 
     /** The room in a record with the default size of segments. */

@@ -4,12 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.mpreg.engine.cache.cluster.Agreement.Outcome;
 import java.util.function.LongFunction;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Caches agree once the network heals. The properties {@code cache.seeds} and {@code cache.first}
  * set the number of seeds and the first seed.
  */
+@Tag("slow")
 class AgreementTest {
 
     private static final long SEEDS = Long.getLong("cache.seeds", 400);

@@ -7,10 +7,12 @@ import io.mpreg.api.cache.PutOptions;
 import io.mpreg.engine.cache.CacheFixture;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** An invalidation does not return while another one is still dropping the same chain. */
+@Tag("slow")
 class ConcurrentInvalidationTest {
     private static final int LENGTH = 5000;
 

@@ -13,9 +13,11 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.SplittableRandom;
 import java.util.function.IntUnaryOperator;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Reads that bypass the eviction policy keep the hit rate and are counted like other reads. */
+@Tag("slow")
 class HotSlotsTest {
 
     private static final int OPERATIONS = 120_000;

@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The table of slots against a list. */
@@ -19,6 +20,7 @@ class SlotTableTest {
     private final List<Entry> entries = new ArrayList<>();
 
     @Test
+    @Tag("slow")
     void keepsWhatWasEnteredWhileItGrowsAndShrinks() {
         for (long seed = 1; seed <= 2; seed++) {
             Random random = new Random(seed);

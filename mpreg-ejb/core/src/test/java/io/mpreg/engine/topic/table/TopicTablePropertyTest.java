@@ -10,6 +10,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 import java.util.function.Supplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The table against the model, and the model against wrong tables. */
@@ -19,6 +20,7 @@ class TopicTablePropertyTest {
     private static final int CASES = Integer.getInteger("mpreg.topic.cases", 100_000);
 
     @Test
+    @Tag("slow")
     void behavesLikeTheModel() {
         long first = Long.getLong("mpreg.topic.seed", 1);
         for (long seed = first; seed < first + CASES / STEPS; seed++) {
@@ -32,6 +34,7 @@ class TopicTablePropertyTest {
     }
 
     @Test
+    @Tag("slow")
     void oneLongLifeBehavesLikeTheModel() {
         TableScript script = new TableScript(4711, new InspectedTable<>());
         script.run(5_000);
@@ -39,6 +42,7 @@ class TopicTablePropertyTest {
     }
 
     @Test
+    @Tag("slow")
     void theShapeDependsOnThePatternsOnly() {
         for (long seed = 1; seed <= 300; seed++) {
             Random random = new Random(seed);

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** All search strategies find the same patterns. */
@@ -27,6 +28,7 @@ class TreeSearchTest {
     private final DepthFirstSearch descent = new DepthFirstSearch(tree, new TailMatcher(tree));
 
     @Test
+    @Tag("slow")
     void allWaysFindTheSame() {
         for (long seed = 1; seed <= 300; seed++) {
             Random random = new Random(seed);
@@ -119,6 +121,7 @@ class TreeSearchTest {
     }
 
     @Test
+    @Tag("slow")
     void findsAllInATreeWithoutFilter() {
         Random random = new Random(1);
         Set<String> patterns = new HashSet<>();

@@ -11,9 +11,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Routes agree with the real links after any series of cuts, restarts and delays. */
+@Tag("slow")
 class GraphSimulationTest {
 
     @Test

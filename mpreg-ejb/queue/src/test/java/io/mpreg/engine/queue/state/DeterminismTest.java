@@ -9,6 +9,7 @@ import io.mpreg.engine.queue.spi.QueueEngineSettings;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Replicas of a queue that get the same inputs must produce the same outputs. */
@@ -18,6 +19,7 @@ class DeterminismTest {
 
     /* Identity hashes differ between the two runs, and the salt changes the hashes of names and keys. */
     @Test
+    @Tag("slow")
     void theSameCommandsGiveTheSameEffectsWhateverTheHashes() {
         for (int seed = 0; seed < SEEDS; seed++) {
             List<String> first = new RandomHistory(seed, 7, "#").run();
@@ -47,6 +49,7 @@ class DeterminismTest {
     }
 
     @Test
+    @Tag("slow")
     void theMachineHasNoClockAndNoRandomNumbers() {
         noClasses()
                 .that()

@@ -20,6 +20,7 @@ import java.util.logging.Level;
 import java.util.logging.Logger;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -29,6 +30,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * and deletions, and then twice more at a random one.
  */
 @ExtendWith(QuietJournalLog.class)
+@Tag("slow")
 class StreamCrashTest {
     private static final int SEEDS = Integer.getInteger("mpreg.stream.seeds", 1);
     private static final int STEPS = 70;
