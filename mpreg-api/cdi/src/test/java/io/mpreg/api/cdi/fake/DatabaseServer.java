@@ -1,6 +1,5 @@
 package io.mpreg.api.cdi.fake;
 
-
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
