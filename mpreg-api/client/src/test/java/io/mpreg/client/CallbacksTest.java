@@ -115,6 +115,25 @@ class CallbacksTest {
     }
 
     @Test
+    void aCancellationWithoutAThreadStillReachesTheFunction() {
+        CompletableFuture<Object> result = new CompletableFuture<>();
+        rpc.register(
+                FunctionSpec.named("f"),
+                call -> {
+                    call.onCancel(() -> result.cancel(false));
+                    return result;
+                });
+        Fields invocation = Fields.of(Map.of("invocation", "1", "function", "f"));
+        providers.invoke(invocation);
+        runTasks();
+
+        overloaded = true;
+        providers.cancelled(invocation);
+
+        assertThat(result).isCancelled();
+    }
+
+    @Test
     void anErrorInAFunctionFailsTheInvocation() {
         rpc.register(
                 FunctionSpec.named("f"),

@@ -12,6 +12,7 @@ import io.mpreg.wire.bin.InvokeCodec;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.RejectedExecutionException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -104,7 +105,11 @@ public final class RemoteProviders {
     public void cancelled(Fields push) {
         RemoteInvocation invocation = running.get(push.text("invocation"));
         if (invocation != null) {
-            connection.threads().callbacks().execute(invocation::cancel);
+            try {
+                connection.threads().callbacks().execute(invocation::cancel);
+            } catch (RejectedExecutionException busy) {
+                invocation.cancel();
+            }
         }
     }
 
