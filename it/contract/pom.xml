@@ -87,7 +87,6 @@
               <goal>run</goal>
             </goals>
             <configuration>
-              <skip>${skipTests}</skip>
               <target>
                 <java classname="io.mpreg.it.contract.TestKeys" classpathref="maven.test.classpath" fork="true" failonerror="true">
                   <jvmarg line="${short-lived.argLine}"/>
