@@ -62,7 +62,7 @@
             <goals><goal>run</goal></goals>
             <configuration>
               <target>
-                <sync todir="${project.build.outputDirectory}" granularity="0">
+                <sync todir="${project.build.outputDirectory}">
                   <fileset dir="core/target/classes"/>
                   <fileset dir="client/target/classes"/>
                   <fileset dir="cdi/target/classes"/>

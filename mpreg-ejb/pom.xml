@@ -168,7 +168,7 @@
         <artifactId>maven-antrun-plugin</artifactId>
         <configuration>
           <target>
-            <sync todir="${project.build.outputDirectory}/io/mpreg/engine" granularity="0">
+            <sync todir="${project.build.outputDirectory}/io/mpreg/engine">
               <fileset dir="core/target/classes/io/mpreg/engine"/>
               <fileset dir="journal/target/classes/io/mpreg/engine"/>
               <fileset dir="cluster/target/classes/io/mpreg/engine"/>

@@ -67,7 +67,7 @@
             <goals><goal>run</goal></goals>
             <configuration>
               <target>
-                <sync todir="${project.build.directory}/generated-sources/engine" granularity="0">
+                <sync todir="${project.build.directory}/generated-sources/engine">
                   <fileset dir="../core/src/test/java" includes="**/VirtualTime.java"/>
                   <fileset dir="../journal/src/test/java" includes="**/HeapFolder.java"/>
                   <fileset dir="../cluster/src/test/java" includes="**/SimulatedGroup.java,**/SimulatedNetwork.java"/>
