@@ -37,7 +37,7 @@ class EveryFieldIsReadTest {
 
     /** The fields that a request needs beside the one that is wrong. */
     private static final Map<String, String> VALUES =
-            Map.ofEntries(
+            Map.<String, String>ofEntries(
                     Map.entry("topic", "'orders.new'"),
                     Map.entry("patterns", "['orders.*']"),
                     Map.entry("pattern", "'orders.*'"),

@@ -80,7 +80,7 @@ class EveryMemberActsTest {
 
     /** Values for members that do not accept an arbitrary name. */
     private static final Map<String, Object> VALUES =
-            Map.ofEntries(
+            Map.<String, Object>ofEntries(
                     Map.entry("version", "2"),
                     Map.entry("ackTimeout", "5s"),
                     Map.entry("backoff", "5s"),

@@ -93,7 +93,8 @@ final class CopyLifecycle {
     /** The columns are: state, event, next state, actions in order. */
     static final TransitionTable<State, Event, Action> TABLE =
             new TransitionTable<>(
-                    List.of(
+                    // Without the type, the compiler infers all rows together, which is very slow.
+                    List.<Transition<State, Event, Action>>of(
                             on(NEW, DELAY, SCHEDULED, SET_TIMER),
                             on(NEW, OFFER, READY, ENQUEUE),
                             on(NEW, GIVE_UP, DEAD, STORE_DEAD, KEEP_DEAD),
