@@ -48,9 +48,6 @@
     <!-- Move it with each release: Open Liberty keeps an unpacked module while its time stays. -->
     <project.build.outputTimestamp>2026-12-30T00:00:00Z</project.build.outputTimestamp>
 
-    <!-- mpreg-api and mpreg-ejb contain the classes of their parts, so their users need no part. -->
-    <parts.optional>true</parts.optional>
-
     <!-- Servers -->
     <liberty.version>26.0.0.3</liberty.version>
     <wildfly.version>39.0.1.Final</wildfly.version>
@@ -789,13 +786,6 @@
           </plugin>
         </plugins>
       </build>
-    </profile>
-    <!-- An IDE compiles by itself and packs no parts, so it must see them as dependencies. -->
-    <profile>
-      <id>ide</id>
-      <properties>
-        <parts.optional>false</parts.optional>
-      </properties>
     </profile>
     <!-- A server version from the command line is unpacked in a folder of its own. -->
     <profile>

@@ -13,11 +13,12 @@
   <description>The client interfaces, the wire codecs and the remote client</description>
 
   <dependencies>
+    <!-- Optional, because this jar contains the classes of its parts. -->
     <dependency>
       <groupId>io.mpreg</groupId>
       <artifactId>mpreg-api-cdi</artifactId>
       <version>${project.version}</version>
-      <optional>${parts.optional}</optional>
+      <optional>true</optional>
     </dependency>
     <dependency>
       <groupId>jakarta.platform</groupId>
@@ -104,6 +105,17 @@
           </plugin>
         </plugins>
       </build>
+    </profile>
+    <!-- An IDE compiles by itself and packs no parts, so it must see them as dependencies. -->
+    <profile>
+      <id>ide</id>
+      <dependencies>
+        <dependency>
+          <groupId>io.mpreg</groupId>
+          <artifactId>mpreg-api-cdi</artifactId>
+          <version>${project.version}</version>
+        </dependency>
+      </dependencies>
     </profile>
   </profiles>
 </project>

@@ -23,11 +23,12 @@
       <artifactId>mpreg-api</artifactId>
       <scope>provided</scope>
     </dependency>
+    <!-- Optional, because this jar contains the classes of its parts. -->
     <dependency>
       <groupId>io.mpreg</groupId>
       <artifactId>mpreg-engine-node</artifactId>
       <version>${project.version}</version>
-      <optional>${parts.optional}</optional>
+      <optional>true</optional>
     </dependency>
     <!-- The users of this jar do not see its parts, so it repeats their libraries. -->
     <dependency>
@@ -239,4 +240,18 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <!-- An IDE compiles by itself and packs no parts, so it must see them as dependencies. -->
+    <profile>
+      <id>ide</id>
+      <dependencies>
+        <dependency>
+          <groupId>io.mpreg</groupId>
+          <artifactId>mpreg-engine-node</artifactId>
+          <version>${project.version}</version>
+        </dependency>
+      </dependencies>
+    </profile>
+  </profiles>
 </project>
