@@ -9,11 +9,9 @@ import io.mpreg.test.TestNode;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Duration;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @MpregTest(beans = NightlyTest.Reports.class)
-@Tag("slow")
 class NightlyTest {
     @ApplicationScoped
     static class Reports {
