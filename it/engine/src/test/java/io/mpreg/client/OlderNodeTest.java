@@ -44,9 +44,11 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A node of an earlier version ignores fields that it does not know, so the client asks first. */
+@Tag("slow")
 class OlderNodeTest {
 
     private static final SubscriptionSpec NAME =

@@ -39,6 +39,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestInstance.Lifecycle;
@@ -46,6 +47,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A function's failure keeps its type, however its provider and its caller reach the node. */
 @TestInstance(Lifecycle.PER_CLASS)
+@Tag("slow")
 class TypedFailuresTest {
 
     private static final int MAX_PAYLOAD = 64 << 10;

@@ -42,10 +42,12 @@ import javax.naming.spi.InitialContextFactory;
 import org.h2.jdbcx.JdbcDataSource;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** An operator's retry, from REST through an application's table and relay into the queue. */
+@Tag("slow")
 class OutboxRetryTest {
     private final ExecutorService workers = Executors.newCachedThreadPool();
     private final ThreadTimers timers = new ThreadTimers(Thread::new);

@@ -11,9 +11,11 @@ import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.gate.Gate;
 import io.mpreg.engine.gate.GateSettings;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The queue of a persistent name, as operators and other users meet it. */
+@Tag("slow")
 class RestNamesTest extends RestFixture {
     private static final String QUEUE = "mpreg.durable.user-ann.billing";
     private static final String PATH = "/queues/" + QUEUE;

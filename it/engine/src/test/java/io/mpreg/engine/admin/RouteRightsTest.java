@@ -13,10 +13,12 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
 /** The rights and the audit of the routes that repair, back up and watch a cluster. */
+@Tag("slow")
 class RouteRightsTest extends RestFixture {
     private static final Caller ADA = user("ada", "mpreg-admin");
     private static final List<String> ROLES =

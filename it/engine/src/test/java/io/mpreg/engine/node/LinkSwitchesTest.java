@@ -7,10 +7,12 @@ import io.mpreg.engine.transport.CircuitBreaker;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The keys that turn off the tracking of connections. */
+@Tag("slow")
 class LinkSwitchesTest {
 
     @Test

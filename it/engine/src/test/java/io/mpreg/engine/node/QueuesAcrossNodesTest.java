@@ -18,11 +18,13 @@ import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The protocol on node a, for queues of the cluster. */
+@Tag("slow")
 class QueuesAcrossNodesTest {
     private final SimulatedNodes nodes =
             new SimulatedNodes(1, Path.of("unused")).inMemory().start("b", "a");

@@ -15,10 +15,12 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Locks and counters of clients that speak the protocol. */
+@Tag("slow")
 class RemoteLocksTest {
 
     private static final LockSpec LONG = LockSpec.of("l").ttl(Duration.ofHours(1));

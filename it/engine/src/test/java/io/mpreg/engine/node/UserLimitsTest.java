@@ -7,12 +7,14 @@ import io.mpreg.api.MpregLimitException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** One user exhausts a share or a rate, and the others go on. */
+@Tag("slow")
 class UserLimitsTest {
     @TempDir Path data;
 

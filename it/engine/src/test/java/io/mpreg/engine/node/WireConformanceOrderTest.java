@@ -19,6 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
  * The order of replies and pushes. {@link WirePeer} itself checks that pushes stay between their
  * opening and closing replies, and that each request has one reply.
  */
+@Tag("slow")
 class WireConformanceOrderTest {
 
     private static final int ROUNDS = 200;
@@ -42,7 +43,6 @@ class WireConformanceOrderTest {
     }
 
     @Test
-    @Tag("slow")
     void pushesOfASubscriptionStayBetweenItsReplies() {
         WirePeer from = node.peer();
         WirePeer to = node.peer();
@@ -57,7 +57,6 @@ class WireConformanceOrderTest {
     }
 
     @Test
-    @Tag("slow")
     void deliveriesStayBetweenTheRepliesOfTheirConsumer() {
         WirePeer from = node.peer();
         WirePeer to = node.peer();

@@ -14,10 +14,12 @@ import java.util.Set;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The options of sends to queues, as the protocol promises them. */
+@Tag("slow")
 class WireConformanceSendTest {
 
     @TempDir static Path folder;

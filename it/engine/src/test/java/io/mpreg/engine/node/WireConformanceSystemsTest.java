@@ -11,12 +11,14 @@ import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Systems that start each other, and the views of their work, as the protocol promises them. */
+@Tag("slow")
 class WireConformanceSystemsTest {
     private static final String ECHO =
             "'commands':[{'name':'a','function':'mpreg.echo','args':[1]}]";

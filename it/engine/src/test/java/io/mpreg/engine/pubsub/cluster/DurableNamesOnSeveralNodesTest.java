@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
  * A persistent name missed confirmed messages while its node was lost, and the instances of an
  * application ended each other's subscriptions.
  */
+@Tag("slow")
 class DurableNamesOnSeveralNodesTest {
     private static final SubscriptionSpec NAME =
             SubscriptionSpec.of("q").durable("billing").persistent(true);

@@ -22,9 +22,11 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Node b consumes from a queue of node a, and node c coordinates. */
+@Tag("slow")
 class HoldsInAClusterTest {
     private static final Caller CALLER = Caller.local("test");
     private static final HoldId ID = new HoldId(new Ulid(1, 1), "c");

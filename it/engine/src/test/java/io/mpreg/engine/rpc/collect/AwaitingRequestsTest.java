@@ -14,9 +14,11 @@ import io.mpreg.engine.registry.RegistrySteps;
 import io.mpreg.test.TestNode;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Submitted requests get their events through the loss of the node that runs them. */
+@Tag("slow")
 class AwaitingRequestsTest {
 
     private static RpcRequest awaiting(String id, Duration timeout) {
