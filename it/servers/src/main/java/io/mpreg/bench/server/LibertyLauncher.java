@@ -8,6 +8,7 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.FileTime;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 
@@ -201,18 +202,41 @@ final class LibertyLauncher implements Launcher {
                     "  <iiopEndpoint id=\"defaultIiopEndpoint\"><iiopsOptions iiopsPort=\"%s\" sslRef=\"defaultSSLConfig\"/></iiopEndpoint>"
                             .formatted(spec.port() + 2 * IIOP_OFFSET));
         }
-        for (Deployment application : applications) {
-            lines.add(
-                    "  <%sApplication location=\"%s\">%s</%1$sApplication>"
+        lines.addAll(applicationElements(applications));
+        lines.add("</server>");
+        return String.join("\n", lines) + "\n";
+    }
+
+    /*
+     * Open Liberty reads a table of all message-driven beans' destinations whenever an application
+     * has started, without a lock. If another application adds to it at that moment, the server
+     * removes the first one and still reports it as started. So each application with such beans
+     * starts alone, after MPREG and the others.
+     */
+    static List<String> applicationElements(List<Deployment> applications) {
+        List<String> earlier = new ArrayList<>(List.of("mpreg"));
+        List<String> elements = new ArrayList<>();
+        for (Deployment application :
+                applications.stream()
+                        .sorted(Comparator.comparing(Deployment::hasMessageDrivenBeans))
+                        .toList()) {
+            String id = "deployed-" + earlier.size();
+            elements.add(
+                    "  <%sApplication id=\"%s\" name=\"%s\" location=\"%s\"%s>%s</%1$sApplication>"
                             .formatted(
                                     application.type().equals("ear") ? "enterprise" : "web",
+                                    id,
+                                    Xml.escaped(application.name()),
                                     Xml.escaped(application.fileName()),
+                                    application.hasMessageDrivenBeans()
+                                            ? " startAfterRef=\"" + String.join(",", earlier) + "\""
+                                            : "",
                                     application.hasChannels()
                                             ? "<classloader commonLibraryRef=\"mpreg\"/>"
                                             : ""));
+            earlier.add(id);
         }
-        lines.add("</server>");
-        return String.join("\n", lines) + "\n";
+        return elements;
     }
 
     private static String defaultSource(Database database) {

@@ -103,6 +103,11 @@ public record Deployment(
         return features.contains(LibertyFeatures.CHANNELS);
     }
 
+    /** Returns whether it has message-driven beans. */
+    public boolean hasMessageDrivenBeans() {
+        return features.contains(LibertyFeatures.MESSAGE_DRIVEN);
+    }
+
     /** Returns the name of its file in a server. */
     public String fileName() {
         return name + "." + type;
