@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class NodeRegistry {
 
+    private static final System.Logger LOG = System.getLogger(NodeRegistry.class.getName());
     private static final ReentrantLock LOCK = new ReentrantLock();
     private static final Condition CHANGED = LOCK.newCondition();
     private static final List<Observer> OBSERVERS = new CopyOnWriteArrayList<>();
@@ -60,7 +61,8 @@ public final class NodeRegistry {
     }
 
     /**
-     * Runs an action whenever the registered node changes, on the thread that changes it.
+     * Runs an action whenever the registered node changes, on the thread that changes it. An
+     * exception of the action is logged, and affects neither the node nor other actions.
      *
      * @return a handle that ends the notifications; an application must close it before it stops
      */
@@ -78,7 +80,7 @@ public final class NodeRegistry {
         } finally {
             LOCK.unlock();
         }
-        OBSERVERS.forEach(observer -> observer.action().run());
+        OBSERVERS.forEach(Observer::run);
     }
 
     /** A wrapper that makes each observer distinct by identity. */
@@ -89,8 +91,12 @@ public final class NodeRegistry {
             this.action = action;
         }
 
-        Runnable action() {
-            return action;
+        void run() {
+            try {
+                action.run();
+            } catch (RuntimeException e) {
+                LOG.log(System.Logger.Level.WARNING, "an observer of the node has failed", e);
+            }
         }
     }
 }

@@ -69,6 +69,27 @@ class NodeRegistryTest {
     }
 
     @Test
+    void anObserverThatThrowsKeepsTheChangeNeitherFromTheNodeNorFromOtherObservers()
+            throws Exception {
+        MpregNode node = Named.of("first");
+        List<Boolean> present = new ArrayList<>();
+        AutoCloseable failing =
+                NodeRegistry.onChange(
+                        () -> {
+                            throw new IllegalStateException("its application has stopped");
+                        });
+        AutoCloseable later =
+                NodeRegistry.onChange(() -> present.add(NodeRegistry.current().isPresent()));
+        try (failing;
+                later) {
+            NodeRegistry.publish(node);
+        } finally {
+            NodeRegistry.withdraw(node);
+        }
+        assertThat(present).containsExactly(true);
+    }
+
+    @Test
     void aBridgeIsThereOnceAndGoesWithItsPublication() throws Exception {
         Named node = Named.of("bridged");
         List<String> published = new ArrayList<>();
