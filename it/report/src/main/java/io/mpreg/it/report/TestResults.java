@@ -32,6 +32,7 @@ record TestResults(int passed, List<String> failed, List<String> skipped) {
     private static final int MOST_FAILURES = 10;
     private static final int MOST_CAUSES = 4;
     private static final int LONGEST_MESSAGE = 800;
+    private static final int LONGEST_SKIP = 200;
 
     /** Reads the reports in a module's build folder, without those of earlier builds. */
     static TestResults read(Path target, Instant since) {
@@ -108,7 +109,11 @@ record TestResults(int passed, List<String> failed, List<String> skipped) {
 
     private static String oneLine(String text) {
         String line = text.replaceAll("[\\s\\p{Cntrl}]+", " ").strip();
-        return line.length() > LONGEST_MESSAGE ? line.substring(0, LONGEST_MESSAGE) + "..." : line;
+        return cut(line, LONGEST_MESSAGE);
+    }
+
+    private static String cut(String line, int longest) {
+        return line.length() > longest ? line.substring(0, longest) + "..." : line;
     }
 
     TestResults plus(TestResults other) {
@@ -132,7 +137,11 @@ record TestResults(int passed, List<String> failed, List<String> skipped) {
                 .collect(groupingBy(test -> test.split("\\.", 2)[0], TreeMap::new, toList()))
                 .values()
                 .stream()
-                .map(tests -> tests.size() + " skipped, such as " + tests.get(0));
+                .map(
+                        tests ->
+                                tests.size()
+                                        + " skipped, such as "
+                                        + cut(tests.get(0), LONGEST_SKIP));
     }
 
     /** Lists the first failed tests, and counts the others. */
