@@ -140,8 +140,8 @@
 
     <!-- Memory of every JVM that the build forks -->
     <test.argLine>-Xmx512m</test.argLine>
-    <!-- For JVMs that end before the optimising compiler pays. A full collection leaves no garbage, because tests measure the heap. Only Linux knows the last option. -->
-    <short-lived.argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:MarkSweepDeadRatio=0 -XX:ReservedCodeCacheSize=240m -XX:MetaspaceSize=256m -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages</short-lived.argLine>
+    <!-- For JVMs that end before the optimising compiler pays. They trust the classes that they load. A full collection leaves no garbage, because tests measure the heap. Only Linux knows the last option. -->
+    <short-lived.argLine>-XX:TieredStopAtLevel=1 -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -XX:+UseSerialGC -XX:MarkSweepDeadRatio=0 -XX:ReservedCodeCacheSize=240m -XX:MetaspaceSize=256m -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages</short-lived.argLine>
   </properties>
 
   <dependencyManagement>

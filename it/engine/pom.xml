@@ -12,6 +12,10 @@
   <name>MPREG :: Tests of whole nodes</name>
   <description>Tests of each system that need other systems, a client, or simulated clusters</description>
 
+  <properties>
+    <whole-nodes.forks>2</whole-nodes.forks>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.mpreg</groupId>
@@ -154,7 +158,7 @@
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
           <argLine>${test.argLine} ${short-lived.argLine} @{coverage.agent}</argLine>
-          <forkCount>2</forkCount>
+          <forkCount>${whole-nodes.forks}</forkCount>
         </configuration>
       </plugin>
       <plugin>
