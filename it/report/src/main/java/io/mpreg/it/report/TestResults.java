@@ -12,6 +12,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import javax.xml.parsers.DocumentBuilderFactory;
 import javax.xml.parsers.ParserConfigurationException;
@@ -31,8 +33,11 @@ record TestResults(int passed, List<String> failed, List<String> skipped) {
 
     private static final int MOST_FAILURES = 10;
     private static final int MOST_CAUSES = 4;
-    private static final int LONGEST_MESSAGE = 800;
+    private static final int LONGEST_MESSAGE = 1200;
     private static final int LONGEST_SKIP = 200;
+
+    /** A failure in the output of Node.js's test runner, where the passed tests come before it. */
+    private static final Pattern FAILED_SCRIPT_TEST = Pattern.compile("(?m)^ *(not ok \\d|✖ )");
 
     /** Reads the reports in a module's build folder, without those of earlier builds. */
     static TestResults read(Path target, Instant since) {
@@ -85,7 +90,10 @@ record TestResults(int passed, List<String> failed, List<String> skipped) {
 
     private static String message(Element outcome) {
         String trace = outcome.getTextContent();
-        return trace.isBlank() ? outcome.getAttribute("message") : trace.split("\n\tat ", 2)[0];
+        String message =
+                trace.isBlank() ? outcome.getAttribute("message") : trace.split("\n\tat ", 2)[0];
+        Matcher failed = FAILED_SCRIPT_TEST.matcher(message);
+        return failed.find() ? message.substring(failed.start()) : message;
     }
 
     /** Returns the causes of a failure, and the first frames in MPREG's code of each. */
@@ -112,8 +120,13 @@ record TestResults(int passed, List<String> failed, List<String> skipped) {
         return cut(line, LONGEST_MESSAGE);
     }
 
+    /** Leaves out the middle, because the output of a program has its failure at the end. */
     private static String cut(String line, int longest) {
-        return line.length() > longest ? line.substring(0, longest) + "..." : line;
+        return line.length() > longest
+                ? line.substring(0, longest / 2)
+                        + " ... "
+                        + line.substring(line.length() - longest / 2)
+                : line;
     }
 
     TestResults plus(TestResults other) {

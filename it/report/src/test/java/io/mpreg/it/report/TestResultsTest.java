@@ -64,6 +64,16 @@ class TestResultsTest {
                 .endsWith("and 90 more");
     }
 
+    @Test
+    void theFailureInTheLongOutputOfAProgramIsShown() throws IOException {
+        String passed = "ok 1 - passes\n".repeat(500);
+        report("surefire", FAILED.replace("expected", passed + "not ok 2 - breaks\n" + passed));
+        report("failsafe", FAILED.replace("expected", passed + "no space left"));
+
+        assertThat(TestResults.read(target, START).failures())
+                .contains("ATest.fails: not ok 2 - breaks", "no space left");
+    }
+
     private Path report(String plugin, String tests) throws IOException {
         Path folder = Files.createDirectories(target.resolve(plugin + "-reports"));
         return Files.writeString(
