@@ -1,6 +1,6 @@
 // The frame of the console: navigation, search and keyboard shortcuts.
 import { useResource } from "./api.js";
-import { html, render, useEffect, useErrorBoundary, useState } from "./preact.js";
+import { html, render, useErrorBoundary, useLayoutEffect, useState } from "./preact.js";
 import { currentRoute, go, href } from "./route.js";
 import { Notice, onSubmit } from "./ui/parts.js";
 import { Access } from "./views/access.js";
@@ -45,7 +45,8 @@ const UNKNOWN = { title: "Not found", View: () => html`<h1>There is no such page
 function Page({ route, me }) {
   const { title, View, Item } = PAGES.find(({ page }) => page === route.page) ?? UNKNOWN;
   const [error] = useErrorBoundary((failure) => reportError(failure));
-  useEffect(() => {
+  // Before the first paint, or it could close a dialog that was opened on this page.
+  useLayoutEffect(() => {
     document.title = `${route.name || title} · MPREG`;
     document.querySelector("dialog")?.close();
     if (document.activeElement.matches("body, nav a")) document.querySelector("main").focus({ preventScroll: true });

@@ -25,10 +25,15 @@ const [username, password] = (process.env.MPREG_CONSOLE_LOGIN ?? "ann:ann-secret
 export const ADMINISTRATOR = { httpCredentials: { username, password, send: "always" } };
 export const page = await open(ADMINISTRATOR);
 export const dialog = page.getByRole("dialog");
-export const visit = (address) => page.goto(`${origin}/mpreg/#/${address}`);
 export const see = (text, within = page) => within.getByText(text).filter({ visible: true }).first().waitFor();
 export const press = (name, within = page) => within.getByRole("button", { name, exact: true }).first().click();
 export const row = (text) => page.getByRole("row").filter({ hasText: text });
+
+/** Goes to an address, and waits for the next frame, in which the page before is gone. */
+export async function visit(address) {
+  await page.goto(`${origin}/mpreg/#/${address}`);
+  await page.evaluate(() => new Promise((painted) => setTimeout(() => requestAnimationFrame(painted))));
+}
 
 /** Saves the page at two widths, and fails if it scrolls sideways. */
 export async function photograph(name) {

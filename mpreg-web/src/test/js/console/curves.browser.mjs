@@ -17,10 +17,9 @@ const axis = (figure, name) =>
 describe("a curve", () => {
   before(async () => {
     await visit("locks");
-    await page.route(OVERVIEW, async (route) => {
-      const overview = await (await route.fetch()).json();
-      await route.fulfill({ json: { ...overview, curves: { stepMs: 5000, endsAt, series } } });
-    });
+    // One answer for all polls: an alert that comes or goes would move the curves away from the pointer.
+    const overview = await page.evaluate(async () => (await fetch("api/v1/overview")).json());
+    await page.route(OVERVIEW, (route) => route.fulfill({ json: { ...overview, curves: { stepMs: 5000, endsAt, series } } }));
     await visit("overview");
     await plot("published").waitFor();
   });

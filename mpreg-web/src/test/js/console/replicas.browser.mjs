@@ -33,6 +33,20 @@ test("a queue is created, configured, bound and unbound", async () => {
   await dialog.waitFor({ state: "detached" });
 });
 
+test("a dialog stays open until its page is left", async () => {
+  await visit("schedules");
+  await page.evaluate(async () => {
+    location.hash = "#/queues";
+    // The click comes before the browser has painted the new page.
+    await new Promise((rendered) => new MutationObserver(rendered).observe(document.querySelector("main"), { childList: true }));
+    [...document.querySelectorAll("main button")].find((button) => button.textContent === "Create…").click();
+  });
+  await page.getByRole("row").first().waitFor();
+  assert.equal(await dialog.count(), 1);
+  await visit("schedules");
+  await dialog.waitFor({ state: "detached" });
+});
+
 test("a node shows its heap, and the only node cannot drain", async () => {
   await visit("cluster/web1");
   await see("Garbage collections");

@@ -1,19 +1,30 @@
 // The rates of topics and clients.
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { setTimeout } from "node:timers/promises";
 import { MARKUP, origin, page, photograph, see, visit } from "./browser.mjs";
 
 const rowOf = (list, text) => page.getByRole("region", { name: list, exact: true }).getByRole("row").filter({ hasText: text });
 
-async function flood() {
-  for (let sent = 0; sent < 5; sent++) {
-    const response = await page.request.post(`${origin}/mpreg/api/v1/topics/flood.rest/messages`, { data: { payload: sent } });
+/* A rate covers only the last seconds, so the publications go on until the test ends. */
+async function flood(context) {
+  async function publish() {
+    const response = await page.request.post(`${origin}/mpreg/api/v1/topics/flood.rest/messages`, { data: { payload: 1 } });
     assert.ok(response.ok(), await response.text());
   }
+  await publish();
+  let ended = false;
+  const publishing = (async () => {
+    for (; !ended; await setTimeout(100)) await publish();
+  })();
+  context.after(() => {
+    ended = true;
+    return publishing;
+  });
 }
 
-test("Topics lists a busy topic with its rate and its publisher", async () => {
-  await flood();
+test("Topics lists a busy topic with its rate and its publisher", async (context) => {
+  await flood(context);
   await visit("topics?topics.filter=flood");
   const topic = rowOf("Busiest topics", "flood.rest");
   await see(/^ann, http /, topic);
@@ -22,8 +33,8 @@ test("Topics lists a busy topic with its rate and its publisher", async () => {
   await page.waitForURL(/topics\/flood\.rest/);
 });
 
-test("Clients shows the traffic by connection, application and user", async () => {
-  await flood();
+test("Clients shows the traffic by connection, application and user", async (context) => {
+  await flood(context);
   await visit("clients?clients.filter=http");
   await see(/^http /, rowOf("Traffic", "ann"));
   await photograph("traffic");

@@ -1,7 +1,7 @@
 // The definitions of the cluster as a file: download one, or upload one, see its differences and apply them.
 import { request, withQuery } from "../api.js";
 import { number, words } from "../format.js";
-import { html, useEffect, useState } from "../preact.js";
+import { html, useLayoutEffect, useState } from "../preact.js";
 import { action } from "../ui/dialog.js";
 import { button, Notice } from "../ui/parts.js";
 import { derived, prose, Table, text } from "../ui/table.js";
@@ -79,7 +79,8 @@ export function Definitions({ me }) {
     }
   }
 
-  useEffect(() => {
+  // Before the next paint, so that the differences of the file before are never offered for this one.
+  useLayoutEffect(() => {
     let wanted = true;
     setOutcome({});
     if (upload) compare().then((outcome) => wanted && setOutcome(outcome));
