@@ -1,10 +1,23 @@
-// The monitors and outboxes of applications.
+// The receivers, monitors and outboxes of applications.
 import { path, request } from "../api.js";
-import { count, duration, list } from "../format.js";
+import { count, duration, list, words } from "../format.js";
 import { html } from "../preact.js";
 import { confirmed } from "../ui/dialog.js";
 import { code, Resource, state } from "../ui/parts.js";
-import { actions, derived, List, numeric, prose, Table, text } from "../ui/table.js";
+import { actions, derived, List, numeric, prose, sparse, Table, text } from "../ui/table.js";
+
+/* The package is in the tooltip. */
+const shortName = (name) => html`<code title=${name}>${name.replace(/^(?:[a-z_][\w$]*\.)+(?=[A-Z])/, "")}</code>`;
+
+const RECEIVER_COLUMNS = [
+  text("Application", "application"),
+  text("Receiver", "receiver", shortName),
+  text("State", "state", (value) => (value === "RUNNING" ? html`<span class="good">running</span>` : html`<b class="bad">${words(value)}</b>`)),
+  text("Kind", "kind"),
+  text("Node", "node"),
+  sparse(numeric("Since", "troubleMs", (time) => time > 0 && duration(time))),
+  sparse(prose("Reason", "reason")),
+];
 
 const MONITOR_COLUMNS = [
   text("Application", "application"),
@@ -46,5 +59,6 @@ function outboxes({ items }) {
 }
 
 export const Applications = () => html`<h1>Applications</h1>
+  <${List} title="Receivers" from="receivers" filter="Part of a class, method, kind or state" columns=${RECEIVER_COLUMNS} empty="No application has a receiver" />
   <${List} title="Monitors" from="monitors" filter="Part of a name, status or message" columns=${MONITOR_COLUMNS} empty="No application has a monitor" />
   <${Resource} from="outboxes?limit=1000">${outboxes}<//>`;

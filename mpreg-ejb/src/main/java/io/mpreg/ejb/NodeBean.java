@@ -52,7 +52,7 @@ public class NodeBean {
                                         queues.system(),
                                         topics.system(),
                                         calls.system()));
-        node.onApplicationStopped(services.workers()::renew);
+        node.onApplicationStopped(services::renewThreads);
         definitions = services.configuration().definitions().map(this::beginImport);
     }
 

@@ -15,7 +15,6 @@ import io.mpreg.engine.system.NodeServices;
 import io.mpreg.engine.system.OpenParts;
 import io.mpreg.engine.time.Platform;
 import io.mpreg.executor.ServerPlatform;
-import io.mpreg.executor.WorkerPool;
 import io.mpreg.jmx.ShutdownLog;
 import io.mpreg.network.fabric.Fabric;
 import io.mpreg.network.fabric.FabricSettings;
@@ -64,7 +63,7 @@ public class ServicesBean {
     private record Opened(
             Configuration source,
             NodeConfiguration configuration,
-            WorkerPool workers,
+            ServerPlatform server,
             Optional<Fabric> fabric,
             NodeServices shared,
             OpenParts parts)
@@ -106,7 +105,7 @@ public class ServicesBean {
                                     configuration.node(),
                                     server.platform(),
                                     fabric.map(Fabric::group)));
-            return new Opened(source, configuration, server.workers(), fabric, shared, parts);
+            return new Opened(source, configuration, server, fabric, shared, parts);
         } catch (StorageInUseException e) {
             throw e.problem();
         }
@@ -146,8 +145,9 @@ public class ServicesBean {
         return opened.source();
     }
 
-    public WorkerPool workers() {
-        return opened.workers();
+    /** Discards what a stopped application has left in the node's threads. */
+    public void renewThreads() {
+        opened.server().renewThreads();
     }
 
     /** Returns the links to the other members; empty for a node that is alone. */

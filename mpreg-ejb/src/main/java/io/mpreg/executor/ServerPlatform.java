@@ -1,5 +1,6 @@
 package io.mpreg.executor;
 
+import io.mpreg.concurrent.WorkerPool;
 import io.mpreg.engine.time.Clock;
 import io.mpreg.engine.time.Platform;
 import io.mpreg.engine.time.ThreadTimers;
@@ -19,27 +20,32 @@ public final class ServerPlatform implements AutoCloseable {
     private final NodeThreads threads;
     private final ThreadTimers timers;
     private final WorkerPool workers;
+    private final WorkerPool callbacks;
     private final Platform platform;
 
     public ServerPlatform(WorkerSettings settings, ThreadFactory managedThreads) {
         threads = new NodeThreads(managedThreads);
         timers = new ThreadTimers(threads);
-        workers = new WorkerPool(settings, threads, timers);
-        platform = new Platform(Clock.system(), timers, workers, threads);
+        workers = settings.pool(threads, timers);
+        callbacks = settings.pool(threads, timers);
+        platform = new Platform(Clock.system(), timers, workers, threads, callbacks);
     }
 
     public Platform platform() {
         return platform;
     }
 
-    /** The threads for listeners and functions. */
-    public WorkerPool workers() {
-        return workers;
+    /** Replaces the pools' threads, to discard the thread locals that applications left in them. */
+    public void renewThreads() {
+        workers.renew();
+        callbacks.renew();
     }
 
     @Override
     public void close() {
+        // The last tasks of the engine may still complete the futures of applications.
         workers.close();
+        callbacks.close();
         timers.close();
         threads.close();
     }

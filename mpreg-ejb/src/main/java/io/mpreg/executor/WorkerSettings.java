@@ -2,8 +2,12 @@ package io.mpreg.executor;
 
 import static io.mpreg.engine.SettingRanges.atLeast;
 
+import io.mpreg.concurrent.WorkerPool;
+import io.mpreg.engine.time.Timers;
+import java.util.concurrent.ThreadFactory;
+
 /**
- * The size of the worker pool.
+ * The size of each of the node's two pools: one for applications, and one for the engine.
  *
  * @param threads {@code mpreg.node.threads}: the threads for listeners and functions while none
  *     blocks. Default: twice the processors, at least 8.
@@ -27,5 +31,10 @@ public record WorkerSettings(int threads, int maxThreads, int maxWaiting) {
     public static WorkerSettings defaults() {
         int threads = Math.max(8, 2 * Runtime.getRuntime().availableProcessors());
         return new WorkerSettings(threads, Math.max(256, threads), 65_536);
+    }
+
+    /** Creates a pool of this size. */
+    public WorkerPool pool(ThreadFactory factory, Timers timers) {
+        return new WorkerPool(threads, maxThreads, maxWaiting, factory, timers::schedule);
     }
 }

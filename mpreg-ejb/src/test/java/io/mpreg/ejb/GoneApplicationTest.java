@@ -41,7 +41,7 @@ class GoneApplicationTest {
                 LocalNode.start(
                         NodeSettings.defaults(new NodeIdentity("n", "c"), folder),
                         platform.platform());
-        node.onApplicationStopped(platform.workers()::renew);
+        node.onApplicationStopped(platform::renewThreads);
     }
 
     @AfterEach

@@ -1,5 +1,6 @@
 package io.mpreg.client;
 
+import io.mpreg.api.MpregRequestException;
 import java.time.Duration;
 import java.util.concurrent.Executor;
 
@@ -53,6 +54,22 @@ public interface ClientThreads extends AutoCloseable {
 
     /** Creates daemon threads that end with the client. */
     static ClientThreads own() {
-        return new OwnThreads();
+        return own("mpreg-client", OwnThreads.MAX_THREADS);
+    }
+
+    /**
+     * Creates daemon threads with the class loader of the calling thread. The pool for callbacks
+     * grows while they block.
+     *
+     * @param name the start of the threads' names
+     * @param maxThreads the limit of that pool, at least 1
+     * @since 0.4
+     */
+    static ClientThreads own(String name, int maxThreads) {
+        if (maxThreads < 1) {
+            throw MpregRequestException.field(
+                    "maxThreads", "it is " + maxThreads + ", should be at least 1");
+        }
+        return new OwnThreads(name, maxThreads);
     }
 }

@@ -1,49 +1,61 @@
 package io.mpreg.client;
 
+import io.mpreg.concurrent.WorkerPool;
 import io.mpreg.wire.Millis;
+import java.security.PrivilegedAction;
 import java.time.Duration;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
-import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadFactory;
-import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.jspecify.annotations.Nullable;
 
-/** Threads of a plain JVM: a few for callbacks, one for the timer, one for each connection. */
+/** A pool that grows for callbacks, one thread for the timer, and one for each connection. */
 final class OwnThreads implements ClientThreads {
 
-    private static final int WORKERS = 16;
+    static final int MAX_THREADS = 256;
+
+    private static final int THREADS = Math.max(16, 2 * Runtime.getRuntime().availableProcessors());
     private static final int WAITING = 10_000;
 
-    private final ThreadPoolExecutor workers =
-            new ThreadPoolExecutor(
-                    WORKERS,
-                    WORKERS,
-                    10,
-                    TimeUnit.SECONDS,
-                    new LinkedBlockingQueue<>(WAITING),
-                    named("mpreg-client-"));
+    private final @Nullable ClassLoader loader = Thread.currentThread().getContextClassLoader();
+    private final ScheduledThreadPoolExecutor timer;
+    private final WorkerPool workers;
+    private final ThreadFactory connections;
 
-    private final ScheduledThreadPoolExecutor timer =
-            new ScheduledThreadPoolExecutor(1, named("mpreg-client-timer-"));
-
-    private final ThreadFactory connections = named("mpreg-client-connection-");
-
-    OwnThreads() {
-        workers.allowCoreThreadTimeOut(true);
+    OwnThreads(String name, int maxThreads) {
+        timer = new ScheduledThreadPoolExecutor(1, named(name + "-timer-"));
         timer.setRemoveOnCancelPolicy(true);
         timer.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
+        workers =
+                new WorkerPool(
+                        Math.min(THREADS, maxThreads),
+                        maxThreads,
+                        WAITING,
+                        named(name + "-"),
+                        this::after);
+        connections = named(name + "-connection-");
     }
 
-    private static ThreadFactory named(String prefix) {
+    private ThreadFactory named(String prefix) {
         AtomicInteger number = new AtomicInteger();
-        return work -> {
-            Thread thread = new Thread(work, prefix + number.incrementAndGet());
-            thread.setDaemon(true);
-            return thread;
-        };
+        return work -> daemon(work, prefix + number.incrementAndGet());
+    }
+
+    /*
+     * The creating thread may belong to another application or to the node. What a thread inherits
+     * from it would keep their classes in memory, so it inherits nothing.
+     */
+    @SuppressWarnings(
+            "removal") // up to Java 23, nothing else drops the creator's protection domains
+    private Thread daemon(Runnable work, String name) {
+        PrivilegedAction<Thread> create = () -> new Thread(null, work, name, 0, false);
+        Thread thread = java.security.AccessController.doPrivileged(create);
+        thread.setDaemon(true);
+        thread.setContextClassLoader(loader);
+        return thread;
     }
 
     @Override

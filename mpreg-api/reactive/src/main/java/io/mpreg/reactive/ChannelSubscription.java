@@ -1,5 +1,6 @@
 package io.mpreg.reactive;
 
+import io.mpreg.client.Receiver;
 import io.mpreg.reactive.IncomingSettings.FromQueue;
 import io.mpreg.reactive.IncomingSettings.FromTopics;
 import java.time.Duration;
@@ -21,6 +22,8 @@ final class ChannelSubscription implements Subscription {
 
     private final Channels channels;
     private final IncomingSettings settings;
+    private final Receiver receiver;
+    private final boolean hasMethod;
     private final SignalLoop loop;
     private final MessageSource source;
     private final AtomicLong demand = new AtomicLong();
@@ -32,19 +35,24 @@ final class ChannelSubscription implements Subscription {
     private volatile boolean stopped;
     private volatile @Nullable RuntimeException failure;
     private boolean ended;
+    private boolean thrown;
 
-    ChannelSubscription(Channels channels, IncomingSettings settings) {
+    ChannelSubscription(
+            Channels channels, IncomingSettings settings, Receiver receiver, boolean hasMethod) {
+        this.hasMethod = hasMethod;
+        this.receiver = receiver;
         this.channels = channels;
         this.settings = settings;
         loop = new SignalLoop(channels.threads(), Duration.ZERO, this::step);
         source =
                 settings.origin() instanceof FromQueue queue
-                        ? new QueueSource(channels, settings, queue, loop)
+                        ? new QueueSource(channels, settings, queue, loop, receiver)
                         : new TopicSource(
                                 channels,
                                 settings,
                                 ((FromTopics) settings.origin()).subscription(),
-                                loop);
+                                loop,
+                                receiver);
     }
 
     void open(Subscriber<? super Message<?>> target) {
@@ -134,6 +142,8 @@ final class ChannelSubscription implements Subscription {
                         settings.description() + " has ended, because its subscriber has thrown",
                         e);
                 cancelled = true;
+                receiver.ended("its subscriber has thrown " + IncomingMessage.describe(e));
+                thrown = true;
                 message.reject(e);
             }
         }
@@ -149,6 +159,13 @@ final class ChannelSubscription implements Subscription {
         }
         ended = true;
         source.close();
+        if (stopped || !(thrown || hasMethod)) {
+            // An injected stream ends whenever its subscriber has had enough.
+            receiver.remove();
+        } else if (!thrown) {
+            receiver.ended(
+                    "the server has cancelled it, as it does after a failure in the application's stream; see the log");
+        }
         if (target != null && !cancelled) {
             RuntimeException cause = failure;
             if (cause != null) {

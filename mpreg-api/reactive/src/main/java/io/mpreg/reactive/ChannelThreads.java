@@ -23,6 +23,10 @@ final class ChannelThreads {
         started.complete(runtime);
     }
 
+    boolean hasStarted() {
+        return started.isDone();
+    }
+
     /** Returns the runtime, to a task or to a caller that a task has caused. */
     ApplicationRuntime runtime() {
         return started.join();

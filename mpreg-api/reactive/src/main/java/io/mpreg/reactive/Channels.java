@@ -4,6 +4,8 @@ import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregClient;
 import io.mpreg.api.MpregException;
 import io.mpreg.client.ApplicationRuntime;
+import io.mpreg.client.Receiver;
+import io.mpreg.client.Receivers;
 import java.lang.reflect.Type;
 import java.time.Duration;
 import java.util.List;
@@ -27,6 +29,8 @@ final class Channels {
 
     private final MpregClient client;
     private final Function<String, Set<Type>> payloadTypes;
+    private final ChannelMethods methods;
+    private final Receivers receivers;
     private final ChannelThreads threads = new ChannelThreads();
     private final List<ChannelSubscription> incoming = new CopyOnWriteArrayList<>();
     private final List<OutgoingChannel> outgoing = new CopyOnWriteArrayList<>();
@@ -39,7 +43,13 @@ final class Channels {
      *
      * @param payloadTypes the types that the consumers of a channel ask for, by its name
      */
-    Channels(MpregClient client, Function<String, Set<Type>> payloadTypes) {
+    Channels(
+            MpregClient client,
+            Function<String, Set<Type>> payloadTypes,
+            ChannelMethods methods,
+            Receivers receivers) {
+        this.methods = methods;
+        this.receivers = receivers;
         this.client = client;
         this.payloadTypes = payloadTypes;
     }
@@ -49,9 +59,14 @@ final class Channels {
      */
     Publisher<Message<?>> incoming(Config config) {
         IncomingSettings settings = IncomingSettings.read(config, payloadTypes);
+        String channel = Attributes.incoming(config).channel();
         return subscriber -> {
             Objects.requireNonNull(subscriber, "subscriber");
-            ChannelSubscription subscription = new ChannelSubscription(this, settings);
+            Receiver receiver =
+                    receivers.add(
+                            Receiver.Kind.INCOMING_CHANNEL, methods.describeIncoming(channel));
+            ChannelSubscription subscription =
+                    new ChannelSubscription(this, settings, receiver, methods.hasConsumer(channel));
             incoming.add(subscription);
             if (stopping) {
                 subscription.fail(stopped(settings.description()));
@@ -61,7 +76,12 @@ final class Channels {
     }
 
     Subscriber<Message<?>> outgoing(Config config) {
-        OutgoingChannel channel = new OutgoingChannel(this, OutgoingSettings.read(config));
+        OutgoingSettings settings = OutgoingSettings.read(config);
+        String name = Attributes.outgoing(config).channel();
+        Receiver receiver =
+                receivers.add(Receiver.Kind.OUTGOING_CHANNEL, methods.describeOutgoing(name));
+        OutgoingChannel channel =
+                new OutgoingChannel(this, settings, receiver, methods.startsAtStream(name));
         outgoing.add(channel);
         return channel;
     }

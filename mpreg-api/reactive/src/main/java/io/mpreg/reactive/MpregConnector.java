@@ -2,6 +2,7 @@ package io.mpreg.reactive;
 
 import io.mpreg.api.MpregClient;
 import io.mpreg.client.ApplicationRuntime;
+import io.mpreg.client.Receivers;
 import jakarta.annotation.PostConstruct;
 import jakarta.annotation.Priority;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -46,6 +47,7 @@ public class MpregConnector implements IncomingConnectorFactory, OutgoingConnect
 
     @Inject MpregClient client;
     @Inject PayloadTypes types;
+    @Inject Receivers receivers;
     @Inject Instance<ApplicationRuntime> runtime;
 
     private Channels channels;
@@ -55,7 +57,7 @@ public class MpregConnector implements IncomingConnectorFactory, OutgoingConnect
 
     @PostConstruct
     void create() {
-        channels = new Channels(client, types::of);
+        channels = new Channels(client, types::of, types.methods(), receivers);
     }
 
     @Override

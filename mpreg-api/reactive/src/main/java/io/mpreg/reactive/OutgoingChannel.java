@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
+import io.mpreg.client.Receiver;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -42,6 +43,9 @@ final class OutgoingChannel implements Subscriber<Message<?>> {
      */
     private static final long CAUTION_MS = 10_000;
 
+    /** The arrival of a message that came before the application had a clock. */
+    private static final long BEFORE_START = Long.MAX_VALUE;
+
     private static final Duration LINGER = Duration.ofMillis(2);
 
     private final Channels channels;
@@ -51,6 +55,8 @@ final class OutgoingChannel implements Subscriber<Message<?>> {
     private final SignalLoop loop;
     private final RetryPause pause;
     private final ChannelWarning rejections;
+    private final Receiver receiver;
+    private final boolean eager;
 
     /** All messages that are not settled, which the credit bounds. Their remover settles them. */
     private final Queue<Entry> unsettled = new ConcurrentLinkedQueue<>();
@@ -67,7 +73,7 @@ final class OutgoingChannel implements Subscriber<Message<?>> {
     /** A message on its way. */
     private static final class Entry {
         final Message<?> message;
-        final long arrival;
+        long arrival;
         @Nullable Object request;
         volatile @Nullable Throwable failure;
         volatile boolean answered;
@@ -78,7 +84,16 @@ final class OutgoingChannel implements Subscriber<Message<?>> {
         }
     }
 
-    OutgoingChannel(Channels channels, OutgoingSettings settings) {
+    /**
+     * Creates a channel.
+     *
+     * @param eager whether its stream may emit before the application has started
+     */
+    OutgoingChannel(
+            Channels channels, OutgoingSettings settings, Receiver receiver, boolean eager) {
+        this.receiver = receiver;
+        this.eager = eager;
+        receiver.registered();
         this.channels = channels;
         this.settings = settings;
         ChannelThreads threads = channels.threads();
@@ -96,15 +111,21 @@ final class OutgoingChannel implements Subscriber<Message<?>> {
 
     @Override
     public void onSubscribe(Subscription subscription) {
-        credit.open(requireNonNull(subscription, "subscription"));
+        credit.open(
+                requireNonNull(subscription, "subscription"),
+                eager && !channels.threads().hasStarted());
     }
 
     @Override
     public void onNext(Message<?> message) {
         requireNonNull(message, "message");
+        credit.arrived();
         Entry entry =
                 new Entry(
-                        message, settings.maxWait().isPresent() ? channels.threads().millis() : 0);
+                        message,
+                        settings.maxWait().isPresent() && channels.threads().hasStarted()
+                                ? channels.threads().millis()
+                                : BEFORE_START);
         unsettled.add(entry);
         if (closed) {
             close();
@@ -118,6 +139,7 @@ final class OutgoingChannel implements Subscriber<Message<?>> {
     public void onError(Throwable failure) {
         requireNonNull(failure, "failure");
         credit.ended();
+        receiver.ended("its stream has failed: " + IncomingMessage.describe(failure));
         LOG.log(
                 System.Logger.Level.ERROR,
                 settings.description() + " gets no more messages, because its stream has failed",
@@ -127,6 +149,7 @@ final class OutgoingChannel implements Subscriber<Message<?>> {
     @Override
     public void onComplete() {
         credit.ended();
+        receiver.remove();
     }
 
     private void step() {
@@ -183,6 +206,7 @@ final class OutgoingChannel implements Subscriber<Message<?>> {
             }
             if (failure == null) {
                 pause.succeeded();
+                receiver.worked();
             }
             settle(sent.remove(), failure);
         }
@@ -205,6 +229,7 @@ final class OutgoingChannel implements Subscriber<Message<?>> {
                             ? overtaken(known)
                             : entry.failure);
         }
+        unsent.forEach(entry -> entry.arrival = Math.min(entry.arrival, now));
         long limit = settings.maxWait().map(wait -> now - wait.toMillis()).orElse(Long.MIN_VALUE);
         for (Entry entry = unsent.peek();
                 entry != null && entry.arrival <= limit;
@@ -216,6 +241,7 @@ final class OutgoingChannel implements Subscriber<Message<?>> {
             cautiousUntil = now + CAUTION_MS;
         }
         refused = false;
+        receiver.failing(ChannelWarning.describe(refusal));
         pause.failed(refusal);
     }
 

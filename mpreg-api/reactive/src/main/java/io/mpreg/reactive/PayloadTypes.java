@@ -21,6 +21,7 @@ import java.util.concurrent.Flow;
 import org.eclipse.microprofile.reactive.messaging.Channel;
 import org.eclipse.microprofile.reactive.messaging.Incoming;
 import org.eclipse.microprofile.reactive.messaging.Message;
+import org.eclipse.microprofile.reactive.messaging.Outgoing;
 import org.eclipse.microprofile.reactive.streams.operators.PublisherBuilder;
 import org.reactivestreams.Publisher;
 
@@ -38,6 +39,7 @@ public class PayloadTypes implements Extension {
             List.of(Publisher.class, PublisherBuilder.class, Flow.Publisher.class);
 
     private final Map<String, Set<Type>> byChannel = new ConcurrentHashMap<>();
+    private final ChannelMethods methods = new ChannelMethods();
 
     /** Creates the extension; called by the container. */
     public PayloadTypes() {}
@@ -48,6 +50,11 @@ public class PayloadTypes implements Extension {
             if (!method.getJavaMember().isBridge()) {
                 for (Incoming incoming : incomings(method)) {
                     add(incoming.value(), resolve(payload(element(method.getJavaMember())), bean));
+                    methods.addIncoming(incoming.value(), method.getJavaMember());
+                }
+                if (method.isAnnotationPresent(Outgoing.class)) {
+                    methods.addOutgoing(
+                            method.getAnnotation(Outgoing.class).value(), method.getJavaMember());
                 }
             }
         }
@@ -77,6 +84,10 @@ public class PayloadTypes implements Extension {
         byChannel.computeIfAbsent(channel, name -> ConcurrentHashMap.newKeySet()).add(type);
     }
 
+    ChannelMethods methods() {
+        return methods;
+    }
+
     /** Returns the types that the consumers of a channel ask for. */
     Set<Type> of(String channel) {
         return Set.copyOf(byChannel.getOrDefault(channel, Set.of()));
@@ -95,7 +106,7 @@ public class PayloadTypes implements Extension {
         return is(Message.class, element) ? argument(element) : element;
     }
 
-    private static boolean isStream(Type type) {
+    static boolean isStream(Type type) {
         return STREAMS.stream().anyMatch(stream -> is(stream, type));
     }
 

@@ -12,6 +12,7 @@ import io.mpreg.api.queue.QueueSpec;
 import io.mpreg.api.queue.Refusal;
 import io.mpreg.api.queue.pull.PullConsumer;
 import io.mpreg.client.DeliveryLeases;
+import io.mpreg.client.Receiver;
 import io.mpreg.reactive.IncomingSettings.FailureStrategy;
 import io.mpreg.reactive.IncomingSettings.FromQueue;
 import java.time.Duration;
@@ -20,6 +21,8 @@ import java.util.Deque;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
@@ -33,6 +36,8 @@ final class QueueSource implements MessageSource {
 
     private static final Duration TAKE_TIME = Duration.ofSeconds(20);
 
+    private static final Duration SIGN_OF_LIFE = Duration.ofSeconds(2);
+
     private final Channels channels;
     private final IncomingSettings settings;
     private final FromQueue origin;
@@ -40,16 +45,21 @@ final class QueueSource implements MessageSource {
     private final ChannelWarning unreachable;
     private final ChannelWarning unconverted;
     private final RetryPause pause;
+    private final Receiver receiver;
 
     // Guarded by this. The first two together have at most the prefetch.
     private final Deque<Held> waiting = new ArrayDeque<>();
     private final Set<Held> handedOver = new LinkedHashSet<>();
     private final ReadAhead ahead;
 
+    /** The rejected messages that wait for the end of an outage, while no other is handed over. */
+    private int postponed;
+
     private volatile @Nullable PullConsumer<Value> consumer;
     private volatile boolean starting = true;
     private volatile boolean closed;
     private volatile boolean taking;
+    private volatile @Nullable CompletableFuture<?> openTake;
     private volatile @Nullable Throwable failedTake;
     private boolean hasTaken;
     private @Nullable DeliveryLeases leases;
@@ -65,7 +75,13 @@ final class QueueSource implements MessageSource {
         }
     }
 
-    QueueSource(Channels channels, IncomingSettings settings, FromQueue origin, SignalLoop loop) {
+    QueueSource(
+            Channels channels,
+            IncomingSettings settings,
+            FromQueue origin,
+            SignalLoop loop,
+            Receiver receiver) {
+        this.receiver = receiver;
         this.channels = channels;
         this.settings = settings;
         this.origin = origin;
@@ -98,6 +114,7 @@ final class QueueSource implements MessageSource {
         }
         if (hasTaken) {
             pause.succeeded();
+            receiver.registered();
         }
         try {
             PullConsumer<Value> known = consumer;
@@ -123,6 +140,7 @@ final class QueueSource implements MessageSource {
             detach();
         }
         if (!closed) {
+            receiver.waiting(ChannelWarning.describe(failure));
             pause.failed(failure);
         }
     }
@@ -130,6 +148,7 @@ final class QueueSource implements MessageSource {
     private PullConsumer<Value> attach() {
         PullConsumer<Value> made = openOrCreate(channels.client().queues());
         consumer = made;
+        receiver.registered();
         starting = false;
         if (closed) {
             detach();
@@ -156,7 +175,7 @@ final class QueueSource implements MessageSource {
     }
 
     private synchronized int room() {
-        if (!waiting.isEmpty()) {
+        if (!waiting.isEmpty() || postponed > 0) {
             return 0;
         }
         return Math.min(
@@ -176,21 +195,33 @@ final class QueueSource implements MessageSource {
         DeliveryLeases keeper = leases;
         taking = true;
         hasTaken = true;
-        open.takeAsync(room, TAKE_TIME)
-                .whenComplete(
-                        (deliveries, failure) -> {
-                            if (failure == null) {
-                                arrived(deliveries, keeper);
-                            } else {
-                                failedTake = ChannelWarning.unwrap(failure);
-                            }
-                            taking = false;
-                            if (failure == null) {
-                                loop.signalHere();
-                            } else {
-                                loop.signal();
-                            }
-                        });
+        CompletionStage<List<Delivery<Value>>> take = open.takeAsync(room, TAKE_TIME);
+        openTake = take.toCompletableFuture();
+        if (pause.hasFailed()) {
+            // A take may stay open for long, and one that lasts shows that the queue is back.
+            channels.threads()
+                    .after(
+                            SIGN_OF_LIFE,
+                            () -> {
+                                if (!take.toCompletableFuture().isDone()) {
+                                    receiver.registered();
+                                }
+                            });
+        }
+        take.whenComplete(
+                (deliveries, failure) -> {
+                    if (failure == null) {
+                        arrived(deliveries, keeper);
+                    } else if (!(ChannelWarning.unwrap(failure) instanceof CancellationException)) {
+                        failedTake = ChannelWarning.unwrap(failure);
+                    }
+                    taking = false;
+                    if (failure == null) {
+                        loop.signalHere();
+                    } else {
+                        loop.signal();
+                    }
+                });
     }
 
     private void arrived(List<Delivery<Value>> deliveries, DeliveryLeases keeper) {
@@ -235,7 +266,7 @@ final class QueueSource implements MessageSource {
     }
 
     private synchronized @Nullable Held next() {
-        Held held = closed ? null : waiting.poll();
+        Held held = closed || postponed > 0 ? null : waiting.poll();
         if (held != null) {
             handedOver.add(held);
         }
@@ -267,6 +298,46 @@ final class QueueSource implements MessageSource {
         channels.settled();
     }
 
+    /**
+     * Gives a message back after a pause, with those behind it. That costs no attempt, and keeps
+     * their order.
+     */
+    private void postpone(Held held, String cause) {
+        synchronized (this) {
+            postponed++;
+        }
+        releaseWaiting();
+        channels.threads()
+                .after(
+                        receiver.pause(
+                                "the messages of queue '" + origin.consumer().queue() + "'", cause),
+                        () -> channels.threads().execute(() -> resume(held)));
+    }
+
+    private void resume(Held held) {
+        // A take that was open meanwhile has later messages, and no new one may begin before they
+        // are back.
+        CompletableFuture<?> open = openTake;
+        if (open != null) {
+            open.cancel(false);
+        }
+        releaseWaiting();
+        settle(held, Refusal.release());
+        synchronized (this) {
+            postponed--;
+        }
+        loop.signal();
+    }
+
+    private void releaseWaiting() {
+        List<Held> unused;
+        synchronized (this) {
+            unused = List.copyOf(waiting);
+            waiting.clear();
+        }
+        unused.forEach(one -> settle(one, Refusal.release()));
+    }
+
     private static boolean lost(Throwable failure) {
         LOG.log(System.Logger.Level.DEBUG, "a delivery was not settled and comes again", failure);
         return false;
@@ -284,14 +355,11 @@ final class QueueSource implements MessageSource {
 
     @Override
     public void close() {
-        List<Held> unused;
         synchronized (this) {
             closed = true;
-            unused = List.copyOf(waiting);
-            waiting.clear();
         }
         detach();
-        unused.forEach(held -> settle(held, Refusal.release()));
+        releaseWaiting();
     }
 
     private void detach() {
@@ -339,6 +407,7 @@ final class QueueSource implements MessageSource {
 
         @Override
         void acknowledge() {
+            receiver.worked();
             settle(held, null);
         }
 
@@ -347,10 +416,15 @@ final class QueueSource implements MessageSource {
             if (channels.isStopping()) {
                 // The stop may be the cause, so the failure costs no attempt.
                 settle(held, Refusal.release());
-            } else if (origin.onFailure() == FailureStrategy.DEAD_LETTER) {
-                settle(held, Refusal.deadLetter(describe(reason)));
+            } else if (receiver.excuses(held.delivery.messageId(), reason)) {
+                postpone(held, describe(reason));
             } else {
-                settle(held, Refusal.requeue(describe(reason)));
+                receiver.worked();
+                settle(
+                        held,
+                        origin.onFailure() == FailureStrategy.DEAD_LETTER
+                                ? Refusal.deadLetter(describe(reason))
+                                : Refusal.requeue(describe(reason)));
             }
         }
     }

@@ -6,9 +6,11 @@ import io.mpreg.api.ErrorCode;
 import io.mpreg.api.Message;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.Value;
+import io.mpreg.api.spi.Outage;
 import io.mpreg.api.topic.Subscription;
 import io.mpreg.api.topic.SubscriptionSpec;
 import io.mpreg.api.topic.TopicClient;
+import io.mpreg.client.Receiver;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
@@ -37,6 +39,7 @@ final class TopicSource implements MessageSource {
     private final ChannelWarning dropped;
     private final ChannelWarning unprocessed;
     private final RetryPause pause;
+    private final Receiver receiver;
     private final AtomicLong reportedDrops = new AtomicLong();
     private final List<Subscription> subscriptions = new CopyOnWriteArrayList<>();
 
@@ -44,13 +47,24 @@ final class TopicSource implements MessageSource {
     private final Deque<Message<Value>> waiting = new ArrayDeque<>();
     private int credit;
 
+    /**
+     * The messages that Fault Tolerance has refused. They come again after a pause, before all
+     * others.
+     */
+    private final Deque<Message<Value>> refused = new ArrayDeque<>();
+
     private volatile boolean starting = true;
     private volatile boolean closed;
     private volatile @Nullable Throwable endedBy;
     private @Nullable Subscription subscription;
 
     TopicSource(
-            Channels channels, IncomingSettings settings, SubscriptionSpec spec, SignalLoop loop) {
+            Channels channels,
+            IncomingSettings settings,
+            SubscriptionSpec spec,
+            SignalLoop loop,
+            Receiver receiver) {
+        this.receiver = receiver;
         this.channels = channels;
         this.settings = settings;
         this.spec = spec.id(id).credit(settings.prefetch());
@@ -101,6 +115,7 @@ final class TopicSource implements MessageSource {
         starting &= RetryPause.isTransient(failure);
         subscription = null;
         detach();
+        receiver.waiting(ChannelWarning.describe(failure));
         pause.failed(failure);
     }
 
@@ -115,6 +130,7 @@ final class TopicSource implements MessageSource {
         subscription = made;
         starting = false;
         pause.succeeded();
+        receiver.registered();
         made.ended()
                 .whenComplete(
                         (none, failure) -> {
@@ -172,7 +188,7 @@ final class TopicSource implements MessageSource {
     private void grant(Subscription open) {
         int room;
         synchronized (this) {
-            room = settings.prefetch() - waiting.size() - credit;
+            room = settings.prefetch() - waiting.size() - refused.size() - credit;
             if (2 * room < settings.prefetch()) {
                 return;
             }
@@ -199,7 +215,23 @@ final class TopicSource implements MessageSource {
     }
 
     private synchronized @Nullable Message<Value> next() {
-        return waiting.poll();
+        return refused.isEmpty() ? waiting.poll() : null;
+    }
+
+    private synchronized void repeatLater(Message<Value> message, String cause) {
+        refused.add(message);
+        if (refused.size() == 1) {
+            channels.threads().after(receiver.pause("its messages", cause), this::resume);
+        }
+    }
+
+    private void resume() {
+        synchronized (this) {
+            while (!refused.isEmpty()) {
+                waiting.addFirst(refused.removeLast());
+            }
+        }
+        loop.signal();
     }
 
     private void skipped(Message<Value> message, Throwable reason) {
@@ -222,8 +254,9 @@ final class TopicSource implements MessageSource {
         detach();
         int unused;
         synchronized (this) {
-            unused = waiting.size();
+            unused = waiting.size() + refused.size();
             waiting.clear();
+            refused.clear();
         }
         if (unused > 0) {
             unprocessed.report(unused, "the channel has ended");
@@ -270,11 +303,17 @@ final class TopicSource implements MessageSource {
         @Override
         void acknowledge() {
             // The node keeps no trace of the message.
+            receiver.worked();
         }
 
         @Override
         void reject(Throwable reason) {
-            skipped(message, reason);
+            if (!closed && Outage.of(reason) == Outage.CALL_REFUSED) {
+                repeatLater(message, describe(reason));
+            } else {
+                receiver.worked();
+                skipped(message, reason);
+            }
         }
     }
 }

@@ -1,6 +1,9 @@
 package io.mpreg.reactive;
 
+import io.mpreg.client.ClientThreads;
 import java.time.Duration;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
@@ -15,6 +18,8 @@ import org.reactivestreams.Subscription;
  */
 final class UpstreamCredit {
 
+    private static final Duration EARLY_WAIT = Duration.ofSeconds(1);
+
     private final Channels channels;
     private final int places;
     private final SignalLoop loop;
@@ -22,6 +27,10 @@ final class UpstreamCredit {
     private final AtomicReference<@Nullable Subscription> upstream = new AtomicReference<>();
 
     private volatile boolean ended;
+
+    /** The thread of the first request, until that has returned or made a message. */
+    private volatile @Nullable Thread early;
+
     private long requestedInStop;
 
     UpstreamCredit(Channels channels, int places) {
@@ -31,11 +40,54 @@ final class UpstreamCredit {
         loop = new SignalLoop(channels.threads(), Duration.ZERO, this::request);
     }
 
-    void open(Subscription subscription) {
-        if (!ended && upstream.compareAndSet(null, subscription)) {
-            loop.signal();
-        } else {
+    /**
+     * Takes the subscription.
+     *
+     * @param now whether to request before the application has started
+     */
+    void open(Subscription subscription, boolean now) {
+        if (ended || !upstream.compareAndSet(null, subscription)) {
             subscription.cancel();
+        } else if (now) {
+            requestEarly(subscription);
+        } else {
+            loop.signal();
+        }
+    }
+
+    /*
+     * A stream that emits by itself fails without demand, so it needs that before this returns. One that
+     * makes its messages within the request may block, and must not run long without the application's
+     * context. So a thread asks for one message, and for the rest only if that has made none.
+     */
+    private void requestEarly(Subscription subscription) {
+        CountDownLatch requested = new CountDownLatch(1);
+        free.decrementAndGet();
+        try (ClientThreads threads = ClientThreads.own()) {
+            threads.dedicate(
+                    () -> {
+                        try {
+                            early = Thread.currentThread();
+                            subscription.request(1);
+                            if (early != null && free.get() > 0) {
+                                subscription.request(free.getAndSet(0));
+                            }
+                        } finally {
+                            early = null;
+                            requested.countDown();
+                            loop.signal();
+                        }
+                    });
+            boolean unused = requested.await(EARLY_WAIT.toMillis(), TimeUnit.MILLISECONDS);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    /** Notes a message, on the thread that brings it. */
+    void arrived() {
+        if (early == Thread.currentThread()) {
+            early = null;
         }
     }
 

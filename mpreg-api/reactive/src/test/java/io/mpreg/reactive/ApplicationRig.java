@@ -5,6 +5,7 @@ import io.mpreg.api.cdi.MpregExtension;
 import io.mpreg.api.codec.Codecs;
 import io.mpreg.api.spi.NodeRegistry;
 import io.mpreg.client.ApplicationRuntime;
+import io.mpreg.client.Receivers;
 import io.mpreg.config.NodeConfiguration;
 import io.mpreg.engine.node.LocalNode;
 import io.mpreg.engine.queue.MemoryStore;
@@ -103,7 +104,9 @@ final class ApplicationRig implements AutoCloseable {
     }
 
     Channels channels(Type payload, MpregClient client, Duration maxRunTime) {
-        Channels channels = new Channels(client, name -> Set.of(payload));
+        Channels channels =
+                new Channels(
+                        client, name -> Set.of(payload), new ChannelMethods(), new Receivers());
         channels.start(
                 new ApplicationRuntime(bean(ApplicationRuntime.class).threads(), maxRunTime));
         return channels;

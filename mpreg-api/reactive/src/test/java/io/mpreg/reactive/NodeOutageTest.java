@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.mpreg.api.MpregClient;
 import io.mpreg.client.ApplicationRuntime;
+import io.mpreg.client.Receivers;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Set;
@@ -22,7 +23,11 @@ class NodeOutageTest {
     void channelsAreWiredWithoutANodeAndHearTheirOwnFirstPublication() throws Exception {
         try (ApplicationRig rig = new ApplicationRig()) {
             Channels channels =
-                    new Channels(rig.bean(MpregClient.class), name -> Set.of(int.class));
+                    new Channels(
+                            rig.bean(MpregClient.class),
+                            name -> Set.of(int.class),
+                            new ChannelMethods(),
+                            new Receivers());
             Upstream out = new Upstream(channels.outgoing(ChannelConfig.of("out", "topic=a")));
             Downstream plain =
                     Downstream.of(channels.incoming(ChannelConfig.of("in", "topic=a")), 1);

@@ -4,6 +4,7 @@ import io.mpreg.cli.access.RuleCommands;
 import io.mpreg.cli.access.UserCommands;
 import io.mpreg.cli.application.ApplicationMonitorCommands;
 import io.mpreg.cli.application.OutboxCommands;
+import io.mpreg.cli.application.ReceiverCommands;
 import io.mpreg.cli.backup.BackupCommand;
 import io.mpreg.cli.backup.RestoreCommand;
 import io.mpreg.cli.command.BenchCommand;
@@ -66,6 +67,7 @@ final class Subcommands {
                 new CacheCommands(connector),
                 new LockCommands(connector),
                 new OutboxCommands(connector),
+                new ReceiverCommands(connector),
                 new ApplicationMonitorCommands(connector),
                 new CounterCommands(connector),
                 new ScheduleCommands(connector),

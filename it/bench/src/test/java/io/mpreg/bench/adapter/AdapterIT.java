@@ -5,38 +5,35 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.mpreg.api.queue.QueueMessage;
 import io.mpreg.bench.adapter.app.Rules;
-import io.mpreg.bench.server.Application;
 import io.mpreg.bench.server.NodeSpec;
 import io.mpreg.bench.server.Product;
 import io.mpreg.bench.server.QuickStart;
 import io.mpreg.bench.server.RunningNode;
-import io.mpreg.bench.server.ServerSetup;
 import io.mpreg.bench.server.Servers;
 import io.mpreg.bench.server.TestUsers;
-import io.mpreg.client.MpregClients;
 import io.mpreg.client.RemoteMpregClient;
-import io.mpreg.client.RemoteOptions;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.ClassOrderer;
 import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestClassOrder;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.Timeout;
@@ -53,6 +50,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@TestClassOrder(ClassOrderer.OrderAnnotation.class)
 @Timeout(300)
 class AdapterIT {
 
@@ -60,48 +58,32 @@ class AdapterIT {
     private static final int REDEPLOYMENTS = Integer.getInteger("redeployments", 2);
 
     private final Servers servers = new Servers(Path.of("../..").toAbsolutePath().normalize());
-    private final Map<Product, RunningNode> nodes = new EnumMap<>(Product.class);
+    private final Map<Product, AdapterServer> all = new EnumMap<>(Product.class);
 
     @BeforeAll
     @Timeout(400)
     void start(@TempDir Path folder) throws Exception {
-        Path war = pack(folder.resolve("rules.war"));
-        Path channels = ChannelsArchive.pack(folder);
-        Path load = LoadArchive.pack(folder);
-        List<NodeSpec> specs = new ArrayList<>();
+        List<Path> applications =
+                List.of(
+                        pack(folder.resolve("rules.war")),
+                        ChannelsArchive.pack(folder),
+                        LoadArchive.pack(folder));
         for (Product product : Product.values()) {
-            String name = "adapter-" + product.label();
-            NodeSpec spec =
-                    new NodeSpec(
-                            product,
-                            name,
-                            name,
-                            Servers.freePort(9770 + 10 * specs.size()),
-                            servers.folder(name),
-                            folder.resolve(name),
-                            Map.of(
-                                    "mpreg.transport.secured",
-                                    "true",
-                                    "mpreg.security.rule.secret",
-                                    "deny send on secret to application:jms, application:channels"),
-                            Set.of(Application.MPREG));
-            servers.install(
-                    spec,
-                    new ServerSetup(Optional.empty(), List.of(), ServerSetup.Profile.LEAN)
-                            .withJms(List.of(war, channels, load)));
-            servers.configure(spec, factories(spec, folder));
-            specs.add(spec);
+            AdapterServer server = new AdapterServer(servers, product, folder);
+            all.put(product, server);
+            server.install(applications);
+            servers.configure(server.spec, factories(server.spec, folder));
         }
+        List<NodeSpec> specs = all.values().stream().map(server -> server.spec).toList();
         for (RunningNode node : servers.run(specs, spec -> QuickStart.brief())) {
-            nodes.put(node.spec().product(), node);
+            all.get(node.spec().product()).started(node);
         }
     }
 
     @AfterAll
     void stop() throws Exception {
-        for (RunningNode node : nodes.values()) {
-            servers.kill(node);
-            servers.stop(node);
+        for (AdapterServer server : all.values()) {
+            server.close();
         }
     }
 
@@ -183,12 +165,7 @@ class AdapterIT {
 
     private String run(Product product, String application, String step) throws IOException {
         try (InputStream in =
-                URI.create(
-                                nodes.get(product).spec().http()
-                                        + "/"
-                                        + application
-                                        + "/steps?name="
-                                        + step)
+                URI.create(all.get(product).spec.http() + "/" + application + "/steps?name=" + step)
                         .toURL()
                         .openStream()) {
             return new String(in.readAllBytes(), UTF_8);
@@ -196,9 +173,7 @@ class AdapterIT {
     }
 
     private RemoteMpregClient connect(Product product) {
-        return MpregClients.connect(
-                RemoteOptions.to(nodes.get(product).spec().webSocket())
-                        .basic(TestUsers.ADMIN, TestUsers.PASSWORD));
+        return all.get(product).connect(TestUsers.ADMIN);
     }
 
     @ParameterizedTest(name = "{0}")
@@ -303,12 +278,12 @@ class AdapterIT {
 
     @ParameterizedTest
     @MethodSource("redeployments")
-    @Order(Integer.MAX_VALUE - 1)
+    @Order(Integer.MAX_VALUE)
     void beansGoOnAfterARedeploymentOfTheNode(Product product) throws Exception {
         run(product, "load", "start");
         try {
             assertThat(run(product, "load", "faults")).as("faults before").isEqualTo("{}");
-            servers.redeploy(nodes.get(product));
+            all.get(product).redeployNode();
             assertThat(run(product, "load", "faults")).as("faults after").isEqualTo("{}");
         } finally {
             run(product, "load", "stop");
@@ -318,17 +293,29 @@ class AdapterIT {
         assertThat(run(product, "channels", "orders")).contains("order=2");
     }
 
-    @Test
-    @Order(Integer.MAX_VALUE)
-    void beansDoNotKeepTheNodeFromNoticingThatLibertyStops() throws Exception {
-        RunningNode node = nodes.get(Product.LIBERTY);
-        try (RemoteMpregClient client = connect(Product.LIBERTY)) {
-            assertThat(client.queues().list()).contains("work");
-            node.stop();
+    @Nested
+    @Order(1)
+    class ApplicationCode extends ApplicationCodeTable {
+        @Override
+        Collection<AdapterServer> servers() {
+            return all.values();
         }
-        // Liberty reports that it has given up waiting for the connections.
-        assertThat(Files.readString(node.spec().log()))
-                .contains("CWWKE0036I")
-                .doesNotContain("CWWKE1102W");
+    }
+
+    @Nested
+    @Order(2)
+    class Stop {
+        @Test
+        void beansDoNotKeepTheNodeFromNoticingThatLibertyStops() throws Exception {
+            RunningNode node = all.get(Product.LIBERTY).node();
+            try (RemoteMpregClient client = connect(Product.LIBERTY)) {
+                assertThat(client.queues().list()).contains("work");
+                node.stop();
+            }
+            // Liberty reports that it has given up waiting for the connections.
+            assertThat(Files.readString(node.spec().log()))
+                    .contains("CWWKE0036I")
+                    .doesNotContain("CWWKE1102W");
+        }
     }
 }

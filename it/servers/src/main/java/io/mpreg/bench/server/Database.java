@@ -16,6 +16,9 @@ public record Database(String url) {
     public static final String JNDI_NAME = "jdbc/order-desk";
     public static final String USER = "orders";
 
+    /** The JNDI name that the default data source has beside its standard one. */
+    public static final String DEFAULT_NAME = "jdbc/default";
+
     /** The most connections of a default data source. */
     static final int POOL = 50;
 
@@ -44,6 +47,11 @@ public record Database(String url) {
     /** Opens a connection from this process. */
     public Connection connect() throws SQLException {
         return DriverManager.getConnection(url, USER, TestUsers.PASSWORD);
+    }
+
+    /** Returns whether a test restarts it, so that pools must check their connections. */
+    boolean isRestartable() {
+        return url.startsWith("jdbc:h2:tcp:") && url.contains("/mem:");
     }
 
     Class<?> xaDataSource() {

@@ -37,8 +37,8 @@ interface Launcher {
     /** Starts the process of an installed server; does not wait until it is ready. */
     Process launch(NodeSpec spec, List<String> jvmOptions) throws IOException, InterruptedException;
 
-    /** Makes a running server deploy the EAR once more; does not wait until it has. */
-    void redeploy(NodeSpec spec) throws IOException;
+    /** Makes a running server deploy an archive once more; does not wait until it has. */
+    void redeploy(NodeSpec spec, String fileName) throws IOException;
 
     /** Whether the server has taken up its latest redeployment. */
     boolean redeployed(NodeSpec spec, int times) throws IOException;

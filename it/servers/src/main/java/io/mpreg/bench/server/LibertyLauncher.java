@@ -4,11 +4,9 @@ import io.mpreg.bench.server.deploy.Deployment;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.FileTime;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 
@@ -53,6 +51,12 @@ final class LibertyLauncher implements Launcher {
         if (setup.jms().isPresent()) {
             Files.writeString(
                     overrides.resolve("deployed.xml"), declarations(spec, setup.jms().get()));
+            new LateApplications(server)
+                    .declare(
+                            setup.jms().get().stream()
+                                    .filter(Deployment::hasMessageDrivenBeans)
+                                    .map(LibertyLauncher::element)
+                                    .toList());
         }
         if (setup.sessions()) {
             Folders.replace(tree.cacheProvider(), server.resolve("mpreg/mpreg-jcache.jar"));
@@ -137,15 +141,19 @@ final class LibertyLauncher implements Launcher {
         builder.environment().put("WLP_SKIP_UMASK", "true");
         builder.redirectErrorStream(true);
         builder.redirectOutput(ProcessBuilder.Redirect.appendTo(spec.log().toFile()));
-        return builder.start();
+        LateApplications late = new LateApplications(server(spec));
+        late.withdraw();
+        Readiness.StartLog log = Readiness.StartLog.fromNow(spec, 0);
+        Process process = builder.start();
+        late.follow(process, log);
+        return process;
     }
 
     @Override
-    public void redeploy(NodeSpec spec) throws IOException {
+    public void redeploy(NodeSpec spec, String fileName) throws IOException {
         // The server watches the file and takes up every change.
-        Path ear = server(spec).resolve("apps/mpreg.ear");
-        Files.copy(tree.ear(), ear, StandardCopyOption.REPLACE_EXISTING);
-        Files.setLastModifiedTime(ear, FileTime.from(Instant.now()));
+        Files.setLastModifiedTime(
+                applications(spec).resolve(fileName), FileTime.from(Instant.now()));
     }
 
     @Override
@@ -202,48 +210,28 @@ final class LibertyLauncher implements Launcher {
                     "  <iiopEndpoint id=\"defaultIiopEndpoint\"><iiopsOptions iiopsPort=\"%s\" sslRef=\"defaultSSLConfig\"/></iiopEndpoint>"
                             .formatted(spec.port() + 2 * IIOP_OFFSET));
         }
-        lines.addAll(applicationElements(applications));
+        applications.stream()
+                .filter(any -> !any.hasMessageDrivenBeans())
+                .map(LibertyLauncher::element)
+                .forEach(lines::add);
         lines.add("</server>");
         return String.join("\n", lines) + "\n";
     }
 
-    /*
-     * Open Liberty reads a table of all message-driven beans' destinations whenever an application
-     * has started, without a lock. If another application adds to it at that moment, the server
-     * removes the first one and still reports it as started. So each application with such beans
-     * starts alone, after MPREG and the others.
-     */
-    static List<String> applicationElements(List<Deployment> applications) {
-        List<String> earlier = new ArrayList<>(List.of("mpreg"));
-        List<String> elements = new ArrayList<>();
-        for (Deployment application :
-                applications.stream()
-                        .sorted(Comparator.comparing(Deployment::hasMessageDrivenBeans))
-                        .toList()) {
-            String id = "deployed-" + earlier.size();
-            elements.add(
-                    "  <%sApplication id=\"%s\" name=\"%s\" location=\"%s\"%s>%s</%1$sApplication>"
-                            .formatted(
-                                    application.type().equals("ear") ? "enterprise" : "web",
-                                    id,
-                                    Xml.escaped(application.name()),
-                                    Xml.escaped(application.fileName()),
-                                    application.hasMessageDrivenBeans()
-                                            ? " startAfterRef=\"" + String.join(",", earlier) + "\""
-                                            : "",
-                                    application.hasChannels()
-                                            ? "<classloader commonLibraryRef=\"mpreg\"/>"
-                                            : ""));
-            earlier.add(id);
-        }
-        return elements;
+    static String element(Deployment application) {
+        return "  <%sApplication name=\"%s\" location=\"%s\">%s</%1$sApplication>"
+                .formatted(
+                        application.type().equals("ear") ? "enterprise" : "web",
+                        Xml.escaped(application.name()),
+                        Xml.escaped(application.fileName()),
+                        application.needsApi() ? "<classloader commonLibraryRef=\"mpreg\"/>" : "");
     }
 
     private static String defaultSource(Database database) {
         return """
                 <server>
                   <featureManager><feature>jdbc-4.2</feature></featureManager>
-                  <dataSource id="DefaultDataSource" type="javax.sql.XADataSource">
+                  <dataSource id="DefaultDataSource" jndiName="%s" type="javax.sql.XADataSource"%s>
                     <jdbcDriver javax.sql.XADataSource="%s">
                       <library><file name="${server.config.dir}/default-driver.jar"/></library>
                     </jdbcDriver>
@@ -253,6 +241,8 @@ final class LibertyLauncher implements Launcher {
                 </server>
                 """
                 .formatted(
+                        Database.DEFAULT_NAME,
+                        database.isRestartable() ? " validationTimeout=\"10s\"" : "",
                         database.xaDataSource().getName(),
                         Database.POOL,
                         Xml.escaped(database.url()),

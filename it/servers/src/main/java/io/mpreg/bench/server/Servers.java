@@ -298,10 +298,16 @@ public final class Servers {
 
     /** Deploys the EAR once more on a running server, and waits until the node answers again. */
     public void redeploy(RunningNode node) throws IOException, InterruptedException {
+        redeploy(node, "mpreg.ear");
+    }
+
+    /** Deploys an installed archive once more, and waits until the server is ready again. */
+    public void redeploy(RunningNode node, String fileName)
+            throws IOException, InterruptedException {
         Launcher launcher = Launcher.of(node.spec().product(), tree);
         int times = redeployments.merge(node.pid(), 1, Integer::sum);
         StartLog log = StartLog.fromNow(node.spec(), 0);
-        launcher.redeploy(node.spec());
+        launcher.redeploy(node.spec(), fileName);
         long end = System.nanoTime() + START_LIMIT.toNanos();
         while (!launcher.redeployed(node.spec(), times)) {
             log.check();

@@ -85,13 +85,14 @@ final class WildFlyConfiguration {
     private void addDefaultDataSource(Database database, Path modules) throws IOException {
         addDriver("default", database, modules);
         addXaDataSource(
-                "jdbc/default",
+                Database.DEFAULT_NAME,
                 "default",
                 database,
                 "<xa-pool><max-pool-size>" + Database.POOL + "</max-pool-size></xa-pool>");
         xml =
                 xml.replaceFirst(
-                        "(<default-bindings [^>]*datasource=\")[^\"]*", "$1java:/jdbc/default");
+                        "(<default-bindings [^>]*datasource=\")[^\"]*",
+                        "$1java:/" + Database.DEFAULT_NAME);
     }
 
     private void addDriver(String name, Database database, Path modules) throws IOException {
@@ -120,6 +121,10 @@ final class WildFlyConfiguration {
                   <driver>%s</driver>
                   %s
                   <security user-name="%s" password="%s"/>
+                  <validation>
+                    <valid-connection-checker class-name="org.jboss.jca.adapters.jdbc.extensions.novendor.JDBC4ValidConnectionChecker"/>
+                    <validate-on-match>%s</validate-on-match>
+                  </validation>
                 </xa-datasource>
                 """
                         .formatted(
@@ -130,7 +135,8 @@ final class WildFlyConfiguration {
                                 driver,
                                 pool,
                                 Database.USER,
-                                TestUsers.PASSWORD));
+                                TestUsers.PASSWORD,
+                                database.isRestartable()));
     }
 
     private void removeUnusedSubsystems() {

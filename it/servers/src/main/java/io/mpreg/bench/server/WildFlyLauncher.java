@@ -138,10 +138,10 @@ final class WildFlyLauncher implements Launcher {
     }
 
     @Override
-    public void redeploy(NodeSpec spec) throws IOException {
+    public void redeploy(NodeSpec spec, String fileName) throws IOException {
         // The deployment scanner takes a fresh marker as the wish to deploy again.
         Path deployments = spec.folder().resolve("standalone/deployments");
-        Files.writeString(deployments.resolve("mpreg.ear.dodeploy"), "mpreg.ear");
+        Files.writeString(deployments.resolve(fileName + ".dodeploy"), fileName);
     }
 
     @Override

@@ -18,21 +18,39 @@ class LibertyLauncherTest {
     @TempDir Path folder;
 
     @Test
-    void eachApplicationWithMessageDrivenBeansStartsAloneAfterTheOthers() throws IOException {
+    void anApplicationGetsTheLibraryIfItUsesTheApiOrChannels() throws IOException {
         List<Path> archives =
                 List.of(
-                        war("annotated", "classes/A.class", "Ljakarta/ejb/MessageDriven;"),
-                        war("plain", "classes/B.class", "Ljakarta/ejb/Stateless;"),
-                        war("declared", "ejb-jar.xml", "<message-driven id='C'>"));
+                        war("injecting", "classes/A.class", "Lio/mpreg/api/MpregClient;"),
+                        war(
+                                "channels",
+                                "classes/B.class",
+                                "Lorg/eclipse/microprofile/reactive/messaging/Incoming;"),
+                        war("messaging", "classes/C.class", "Ljakarta/ejb/MessageDriven;"));
 
-        assertThat(LibertyLauncher.applicationElements(Deployment.of(archives)))
-                .map(element -> element.replaceAll(".*? (id=.*?)>.*", "$1").replace("\"", ""))
-                .containsExactly(
-                        "id=deployed-1 name=plain location=plain.war",
-                        "id=deployed-2 name=annotated location=annotated.war"
-                                + " startAfterRef=mpreg,deployed-1",
-                        "id=deployed-3 name=declared location=declared.war"
-                                + " startAfterRef=mpreg,deployed-1,deployed-2");
+        assertThat(Deployment.of(archives))
+                .map(LibertyLauncher::element)
+                .map(element -> element.contains("commonLibraryRef"))
+                .containsExactly(true, true, false);
+    }
+
+    @Test
+    void eachApplicationWithMessageDrivenBeansStartsAloneAfterTheOthers() throws IOException {
+        Path overrides = Files.createDirectories(folder.resolve("configDropins/overrides"));
+        for (String archive : List.of("mpreg.ear", "first.war", "second.war")) {
+            Files.createFile(Files.createDirectories(folder.resolve("apps")).resolve(archive));
+        }
+        LateApplications late = new LateApplications(folder);
+        late.declare(List.of("<first/>", "<second/>"));
+        String ready = "CWWKZ0001I mpreg\nCWWKF0011I\n";
+
+        assertThat(late.addNext(0, "CWWKF0011I")).isFalse();
+        assertThat(late.addNext(0, ready)).isTrue();
+        assertThat(late.addNext(1, ready)).isFalse();
+        assertThat(late.addNext(1, ready + "CWWKZ0001I first")).isTrue();
+        assertThat(overrides.resolve("late-1.xml")).hasContent("<server><second/></server>");
+        late.withdraw();
+        assertThat(overrides).isEmptyDirectory();
     }
 
     private Path war(String name, String file, String content) throws IOException {

@@ -11,6 +11,7 @@ import io.mpreg.api.rpc.MpregService;
 import io.mpreg.api.schedule.MpregSchedule;
 import io.mpreg.api.topic.OnTopic;
 import jakarta.annotation.Priority;
+import jakarta.enterprise.inject.spi.Annotated;
 import jakarta.enterprise.inject.spi.AnnotatedMethod;
 import jakarta.enterprise.inject.spi.AnnotatedType;
 import jakarta.enterprise.inject.spi.BeforeBeanDiscovery;
@@ -37,6 +38,8 @@ final class AnnotationDeclarations {
      * Priority inside the transaction interceptor, where the method's own transaction is active.
      */
     private static final int WITHIN_TRANSACTIONS = Interceptor.Priority.PLATFORM_BEFORE + 300;
+
+    private static final String RETRY = "org.eclipse.microprofile.faulttolerance.Retry";
 
     private AnnotationDeclarations() {}
 
@@ -75,6 +78,37 @@ final class AnnotationDeclarations {
                 ObservedConsumerInterceptor.class,
                 new ObservedConsumer.Literal(),
                 WITHIN_TRANSACTIONS - 1);
+        interceptor(
+                discovery,
+                Retried.class,
+                RetriedCallInterceptor.class,
+                new Retried.Literal(),
+                WITHIN_TRANSACTIONS + 2);
+        bind(discovery, RetriedTryInterceptor.class, new Retried.Literal(), Integer.MAX_VALUE);
+    }
+
+    /**
+     * Binds interceptors around and inside Fault Tolerance to the classes and methods with
+     * {@code @Retry}.
+     */
+    static <T> void observeRetries(ProcessAnnotatedType<T> discovered) {
+        AnnotatedType<T> type = discovered.getAnnotatedType();
+        if (type.getJavaClass().isInterface()) {
+            return;
+        }
+        if (hasRetry(type)) {
+            discovered.configureAnnotatedType().add(new Retried.Literal());
+        } else if (type.getMethods().stream().anyMatch(AnnotationDeclarations::hasRetry)) {
+            discovered
+                    .configureAnnotatedType()
+                    .filterMethods(AnnotationDeclarations::hasRetry)
+                    .forEach(method -> method.add(new Retried.Literal()));
+        }
+    }
+
+    private static boolean hasRetry(Annotated element) {
+        return element.getAnnotations().stream()
+                .anyMatch(any -> any.annotationType().getName().equals(RETRY));
     }
 
     /** Binds an interceptor to the consumer methods whose return hides the end of their work. */

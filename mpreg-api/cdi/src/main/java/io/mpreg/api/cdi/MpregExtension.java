@@ -18,11 +18,13 @@ import io.mpreg.api.cdi.payload.DeclaredPayloads;
 import io.mpreg.api.cdi.payload.SuppliedCodec;
 import io.mpreg.api.cdi.security.MethodGuard;
 import io.mpreg.api.cdi.transaction.ApplicationTransactions;
+import io.mpreg.api.cdi.transaction.RetriedCalls;
 import io.mpreg.api.jta.MpregTransactions;
 import io.mpreg.api.jta.TransactionMode;
 import io.mpreg.api.queue.MpregConsumer;
 import io.mpreg.api.schedule.MpregSchedule;
 import io.mpreg.client.ApplicationRuntime;
+import io.mpreg.client.Receivers;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.context.BeforeDestroyed;
 import jakarta.enterprise.context.Dependent;
@@ -45,12 +47,14 @@ import jakarta.enterprise.inject.spi.ProcessManagedBean;
 import jakarta.enterprise.inject.spi.ProcessObserverMethod;
 import jakarta.enterprise.inject.spi.ProcessSyntheticObserverMethod;
 import jakarta.enterprise.inject.spi.WithAnnotations;
+import jakarta.interceptor.InterceptorBinding;
 import java.security.CodeSource;
 import java.time.Clock;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
+import java.util.function.IntFunction;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -89,7 +93,7 @@ public class MpregExtension implements Extension {
 
     /** Creates the extension; called by the container. */
     public MpregExtension() {
-        this(Application::capture, Application::configuration);
+        this(Application::configuration, ApplicationHost.SERVER, Application::capture);
     }
 
     MpregExtension(
@@ -102,8 +106,17 @@ public class MpregExtension implements Extension {
             Supplier<Application> capture,
             Supplier<Function<String, Optional<String>>> configuration,
             ApplicationHost host) {
+        this(configuration, host, concurrency -> capture.get());
+    }
+
+    private MpregExtension(
+            Supplier<Function<String, Optional<String>>> configuration,
+            ApplicationHost host,
+            IntFunction<Application> capture) {
         this.configuration = configuration;
-        this.node = new NodeTracker(() -> capture.get().withCodec(codec::replacing), host);
+        this.node =
+                new NodeTracker(
+                        () -> capture.apply(concurrency()).withCodec(codec::replacing), host);
         this.transactions = new ApplicationTransactions(node, Clock.systemUTC());
         this.client = new InjectedClient(node, transactions);
         this.observed = new ObservedCalls(transactions);
@@ -111,6 +124,10 @@ public class MpregExtension implements Extension {
         this.cacheCalls = new CacheCalls(node, cacheMethods, transactions);
         this.services = new ServiceInjectionPoints(client);
         this.regions = new RegionInjectionPoints();
+    }
+
+    private int concurrency() {
+        return methods.concurrency();
     }
 
     void annotations(@Observes BeforeBeanDiscovery discovery) {
@@ -121,6 +138,12 @@ public class MpregExtension implements Extension {
             @Observes @WithAnnotations({MpregConsumer.class, MpregSchedule.class})
                     ProcessAnnotatedType<?> type) {
         AnnotationDeclarations.observeConsumers(type);
+    }
+
+    /* Fault Tolerance may be absent, so the event cannot name its annotation. */
+    void retries(
+            @Observes @WithAnnotations(InterceptorBinding.class) ProcessAnnotatedType<?> type) {
+        AnnotationDeclarations.observeRetries(type);
     }
 
     void bean(@Observes ProcessManagedBean<?> bean) {
@@ -170,20 +193,9 @@ public class MpregExtension implements Extension {
                 .types(MpregClient.class, Object.class)
                 .scope(ApplicationScoped.class)
                 .createWith(context -> client);
-        // Dependent scope, so that the interceptors get the object itself and no proxy from another
-        // class loader.
-        discovery
-                .<CacheCalls>addBean()
-                .id(beanId(CacheCalls.class.getName()))
-                .types(CacheCalls.class)
-                .scope(Dependent.class)
-                .createWith(context -> cacheCalls);
-        discovery
-                .<ObservedCalls>addBean()
-                .id(beanId(ObservedCalls.class.getName()))
-                .types(ObservedCalls.class)
-                .scope(Dependent.class)
-                .createWith(context -> observed);
+        share(discovery, CacheCalls.class, () -> cacheCalls);
+        share(discovery, ObservedCalls.class, () -> observed);
+        share(discovery, RetriedCalls.class, transactions::tries);
         // If an application sees two copies of this jar, Weld takes the qualifier of only one.
         if (manager.isQualifier(MpregTransactions.class)) {
             discovery
@@ -197,25 +209,11 @@ public class MpregExtension implements Extension {
                                     client.at(beans.select(InjectionPoint.class).get())
                                             .passivatedWith(manager));
         }
-        discovery
-                .<InjectedClient>addBean()
-                .id(beanId(InjectedClient.class.getName()))
-                .types(InjectedClient.class)
-                .scope(Dependent.class)
-                .createWith(context -> client);
-        discovery
-                .<ApplicationRuntime>addBean()
-                .id(beanId(ApplicationRuntime.class.getName()))
-                .types(ApplicationRuntime.class)
-                .scope(Dependent.class)
-                .createWith(context -> runtime());
+        share(discovery, InjectedClient.class, () -> client);
+        share(discovery, ApplicationRuntime.class, this::runtime);
+        share(discovery, Receivers.class, node::receivers);
         // For the test kit, whose own client converts values as the application does.
-        discovery
-                .<SuppliedCodec>addBean()
-                .id(beanId(SuppliedCodec.class.getName()))
-                .types(SuppliedCodec.class)
-                .scope(Dependent.class)
-                .createWith(context -> codec);
+        share(discovery, SuppliedCodec.class, () -> codec);
         codec.discovered(manager);
         services.beans(discovery);
         // Now, because a bean may use a region before the application has started.
@@ -228,6 +226,16 @@ public class MpregExtension implements Extension {
                         regions.problems())
                 .flatMap(List::stream)
                 .forEach(text -> discovery.addDefinitionError(new DefinitionException(text)));
+    }
+
+    /* Dependent scope, so that users get the object itself and no proxy from another class loader. */
+    private static <T> void share(AfterBeanDiscovery discovery, Class<T> type, Supplier<T> object) {
+        discovery
+                .<T>addBean()
+                .id(beanId(type.getName()))
+                .types(type)
+                .scope(Dependent.class)
+                .createWith(context -> object.get());
     }
 
     private ApplicationRuntime runtime() {
@@ -288,6 +296,13 @@ public class MpregExtension implements Extension {
             node.regions().start();
             methods.start(manager, node);
             monitors.start(manager, node);
+            if (node.host().listsReceivers()) {
+                node.receivers()
+                        .start(
+                                node.application().name(),
+                                node.application().threads(),
+                                node::connectedClient);
+            }
         } catch (MpregConfigException e) {
             LOG.log(System.Logger.Level.ERROR, "MPREG is unavailable: {0}", e.toString());
         }
@@ -317,6 +332,8 @@ public class MpregExtension implements Extension {
         if (stopped.compareAndSet(false, true)) {
             client.locks().resign();
             monitors.stop();
+            node.receivers().close();
+            node.early().close();
             methods.stop(node);
             transactions.stop();
             codec.stop();

@@ -7,6 +7,7 @@ import io.mpreg.api.MpregRequestException;
 import io.mpreg.api.queue.Consumer;
 import io.mpreg.api.queue.ConsumerSpec;
 import io.mpreg.api.queue.Refusal;
+import io.mpreg.api.spi.DistantConsumer;
 import io.mpreg.api.spi.TraceScope;
 import io.mpreg.api.stream.StreamStart;
 import io.mpreg.client.connection.Callback;
@@ -35,7 +36,7 @@ import org.jspecify.annotations.Nullable;
  * A consumer over a connection. Its prefetch limits the deliveries buffered here. For that reason
  * automatic acknowledgements are sent by the client, when it calls the listener.
  */
-final class RemoteConsumer<T> implements Consumer, Restorable {
+final class RemoteConsumer<T> implements Consumer, DistantConsumer, Restorable {
 
     private static final System.Logger LOG = System.getLogger(RemoteConsumer.class.getName());
     private static final int CAPACITY = 65_536;
@@ -268,6 +269,19 @@ final class RemoteConsumer<T> implements Consumer, Restorable {
                     "deliveries", "must be at least 1, was " + deliveries);
         }
         connection.await(Request.op("credit").with("consumer", id).with("n", deliveries));
+    }
+
+    @Override
+    public boolean isDistant() {
+        return true;
+    }
+
+    @Override
+    public CompletionStage<Boolean> readAhead(int deliveries) {
+        return connection.ask(
+                Request.of(ConsumerForms.READ_AHEAD, new ConsumerForms.ReadAhead(id, deliveries))
+                        .onLink(connection.epoch()),
+                ConsumerForms.READ_AHEAD.reply()::read);
     }
 
     /** Sends the batched acknowledgements. */

@@ -5,6 +5,7 @@ import io.mpreg.api.Payload;
 import io.mpreg.api.Ulid;
 import io.mpreg.api.queue.Delivery;
 import io.mpreg.api.queue.Refusal;
+import io.mpreg.api.spi.DistantConsumer;
 import io.mpreg.client.connection.Connection;
 import io.mpreg.client.request.BinaryReplies;
 import io.mpreg.client.request.Request;
@@ -23,7 +24,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** A delivery over a connection. It is valid only on the link on which it arrived. */
-final class RemoteDelivery<T> implements Delivery<T> {
+final class RemoteDelivery<T> implements Delivery<T>, DistantConsumer.Delivered {
 
     private final Connection connection;
     private final long link;
@@ -53,6 +54,17 @@ final class RemoteDelivery<T> implements Delivery<T> {
         if (pushed.receipt() && !settled.get()) {
             connection.request(Request.of(ConsumerForms.PASSED, id()).onLink(link));
         }
+    }
+
+    /* Only the id of a FIRE_AND_FORGET delivery has an underscore. */
+    @Override
+    public boolean isKept() {
+        return id().indexOf('_') < 0;
+    }
+
+    @Override
+    public boolean isTakenBack() {
+        return isKept() && isStale();
     }
 
     boolean isStale() {

@@ -12,13 +12,18 @@ import java.util.Optional;
  * @param instance tells the running copies of an application apart
  * @param reading empty to withdraw the monitor
  * @param outbox present for the monitor of an outbox
+ * @param receivers present for the list of an application's receivers
  */
 public record MonitorReport(
         String application,
         String instance,
         String monitor,
         Optional<MonitorReading> reading,
-        Optional<OutboxState> outbox) {
+        Optional<OutboxState> outbox,
+        Optional<List<ReceiverReport>> receivers) {
+
+    /** The most receivers of a report. */
+    public static final int MAX_RECEIVERS = 1000;
 
     /** The longest name of an application, an instance or a monitor. */
     public static final int MAX_NAME = 255;
@@ -46,6 +51,19 @@ public record MonitorReport(
         checkName("application", application);
         checkName("instance", instance);
         checkName("monitor", monitor);
+        if (receivers.isPresent() && receivers.get().size() > MAX_RECEIVERS) {
+            throw MpregRequestException.field("receivers", "a report has at most " + MAX_RECEIVERS);
+        }
+    }
+
+    /** Creates the report of a monitor that lists no receivers. */
+    public MonitorReport(
+            String application,
+            String instance,
+            String monitor,
+            Optional<MonitorReading> reading,
+            Optional<OutboxState> outbox) {
+        this(application, instance, monitor, reading, outbox, Optional.empty());
     }
 
     private static void checkName(String field, String name) {

@@ -1,7 +1,11 @@
 package io.mpreg.jms.adapter;
 
 import io.mpreg.api.ErrorCode;
+import io.mpreg.api.MpregClient;
+import io.mpreg.api.MpregException;
 import io.mpreg.api.spi.NodeRegistry;
+import io.mpreg.client.Receiver;
+import io.mpreg.client.Receivers;
 import io.mpreg.jms.destination.MpregDestination;
 import io.mpreg.jms.error.JmsErrors;
 import io.mpreg.jms.feed.ListenerPool;
@@ -17,6 +21,9 @@ import java.lang.reflect.Method;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,6 +45,7 @@ final class Activation {
     private final MpregDestination destination;
     private final ConnectionScope scope;
     private final BeanEndpoint.Bean bean;
+    private final Receivers receivers = new Receivers();
 
     // Guarded by this.
     private @Nullable ListenerPool pool;
@@ -74,7 +82,55 @@ final class Activation {
                 clients.open(login, settings.options().keepGroups(false), SharedClients.User.BEAN);
         this.bean =
                 new BeanEndpoint.Bean(
-                        endpoints, onMessage, transacted, kind.mode(), login, scope, transaction);
+                        endpoints,
+                        onMessage,
+                        transacted,
+                        kind.mode(),
+                        login,
+                        scope,
+                        transaction,
+                        receivers.add(
+                                Receiver.Kind.MESSAGE_DRIVEN_BEAN, name + ".onMessage(Message)"));
+        receivers.start(
+                application(endpoints).orElse(login.application()),
+                scope.threads().forClient(),
+                this::clientForReport);
+    }
+
+    /* Open Liberty names the application in the activation, and WildFly in the class loader. */
+    private static Optional<String> application(MessageEndpointFactory endpoints) {
+        return Stream.of(
+                        Pattern.compile("deployment\\.(.+?)\\.(?:[ew]ar|jar)(?:\\..*)?")
+                                .matcher(
+                                        String.valueOf(
+                                                endpoints
+                                                        .getEndpointClass()
+                                                        .getClassLoader()
+                                                        .getName())),
+                        Pattern.compile("([^#]+)#.*")
+                                .matcher(String.valueOf(endpoints.getActivationName())))
+                .filter(Matcher::matches)
+                .map(name -> name.group(1))
+                .findFirst();
+    }
+
+    /** Brings the state of the consumer up to date, and returns the client if its node is there. */
+    private Optional<MpregClient> clientForReport() {
+        synchronized (this) {
+            if (pool != null) {
+                pool.trouble()
+                        .ifPresentOrElse(
+                                why ->
+                                        bean.receiver()
+                                                .waiting(why.code().id() + " " + why.getMessage()),
+                                bean.receiver()::registered);
+            }
+        }
+        try {
+            return Optional.of(scope.client());
+        } catch (MpregException noNode) {
+            return Optional.empty();
+        }
     }
 
     /**
@@ -137,6 +193,7 @@ final class Activation {
     private synchronized boolean keep(ListenerPool made) {
         if (!closed) {
             pool = made;
+            bean.receiver().registered();
             if (!failure.isEmpty()) {
                 LOG.log(System.Logger.Level.INFO, "the bean {0} now gets its messages", name);
             }
@@ -163,6 +220,7 @@ final class Activation {
         if (closed) {
             return;
         }
+        bean.receiver().waiting(String.valueOf(why.getMessage()));
         if (!String.valueOf(why.getErrorCode()).equals(failure)) {
             failure = String.valueOf(why.getErrorCode());
             boolean awaitsNode = bean.login().isLocal() && NodeRegistry.current().isEmpty();
@@ -199,6 +257,7 @@ final class Activation {
             pool = null;
         }
         scope.reports().close();
+        receivers.close();
         try {
             if (last != null) {
                 last.close();

@@ -1,5 +1,7 @@
 package io.mpreg.jms.adapter;
 
+import io.mpreg.api.spi.RootCause;
+import io.mpreg.client.Receiver;
 import io.mpreg.jms.error.JmsErrors;
 import io.mpreg.jms.feed.PooledListener;
 import io.mpreg.jms.feed.Received;
@@ -15,7 +17,9 @@ import jakarta.resource.spi.UnavailableException;
 import jakarta.resource.spi.endpoint.MessageEndpoint;
 import jakarta.resource.spi.endpoint.MessageEndpointFactory;
 import java.lang.reflect.Method;
+import java.time.Duration;
 import java.util.Objects;
+import java.util.Optional;
 import javax.transaction.xa.XAResource;
 import org.jspecify.annotations.Nullable;
 
@@ -34,6 +38,8 @@ final class BeanEndpoint implements PooledListener {
     private final BranchWork branches;
     private final XAResource resource;
     private @Nullable MessageEndpoint endpoint;
+    private @Nullable Throwable failure;
+    private @Nullable Duration pause;
 
     /**
      * The things that the endpoints of a bean share.
@@ -47,7 +53,8 @@ final class BeanEndpoint implements PooledListener {
             int mode,
             Login login,
             ConnectionScope scope,
-            CurrentTransaction transaction) {}
+            CurrentTransaction transaction,
+            Receiver receiver) {}
 
     BeanEndpoint(Bean bean) {
         this.bean = bean;
@@ -63,6 +70,24 @@ final class BeanEndpoint implements PooledListener {
         return endpoint;
     }
 
+    /* Open Liberty refuses an endpoint beyond the bean's maxEndpoints. */
+    @Override
+    public boolean open() {
+        try {
+            endpoint();
+            return true;
+        } catch (UnavailableException | RuntimeException e) {
+            return false;
+        }
+    }
+
+    @Override
+    public Optional<Duration> takePause() {
+        Optional<Duration> due = Optional.ofNullable(pause);
+        pause = null;
+        return due;
+    }
+
     @Override
     public void awaitTurn() {
         automatic.awaitTurn();
@@ -74,6 +99,7 @@ final class BeanEndpoint implements PooledListener {
             endpoint().beforeDelivery(bean.onMessage);
         } catch (ResourceException | NoSuchMethodException | RuntimeException e) {
             release();
+            bean.receiver.failing("the server cannot call it: " + RootCause.describe(e));
             throw ResourceErrors.refusal(
                     "the server cannot call the bean "
                             + bean.endpoints.getEndpointClass().getName(),
@@ -97,11 +123,24 @@ final class BeanEndpoint implements PooledListener {
             branches.enlistment()
                     .ifPresent(branch -> bean.transaction.remember(bean.login, branch));
         }
-        ((MessageListener) Objects.requireNonNull(endpoint)).onMessage(message);
+        try {
+            ((MessageListener) Objects.requireNonNull(endpoint)).onMessage(message);
+        } catch (RuntimeException | Error e) {
+            failure = e;
+            throw e;
+        }
     }
 
     @Override
     public void handed(Received received, boolean failed) {
+        Throwable cause = failure;
+        failure = null;
+        if (cause != null && bean.receiver.excuses(received.messageId(), cause)) {
+            received.excuse();
+            pause = bean.receiver.pause("its messages", RootCause.describe(cause));
+        } else {
+            bean.receiver.worked();
+        }
         if (failed && bean.transacted) {
             // Also where the failure came before the bean, and the server knows nothing of it.
             branches.fail();

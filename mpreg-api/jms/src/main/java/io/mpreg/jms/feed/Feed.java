@@ -48,6 +48,7 @@ public final class Feed {
 
     private volatile PullConsumer<Payload> consumer;
     private volatile boolean closed;
+    private volatile @Nullable MpregException trouble;
 
     // Guarded by this.
     private final Deque<Received> buffer = new ArrayDeque<>();
@@ -78,6 +79,10 @@ public final class Feed {
 
     Source source() {
         return source;
+    }
+
+    Optional<MpregException> trouble() {
+        return Optional.ofNullable(trouble);
     }
 
     MpregDestination destination() {
@@ -238,6 +243,9 @@ public final class Feed {
         } catch (RuntimeException e) {
             take = CompletableFuture.failedFuture(e);
         }
+        if (!take.isCompletedExceptionally()) {
+            trouble = null;
+        }
         synchronized (this) {
             openTake = take;
             notifyAll();
@@ -268,6 +276,7 @@ public final class Feed {
         Runnable action;
         synchronized (this) {
             reported.clear();
+            trouble = null;
             action = isCurrent(turn) && !all.isEmpty() ? onArrival : null;
             if (action != null) {
                 buffer.addAll(all);
@@ -292,6 +301,7 @@ public final class Feed {
         synchronized (this) {
             withdrawn = !isCurrent(turn);
             first = !withdrawn && reported.add(why.code());
+            trouble = withdrawn ? trouble : why;
         }
         if (first) {
             scope.reports().report(why);

@@ -1,5 +1,6 @@
 package io.mpreg.jms.feed;
 
+import io.mpreg.api.MpregException;
 import io.mpreg.jms.destination.MpregDestination;
 import io.mpreg.jms.link.ConnectionScope;
 import io.mpreg.jms.link.Waits;
@@ -10,6 +11,7 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -25,6 +27,9 @@ public final class ListenerPool {
     /** The pause after a listener could not take a message, which would come again at once. */
     private static final Duration PAUSE = Duration.ofSeconds(1);
 
+    /** The time after which a server that has refused a further listener is asked again. */
+    private static final Duration LIMIT_HOLDS = Duration.ofMinutes(1);
+
     private final ConnectionScope scope;
     private final Feed feed;
     private final IncomingMessages messages;
@@ -34,6 +39,12 @@ public final class ListenerPool {
     // Guarded by this.
     private final Deque<PooledListener> idle = new ArrayDeque<>();
     private int running;
+
+    /** The listeners that exist, and the most that their server has allowed. */
+    private int made;
+
+    private int limit;
+
     private boolean starting;
     private boolean paused;
     private boolean failing;
@@ -44,6 +55,7 @@ public final class ListenerPool {
         this.feed = feed;
         this.messages = new IncomingMessages(scope.options().objectFilter());
         this.size = size;
+        this.limit = size;
         this.listeners = listeners;
     }
 
@@ -75,7 +87,7 @@ public final class ListenerPool {
     /* Each thread wakes the next once it has a delivery, so that none is woken in vain. */
     private void wake() {
         synchronized (this) {
-            if (starting || running == size || !feed.hasWaiting()) {
+            if (starting || running >= limit || !feed.hasWaiting()) {
                 return;
             }
             starting = true;
@@ -92,12 +104,18 @@ public final class ListenerPool {
 
     private void run() {
         PooledListener listener = started();
+        if (!listener.open() && isBeyondLimit()) {
+            listener.close();
+            wake();
+            return;
+        }
         Handover handover = new Handover(messages, listener);
         for (Received one = next(listener); one != null; one = next(listener)) {
             wake();
             try {
                 handover.call(feed, one, listener);
                 succeeded();
+                listener.takePause().ifPresent(this::pause);
             } catch (JMSException e) {
                 pause(e);
             }
@@ -110,7 +128,32 @@ public final class ListenerPool {
 
     private synchronized PooledListener started() {
         starting = false;
-        return idle.isEmpty() ? listeners.get() : idle.pop();
+        if (!idle.isEmpty()) {
+            return idle.pop();
+        }
+        made++;
+        return listeners.get();
+    }
+
+    /**
+     * Makes the other listeners the limit; returns false if there are none, so that the refusal has
+     * another cause.
+     */
+    private synchronized boolean isBeyondLimit() {
+        if (made == 1) {
+            return false;
+        }
+        if (limit == size) {
+            scope.threads().after(LIMIT_HOLDS, this::forgetLimit);
+        }
+        limit = --made;
+        running--;
+        notifyAll();
+        return true;
+    }
+
+    private synchronized void forgetLimit() {
+        limit = size;
     }
 
     private synchronized @Nullable Received next(PooledListener listener) {
@@ -133,18 +176,29 @@ public final class ListenerPool {
                 failing = true;
                 scope.reports().report(why);
             }
+        }
+        pause(PAUSE);
+    }
+
+    private void pause(Duration time) {
+        synchronized (this) {
             if (paused) {
                 return;
             }
             paused = true;
         }
         feed.stop();
-        scope.threads().after(PAUSE, this::resume);
+        scope.threads().after(time, this::resume);
     }
 
     private synchronized void resume() {
         paused = false;
         feed.start();
+    }
+
+    /** Returns the cause for which its takes fail now, if they do. */
+    public Optional<MpregException> trouble() {
+        return feed.trouble();
     }
 
     /** Opens the consumer again at once, if it has ended. */

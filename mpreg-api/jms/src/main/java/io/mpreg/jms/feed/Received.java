@@ -2,6 +2,7 @@ package io.mpreg.jms.feed;
 
 import io.mpreg.api.MpregException;
 import io.mpreg.api.Payload;
+import io.mpreg.api.Ulid;
 import io.mpreg.api.queue.Delivery;
 import io.mpreg.api.queue.Refusal;
 import io.mpreg.api.transaction.Acknowledgement;
@@ -28,6 +29,7 @@ public final class Received {
     private final Feed feed;
     private final Delivery<Payload> delivery;
     private final DeliveryKeeper.Lease lease;
+    private volatile boolean excused;
 
     Received(Feed feed, Delivery<Payload> delivery, DeliveryKeeper keeper) {
         this.feed = feed;
@@ -74,8 +76,18 @@ public final class Received {
         reject(Refusal.release());
     }
 
+    /** Returns the id of its message. */
+    public Ulid messageId() {
+        return delivery.messageId();
+    }
+
+    /** Makes its next rejection cost no attempt, because the failure is not the message's. */
+    public void excuse() {
+        excused = true;
+    }
+
     CompletableFuture<Boolean> reject(Refusal refusal) {
-        return settle(() -> delivery.nack(refusal));
+        return settle(() -> delivery.nack(excused ? Refusal.release() : refusal));
     }
 
     private CompletableFuture<Boolean> settle(Supplier<CompletionStage<Boolean>> how) {

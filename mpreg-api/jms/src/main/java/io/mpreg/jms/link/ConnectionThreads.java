@@ -4,10 +4,6 @@ import io.mpreg.client.ClientThreads;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.Executor;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.atomic.AtomicInteger;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The threads and the timer of a connection: the application's, or else its own.
@@ -21,52 +17,30 @@ public final class ConnectionThreads implements AutoCloseable {
 
     private final ClientThreads threads;
 
-    /** Null if the threads are the application's. */
-    private final @Nullable ExecutorService pool;
-
     private final boolean owner;
     private volatile boolean closed;
 
-    private ConnectionThreads(
-            ClientThreads threads, @Nullable ExecutorService pool, boolean owner) {
+    private ConnectionThreads(ClientThreads threads, boolean owner) {
         this.owner = owner;
         this.threads = threads;
-        this.pool = pool;
     }
 
     /** Uses the application's threads, and never closes them. */
     public static ConnectionThreads of(ClientThreads given) {
-        return new ConnectionThreads(given, null, false);
+        return new ConnectionThreads(given, false);
     }
 
     /**
-     * Creates daemon threads with the caller's class loader. The pool grows with the sessions and
-     * consumers, which each have few tasks at a time, so that one listener cannot starve another.
+     * Creates daemon threads with the caller's class loader. Their number needs no limit of its
+     * own: each session and consumer has few tasks at a time.
      */
     public static ConnectionThreads own() {
-        ClassLoader loader = Thread.currentThread().getContextClassLoader();
-        AtomicInteger number = new AtomicInteger();
-        return new ConnectionThreads(
-                ClientThreads.own(),
-                Executors.newCachedThreadPool(
-                        work -> {
-                            Thread thread =
-                                    new Thread(
-                                            null,
-                                            work,
-                                            "mpreg-jms-" + number.incrementAndGet(),
-                                            0,
-                                            false);
-                            thread.setDaemon(true);
-                            thread.setContextClassLoader(loader);
-                            return thread;
-                        }),
-                true);
+        return new ConnectionThreads(ClientThreads.own("mpreg-jms", Integer.MAX_VALUE), true);
     }
 
     /** Returns the same threads for a further connection, whose close leaves them running. */
     ConnectionThreads borrowed() {
-        return new ConnectionThreads(threads, pool, false);
+        return new ConnectionThreads(threads, false);
     }
 
     /** Returns the threads for a client that the connection opens. */
@@ -82,7 +56,7 @@ public final class ConnectionThreads implements AutoCloseable {
     /** Runs a task that may block, or else the other one if the threads have stopped. */
     public void execute(Runnable task, Runnable ifStopped) {
         try {
-            (pool == null ? threads.callbacks() : pool).execute(task);
+            threads.callbacks().execute(task);
         } catch (RuntimeException refused) {
             // Servers refuse tasks with different exceptions, also when they are merely busy.
             if (closed || schedule(RETRY, () -> execute(task, ifStopped)).isEmpty()) {
@@ -117,8 +91,7 @@ public final class ConnectionThreads implements AutoCloseable {
     @Override
     public void close() {
         closed = true;
-        if (owner && pool != null) {
-            pool.shutdown();
+        if (owner) {
             threads.close();
         }
     }

@@ -83,7 +83,7 @@ public final class LockEngine implements AutoCloseable {
             Registry registry,
             Platform host,
             MemoryBudget memory) {
-        // Applications can block all of the node's workers, but not those of the cluster.
+        // Requests of clients can block all of the node's workers, but not those of the cluster.
         Platform platform =
                 new Platform(
                         host.clock(),

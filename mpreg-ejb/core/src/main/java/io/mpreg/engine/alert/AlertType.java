@@ -152,7 +152,12 @@ public enum AlertType {
             100,
             "The number of refused rows in the outbox of '{subject}' is {value}"),
     /** The status of an application's monitor: 1 is degraded, 2 critical. */
-    APPLICATION("monitor", Unit.COUNT, 1, 2, "Monitor '{subject}' is not healthy");
+    APPLICATION("monitor", Unit.COUNT, 1, 2, "Monitor '{subject}' is not healthy"),
+    /**
+     * The time that a method, channel or bean of an application has been unregistered, paused or
+     * ended.
+     */
+    RECEIVER("receiver", Unit.SECONDS, 10, 300, "Receiver '{subject}' has not worked for {value}");
 
     /** The unit of a value and its thresholds. */
     public enum Unit {
@@ -190,6 +195,7 @@ public enum AlertType {
     boolean isOutage(double value) {
         return this == LINK_DOWN
                 || this == APPLICATION
+                || this == RECEIVER
                 || this == MEMBER_MISSING
                 || this == LEADER_MISSING
                 || this == REGISTRY_LEADER_MISSING

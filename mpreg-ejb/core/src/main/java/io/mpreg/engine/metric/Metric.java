@@ -150,7 +150,12 @@ public enum Metric {
             "monitor"),
     MONITOR_VALUE(
             Type.GAUGE, "A value of an application's monitor", "application", "monitor", "name"),
-    /** The limit is 200 monitors. */
+    RECEIVER_STATE(
+            Type.GAUGE,
+            "0 if a method, channel or bean runs, 1 if it waits for its registration, 2 if paused, 3 if ended",
+            "application",
+            "receiver"),
+    /** The limits are 200 monitors and 5,000 receivers. */
     MONITOR_REFUSED(Type.COUNTER, "Reports of monitors for which the node had no room"),
     DENIED(Type.COUNTER, "Requests and connections denied", "action"),
     /** Severities: {@code warning}, {@code critical}. */

@@ -11,15 +11,19 @@ import io.mpreg.engine.time.UlidSource;
 import io.mpreg.wire.monitor.MonitorReport;
 import io.mpreg.wire.monitor.MonitorReport.Retry;
 import io.mpreg.wire.monitor.OutboxState;
+import io.mpreg.wire.monitor.ReceiverReport;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.BinaryOperator;
 import java.util.stream.Stream;
 
 /**
@@ -32,6 +36,9 @@ public final class ApplicationReports {
 
     /** The most monitors of a node. */
     public static final int MAX_MONITORS = 200;
+
+    /** The most receivers that a node lists. */
+    public static final int MAX_RECEIVERS = 5000;
 
     /** The most rows that a retry names. */
     public static final int MAX_RETRIED_ROWS = 1000;
@@ -58,6 +65,7 @@ public final class ApplicationReports {
     private final Clock clock;
     private final UlidSource ulids;
     private final Map<Key, Kept> reports = new LinkedHashMap<>();
+    private final Map<Key, Kept> receivers = new LinkedHashMap<>();
     private final Map<Key, Retry> retries = new HashMap<>();
     private long refused;
 
@@ -75,9 +83,14 @@ public final class ApplicationReports {
         Key key = new Key(owner, report.application(), report.instance(), report.monitor());
         if (report.reading().isEmpty()) {
             reports.remove(key);
+            receivers.remove(key);
         }
         expire();
         if (report.reading().isEmpty()) {
+            return Optional.empty();
+        }
+        if (report.receivers().isPresent()) {
+            takeReceivers(key, report);
             return Optional.empty();
         }
         if (reports.size() >= MAX_MONITORS && !reports.containsKey(key)) {
@@ -91,6 +104,59 @@ public final class ApplicationReports {
         return Optional.ofNullable(
                 retries.computeIfPresent(
                         key, (same, retry) -> retry.id().equals(done) ? null : retry));
+    }
+
+    private void takeReceivers(Key key, MonitorReport report) {
+        int others =
+                receivers.entrySet().stream()
+                        .filter(kept -> !kept.getKey().equals(key))
+                        .mapToInt(kept -> weight(kept.getValue().report))
+                        .sum();
+        if (others + weight(report) > MAX_RECEIVERS) {
+            refused++;
+            throw MpregLimitException.of(
+                    "the node lists " + others + " receivers of applications already",
+                    MAX_RECEIVERS);
+        }
+        receivers.put(key, new Kept(report, clock.nanos()));
+    }
+
+    private static int weight(MonitorReport report) {
+        return Math.max(1, report.receivers().orElseThrow().size());
+    }
+
+    /** A method, channel or bean of a running application. */
+    public record Listed(String application, String instance, ReceiverReport receiver) {}
+
+    /** Returns the receivers of the applications that report to this node. */
+    public synchronized List<Listed> receivers() {
+        expire();
+        List<Listed> all = new ArrayList<>();
+        for (Kept kept : receivers.values()) {
+            for (ReceiverReport one : kept.report.receivers().orElseThrow()) {
+                all.add(new Listed(kept.report.application(), kept.report.instance(), one));
+            }
+        }
+        return all;
+    }
+
+    /**
+     * Returns one entry for each receiver: of several instances the one that is longest in trouble.
+     */
+    private Collection<Listed> worstReceivers() {
+        Map<List<String>, Listed> worst = new LinkedHashMap<>();
+        Comparator<Listed> byTrouble =
+                Comparator.comparing(
+                                (Listed one) ->
+                                        one.receiver.state() != ReceiverReport.State.RUNNING)
+                        .thenComparingLong(one -> one.receiver.troubleMs());
+        for (Listed one : receivers()) {
+            worst.merge(
+                    List.of(one.application, one.receiver.name()),
+                    one,
+                    BinaryOperator.maxBy(byTrouble));
+        }
+        return worst.values();
     }
 
     /**
@@ -142,6 +208,7 @@ public final class ApplicationReports {
     private void expire() {
         long now = clock.nanos();
         reports.values().removeIf(kept -> now - kept.nanos > LIFETIME.toNanos());
+        receivers.values().removeIf(kept -> now - kept.nanos > LIFETIME.toNanos());
         retries.keySet().retainAll(reports.keySet());
     }
 
@@ -207,6 +274,13 @@ public final class ApplicationReports {
                                             name));
         }
         outboxes(current()).forEach((application, outbox) -> report(out, application, outbox));
+        for (Listed one : worstReceivers()) {
+            out.value(
+                    Metric.RECEIVER_STATE,
+                    one.receiver.state().ordinal(),
+                    one.application,
+                    one.receiver.name());
+        }
     }
 
     private static void report(MetricSink out, String application, OutboxState outbox) {
@@ -218,6 +292,17 @@ public final class ApplicationReports {
     }
 
     void measure(Alerts.Readings readings) {
+        for (Listed one : worstReceivers()) {
+            ReceiverReport receiver = one.receiver;
+            if (receiver.state() != ReceiverReport.State.RUNNING) {
+                String state = receiver.state().name().toLowerCase(Locale.ROOT);
+                readings.add(
+                        AlertType.RECEIVER,
+                        one.application + "/" + receiver.name(),
+                        receiver.troubleMs() / 1e3,
+                        state + ": " + receiver.reason());
+            }
+        }
         for (Current one : worst()) {
             String subject = one.report.application() + "/" + one.report.monitor();
             readings.add(AlertType.APPLICATION, subject, level(one), one.reading().message());

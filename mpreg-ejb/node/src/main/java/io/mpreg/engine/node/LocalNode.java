@@ -168,8 +168,8 @@ public final class LocalNode implements MpregNode, AutoCloseable {
     }
 
     MpregClient client(Caller caller, ValueCodec codec, Executor context) {
-        Executor workers = systems.platform().workers();
-        Executor own = task -> workers.execute(() -> AwaitedCallback.runIn(context, task));
+        Executor callbacks = systems.platform().callbacks();
+        Executor own = task -> callbacks.execute(() -> AwaitedCallback.runIn(context, task));
         TrafficMeter meter = traffic().shared(caller.source());
         return client(
                 new ClientContext(caller, codec, systems.gate(), own).countedBy(meter), own, own);

@@ -6,6 +6,7 @@ import java.lang.System.Logger;
 import java.util.NavigableSet;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Predicate;
 
@@ -23,6 +24,7 @@ final class EarlyCommits {
             new ConcurrentSkipListSet<>(PreparedTransaction.OLDEST_FIRST);
     private final ReentrantLock forwarding = new ReentrantLock();
     private final AtomicBoolean announced = new AtomicBoolean();
+    private final AtomicInteger holds = new AtomicInteger();
 
     EarlyCommits(DeferredSends queues) {
         this.queues = queues;
@@ -30,7 +32,21 @@ final class EarlyCommits {
 
     /** Returns whether a marked operation has to wait, for the cluster or for earlier ones. */
     boolean isJoining() {
-        return !queues.hasJoined() || !waiting.isEmpty();
+        return !mayForward() || !waiting.isEmpty();
+    }
+
+    private boolean mayForward() {
+        return queues.hasJoined() && holds.get() == 0;
+    }
+
+    boolean hasJoined() {
+        return queues.hasJoined();
+    }
+
+    /** Lets the transactions wait until the result is run, even if the node has joined. */
+    Runnable hold() {
+        holds.incrementAndGet();
+        return holds::decrementAndGet;
     }
 
     void add(PreparedTransaction committed) {
@@ -53,7 +69,7 @@ final class EarlyCommits {
      * @param waits false to leave the work to a thread that is at it
      */
     void forward(Predicate<PreparedTransaction> delivery, boolean waits) {
-        if (waiting.isEmpty() || !queues.hasJoined() || (!waits && forwarding.isLocked())) {
+        if (waiting.isEmpty() || !mayForward() || (!waits && forwarding.isLocked())) {
             return;
         }
         forwarding.lock();

@@ -4,6 +4,7 @@ import io.mpreg.api.MpregException;
 import io.mpreg.api.MpregRequestException;
 import io.mpreg.api.Ulid;
 import io.mpreg.api.rpc.Command;
+import io.mpreg.api.spi.EarlyDeclarer;
 import io.mpreg.api.transaction.Branch;
 import io.mpreg.api.transaction.DeferredOperation;
 import io.mpreg.api.transaction.EarlyOperations;
@@ -27,7 +28,7 @@ import java.util.stream.Stream;
  *
  * <p><b>Threads.</b> Thread-safe.
  */
-public final class LocalTransactions implements TransactionClient {
+public final class LocalTransactions implements TransactionClient, EarlyDeclarer {
     private final TransactionTable table;
     private final OperationRunner runner;
     private final OutboxDeliveries deliveries;
@@ -63,6 +64,16 @@ public final class LocalTransactions implements TransactionClient {
     @Override
     public boolean isJoining() {
         return table.isJoining();
+    }
+
+    @Override
+    public boolean hasJoined() {
+        return table.early().hasJoined();
+    }
+
+    @Override
+    public Runnable holdEarlyMessages() {
+        return table.early().hold();
     }
 
     @Override

@@ -217,6 +217,10 @@ final class TransactionTable {
         return services.early().isJoining();
     }
 
+    EarlyCommits early() {
+        return services.early();
+    }
+
     private boolean deliverEarly(PreparedTransaction transaction) {
         synchronized (transaction) {
             if (closed || !transaction.route()) {

@@ -1,10 +1,10 @@
 package io.mpreg.network.fabric.jgroups;
 
+import io.mpreg.concurrent.WorkerPool;
 import io.mpreg.engine.cluster.spi.Discovery;
 import io.mpreg.engine.cluster.spi.Group;
 import io.mpreg.engine.cluster.spi.Member;
 import io.mpreg.engine.time.Clock;
-import io.mpreg.executor.WorkerPool;
 import io.mpreg.executor.WorkerSettings;
 import io.mpreg.network.fabric.mesh.Mesh;
 import io.mpreg.network.fabric.mesh.MeshContext;
@@ -64,8 +64,7 @@ public final class ChannelGroup implements Group {
         this.mesh = mesh;
         membership = ordered(context);
         views = ordered(context);
-        workers =
-                new WorkerPool(WORKERS, context.platform().threads(), context.platform().timers());
+        workers = WORKERS.pool(context.platform().threads(), context.platform().timers());
     }
 
     private static ThreadPoolExecutor ordered(MeshContext context) {

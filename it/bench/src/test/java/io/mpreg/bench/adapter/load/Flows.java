@@ -63,7 +63,7 @@ public class Flows {
         all.get("topic channel").received(number);
     }
 
-    /* With concurrency, the calls go through the managed executor. */
+    /* With concurrency, the calls run on the application's own threads. */
     @MpregConsumer(queue = "load.consumer", concurrency = 2)
     public void consumer(Integer number) {
         all.get("consumer").received(number);

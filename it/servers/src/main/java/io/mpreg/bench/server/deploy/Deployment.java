@@ -5,11 +5,13 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -20,10 +22,16 @@ import java.util.stream.Stream;
  * @param name the file's name without its extension
  * @param type {@code war} or {@code ear}
  * @param features the features of Open Liberty that it needs beyond those of MPREG
+ * @param needsApi whether it uses MPREG's API, itself or through the connector of its channels
  * @param options further options of {@code mpreg jms configure}
  */
 public record Deployment(
-        Path file, String name, String type, Set<String> features, List<String> options) {
+        Path file,
+        String name,
+        String type,
+        Set<String> features,
+        boolean needsApi,
+        List<String> options) {
 
     private static final Pattern FILE_NAME = Pattern.compile("(?is)(.+)\\.(war|ear)");
 
@@ -75,11 +83,14 @@ public record Deployment(
                             + " rename the file");
         }
         try {
+            Set<String> features = new TreeSet<>(LibertyFeatures.of(file));
+            boolean needsApi = features.remove(LibertyFeatures.MPREG_API);
             return new Deployment(
                     file,
                     name.group(1),
                     name.group(2).toLowerCase(Locale.ROOT),
-                    LibertyFeatures.of(file),
+                    Collections.unmodifiableSet(features),
+                    needsApi,
                     List.of());
         } catch (IOException | IllegalArgumentException e) {
             throw new UsageException(
@@ -95,6 +106,7 @@ public record Deployment(
                 name,
                 type,
                 features,
+                needsApi,
                 Stream.concat(options.stream(), Stream.of(option)).toList());
     }
 

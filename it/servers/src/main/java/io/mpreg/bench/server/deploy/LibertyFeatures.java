@@ -24,6 +24,9 @@ final class LibertyFeatures {
     static final String CHANNELS = "mpReactiveMessaging-3.0";
     static final String MESSAGE_DRIVEN = "mdb-4.0";
 
+    /** Stands among the features for the shared library with MPREG's API. */
+    static final String MPREG_API = "mpreg-api";
+
     /** A class has its names at its start, so the rest of a huge file is not searched. */
     private static final int SEARCHED_BYTES = 4 << 20;
 
@@ -44,6 +47,7 @@ final class LibertyFeatures {
                     api("mail-2.1", "jakarta/mail/"),
                     api("managedBeans-2.0", "jakarta/annotation/ManagedBean"),
                     api(CHANNELS, "org/eclipse/microprofile/reactive/messaging/"),
+                    api(MPREG_API, "io/mpreg/api/", "org/eclipse/microprofile/reactive/messaging/"),
                     api(MESSAGE_DRIVEN, "jakarta/ejb/MessageDriven", "<message-driven"),
                     api("mpRestClient-3.0", "org/eclipse/microprofile/rest/client/"),
                     api("enterpriseBeansRemote-4.0", "jakarta/ejb/Remote", "<business-remote>"),

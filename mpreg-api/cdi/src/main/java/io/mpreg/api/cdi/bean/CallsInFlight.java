@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
@@ -35,6 +36,7 @@ public final class CallsInFlight {
     /** The actions that fail the open stages. */
     private final Set<Runnable> stages = ConcurrentHashMap.newKeySet();
 
+    private final CountDownLatch stop = new CountDownLatch(1);
     private volatile boolean stopping;
     private volatile boolean abandoned;
 
@@ -63,6 +65,12 @@ public final class CallsInFlight {
     /** Refuses all further calls. */
     public void stop() {
         stopping = true;
+        stop.countDown();
+    }
+
+    /** Waits for a time, or until the application stops; returns whether it does. */
+    public boolean awaitStop(Duration time) throws InterruptedException {
+        return stop.await(time.toNanos(), TimeUnit.NANOSECONDS);
     }
 
     public boolean isIdle() {

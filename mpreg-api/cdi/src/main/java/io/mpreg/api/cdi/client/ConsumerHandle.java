@@ -10,18 +10,21 @@ import java.util.concurrent.CompletionStage;
 /** A consumer that survives the replacement of its node. */
 final class ConsumerHandle extends RegistrationHandle<Consumer> implements Consumer {
 
-    ConsumerHandle(NodeTracker node, TrackedRegistration<Consumer> tracked) {
+    private final String queue;
+
+    ConsumerHandle(NodeTracker node, TrackedRegistration<Consumer> tracked, String queue) {
         super(node, tracked);
+        this.queue = queue;
     }
 
     @Override
     public String queue() {
-        return current().queue();
+        return queue;
     }
 
     @Override
     public Optional<StreamStart> start() {
-        return current().start();
+        return tracked().wasRegistered() ? current().start() : Optional.empty();
     }
 
     @Override

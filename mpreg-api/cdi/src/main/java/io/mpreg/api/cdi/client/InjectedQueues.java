@@ -27,6 +27,7 @@ import io.mpreg.api.spi.Identity;
 import io.mpreg.api.stream.StreamPage;
 import io.mpreg.api.stream.StreamPosition;
 import io.mpreg.api.stream.StreamStart;
+import io.mpreg.api.transaction.DeferredOperation;
 import java.lang.reflect.Type;
 import java.util.List;
 import java.util.Optional;
@@ -64,7 +65,11 @@ final class InjectedQueues implements QueueClient {
 
     @Override
     public boolean create(QueueSpec spec) {
-        return queues().create(spec);
+        return node.early()
+                .declare(
+                        "the creation of queue " + spec.name(),
+                        client -> client.queues().create(spec),
+                        true);
     }
 
     @Override
@@ -109,7 +114,18 @@ final class InjectedQueues implements QueueClient {
 
     @Override
     public void bind(QueueBinding binding) {
-        queues(binding.queue()).bind(binding);
+        if (TemporaryQueue.isTemporary(binding.queue())) {
+            ofApplication().bind(binding);
+            return;
+        }
+        node.early()
+                .declare(
+                        "the binding of queue " + binding.queue(),
+                        client -> {
+                            client.queues().bind(binding);
+                            return true;
+                        },
+                        true);
     }
 
     @Override
@@ -121,14 +137,21 @@ final class InjectedQueues implements QueueClient {
     public SendReceipt send(String queue, QueueMessage message) {
         return joining.joins(message.transactions())
                 ? joining.defer(operations -> operations.send(queue, message)).receipt()
-                : queues().send(queue, message);
+                : node.early()
+                        .run(() -> queues().send(queue, message), () -> sendEarly(queue, message));
+    }
+
+    private Optional<SendReceipt> sendEarly(String queue, QueueMessage message) {
+        return joining.early(operations -> operations.send(queue, message))
+                .map(DeferredOperation.Send::receipt);
     }
 
     @Override
     public CompletionStage<SendReceipt> sendAsync(String queue, QueueMessage message) {
         return joining.joins(message.transactions())
                 ? joining.completed(() -> send(queue, message))
-                : queues().sendAsync(queue, message);
+                : joining.async(
+                        () -> send(queue, message), () -> queues().sendAsync(queue, message));
     }
 
     /** Returns the queues once they have the application's declared bindings. */
@@ -170,7 +193,10 @@ final class InjectedQueues implements QueueClient {
 
     @Override
     public <T> Consumer consume(ConsumerSpec spec, Type type, DeliveryListener<T> listener) {
-        return new ConsumerHandle(node, node.register(tracked(spec, type, listener)));
+        return new ConsumerHandle(
+                node,
+                node.early().register(tracked(spec, type, listener), spec.id()),
+                spec.queue());
     }
 
     @Override
@@ -180,7 +206,7 @@ final class InjectedQueues implements QueueClient {
                         "the pull consumer of queue " + spec.queue(),
                         (client, id) ->
                                 client.queues().openPull(id.map(spec::id).orElse(spec), type));
-        return new PullHandle<>(node, node.register(tracked));
+        return new PullHandle<>(node, node.early().register(tracked, spec.id()), spec.queue());
     }
 
     static <T> TrackedRegistration<Consumer> tracked(

@@ -11,6 +11,7 @@ import io.mpreg.api.topic.PublishReceipt;
 import io.mpreg.api.topic.Subscription;
 import io.mpreg.api.topic.SubscriptionSpec;
 import io.mpreg.api.topic.TopicClient;
+import io.mpreg.api.transaction.DeferredOperation;
 import java.lang.reflect.Type;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
@@ -42,14 +43,28 @@ public final class InjectedTopics implements TopicClient {
     public PublishReceipt publish(Publication publication) {
         return joining.joins(publication.transactions())
                 ? joining.defer(operations -> operations.publish(publication)).receipt()
-                : topics(publication).publish(publication);
+                : publishNow(publication);
+    }
+
+    private PublishReceipt publishNow(Publication publication) {
+        if (publication.guarantee() == Guarantee.FIRE_AND_FORGET) {
+            return topics().publish(publication);
+        }
+        return node.early()
+                .run(
+                        () -> topics(publication).publish(publication),
+                        () ->
+                                joining.early(operations -> operations.publish(publication))
+                                        .map(DeferredOperation.Publish::receipt));
     }
 
     @Override
     public CompletionStage<PublishReceipt> publishAsync(Publication publication) {
         return joining.joins(publication.transactions())
                 ? joining.completed(() -> publish(publication))
-                : topics(publication).publishAsync(publication);
+                : joining.async(
+                        () -> publish(publication),
+                        () -> topics(publication).publishAsync(publication));
     }
 
     @Override
@@ -64,7 +79,12 @@ public final class InjectedTopics implements TopicClient {
     @Override
     public <T> Subscription subscribe(
             SubscriptionSpec spec, Type type, MessageListener<T> listener) {
-        return new SubscriptionHandle(node, node.register(tracked(spec, type, listener)));
+        TrackedRegistration<Subscription> tracked = tracked(spec, type, listener);
+        return new SubscriptionHandle(
+                node,
+                spec.persistent()
+                        ? node.early().register(tracked, spec.id())
+                        : node.register(tracked));
     }
 
     private static <T> TrackedRegistration<Subscription> tracked(

@@ -35,6 +35,29 @@ record Joining(ApplicationTransactions transactions, @Nullable TransactionMode m
     }
 
     /**
+     * Stores an operation on the disk of a node that has not joined; empty if it cannot go that
+     * way.
+     */
+    <T extends DeferredOperation> Optional<T> early(Function<DeferredOperations, T> create) {
+        return transactions.storeEarly(create);
+    }
+
+    /**
+     * Runs an asynchronous operation, but in its blocking form while earlier ones wait for the
+     * join.
+     */
+    <T> CompletionStage<T> async(Supplier<T> blocking, Supplier<CompletionStage<T>> operation) {
+        if (!transactions.isBeforeJoin()) {
+            return operation.get();
+        }
+        try {
+            return CompletableFuture.completedFuture(blocking.get());
+        } catch (MpregException e) {
+            return CompletableFuture.failedFuture(e);
+        }
+    }
+
+    /**
      * Runs an asynchronous operation on the calling thread, which has the transaction. A failure
      * marks it for rollback, because the caller may never look at the stage.
      */

@@ -18,15 +18,17 @@ import java.util.concurrent.CompletionStage;
 final class PullHandle<T> extends RegistrationHandle<PullConsumer<T>> implements PullConsumer<T> {
 
     private final NodeTracker node;
+    private final String queue;
 
-    PullHandle(NodeTracker node, TrackedRegistration<PullConsumer<T>> tracked) {
+    PullHandle(NodeTracker node, TrackedRegistration<PullConsumer<T>> tracked, String queue) {
         super(node, tracked);
+        this.queue = queue;
         this.node = node;
     }
 
     @Override
     public String queue() {
-        return current().queue();
+        return queue;
     }
 
     @Override

@@ -14,12 +14,12 @@ final class SubscriptionHandle extends RegistrationHandle<Subscription> implemen
 
     @Override
     public int replayed() {
-        return current().replayed();
+        return tracked().wasRegistered() ? current().replayed() : 0;
     }
 
     @Override
     public boolean truncated() {
-        return current().truncated();
+        return tracked().wasRegistered() && current().truncated();
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.mpreg.api.cdi.lock;
 
+import io.mpreg.api.Registration;
 import io.mpreg.api.cdi.bean.BeanInvoker;
 import io.mpreg.api.cdi.bean.BeanMethod;
 import io.mpreg.api.cdi.bean.RequestScope;
@@ -9,6 +10,9 @@ import io.mpreg.api.cdi.node.TrackedRegistration;
 import io.mpreg.api.lock.FencedLock;
 import io.mpreg.api.lock.MpregDeposed;
 import io.mpreg.api.lock.MpregElected;
+import io.mpreg.api.spi.RootCause;
+import io.mpreg.client.Receiver;
+import io.mpreg.client.Receivers;
 import jakarta.enterprise.inject.spi.BeanManager;
 import java.lang.annotation.Annotation;
 import java.time.Duration;
@@ -105,15 +109,18 @@ public final class LeaderMethods {
 
     /** Creates the campaigns, for the caller to register. */
     public List<TrackedRegistration<?>> start(
-            BeanManager manager, RequestScope requests, ApplicationHost host) {
+            BeanManager manager, RequestScope requests, ApplicationHost host, Receivers receivers) {
         for (LeaderDefinition definition : byLock.values()) {
             BeanMethod begin = definition.begin();
+            Receiver shown =
+                    receivers.add(Receiver.Kind.LEADER, DefinitionErrors.name(begin.method()));
             BeanLeader leader =
                     new BeanLeader(
                             BeanInvoker.of(manager, begin.bean(), begin.method(), requests)
                                     .orElseThrow(),
                             definition,
-                            host);
+                            host,
+                            shown);
             String description =
                     begin.bean().getBeanClass().getName()
                             + " with lock '"
@@ -124,11 +131,14 @@ public final class LeaderMethods {
                     new Started(
                             leader,
                             terms,
-                            new TrackedRegistration<>(
-                                    "the campaign of " + description,
-                                    (client, id) ->
-                                            client.locks()
-                                                    .lead(definition.spec(), terms.listener()))));
+                            new TrackedRegistration<Registration>(
+                                            "the campaign of " + description,
+                                            (client, id) ->
+                                                    client.locks()
+                                                            .lead(
+                                                                    definition.spec(),
+                                                                    terms.listener()))
+                                    .shownAs(shown)));
         }
         return started.stream().<TrackedRegistration<?>>map(Started::campaign).toList();
     }
@@ -149,15 +159,24 @@ public final class LeaderMethods {
     }
 
     private record BeanLeader(
-            BeanInvoker invoker, LeaderDefinition definition, ApplicationHost host)
+            BeanInvoker invoker,
+            LeaderDefinition definition,
+            ApplicationHost host,
+            Receiver receiver)
             implements Leadership.Leader {
 
         @Override
         public void begin(FencedLock lock) throws Exception {
             boolean takesLock = definition.begin().method().getParameterCount() == 1;
-            call(
-                    definition.begin(),
-                    () -> invoker.call(takesLock ? new Object[] {lock} : new Object[0]));
+            try {
+                call(
+                        definition.begin(),
+                        () -> invoker.call(takesLock ? new Object[] {lock} : new Object[0]));
+                receiver.worked();
+            } catch (Exception | Error e) {
+                receiver.failing(RootCause.describe(e));
+                throw e;
+            }
         }
 
         @Override

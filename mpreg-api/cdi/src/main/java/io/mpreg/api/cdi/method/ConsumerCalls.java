@@ -6,6 +6,7 @@ import io.mpreg.api.cdi.bean.BeanInvoker;
 import io.mpreg.api.cdi.bean.CallsInFlight;
 import io.mpreg.api.cdi.node.NodeTracker;
 import io.mpreg.api.cdi.security.Callers;
+import io.mpreg.api.cdi.transaction.InboxShare;
 import io.mpreg.api.queue.Delivery;
 import io.mpreg.api.queue.Refusal;
 import io.mpreg.api.spi.Identity;
@@ -31,6 +32,14 @@ record ConsumerCalls(
         NodeTracker node,
         FailedDeliveries failed,
         Duration maxRunTime) {
+
+    /**
+     * Waits until the method may take a connection for the inbox. That is no part of its run time.
+     */
+    InboxShare.Place awaitDatabase() {
+        return method.transaction()
+                .awaitPlace(method.annotation().concurrency(), running::isStopping);
+    }
 
     /**
      * Calls the method and settles the delivery. A delivery that arrives while the application
@@ -164,13 +173,13 @@ record ConsumerCalls(
 
     private void settle(Delivery<Object> delivery, @Nullable Throwable failure, Runnable ended) {
         try {
-            ended.run();
             if (failure == null) {
                 acknowledge(delivery);
             } else {
                 reject(delivery, Futures.unwrap(failure));
             }
         } finally {
+            ended.run();
             running.leave();
         }
     }

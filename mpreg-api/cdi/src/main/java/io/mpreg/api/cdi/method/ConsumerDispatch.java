@@ -1,116 +1,274 @@
 package io.mpreg.api.cdi.method;
 
 import io.mpreg.api.Correlation;
+import io.mpreg.api.Ulid;
 import io.mpreg.api.cdi.node.NodeTracker;
+import io.mpreg.api.cdi.transaction.InboxShare;
+import io.mpreg.api.queue.Consumer;
 import io.mpreg.api.queue.Delivery;
 import io.mpreg.api.queue.DeliveryListener;
+import io.mpreg.api.queue.Refusal;
+import io.mpreg.api.spi.DistantConsumer;
+import io.mpreg.client.ClientThreads;
 import io.mpreg.client.DeliveryLeases;
+import java.time.Duration;
 import java.util.ArrayDeque;
-import java.util.function.BiConsumer;
+import java.util.HashSet;
+import java.util.Iterator;
+import java.util.Set;
+import java.util.concurrent.RejectedExecutionException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The listener of a consumer method: leases each delivery and finds a thread for it.
+ * The listener of a consumer method. It leases each delivery, keeps the calls within the method's
+ * concurrency, and finds threads for them. Deliveries that came in advance wait here in order, and
+ * return to their queue if the method turns slow or cannot work.
  *
- * <p>A listener gets one delivery at a time, so concurrency needs more threads. Over a connection
- * even single calls leave the listener's thread, because a delivery that waited behind one would
- * time out unseen.
+ * <p>A single call may use the node's thread. Over a connection it never does, because a delivery
+ * that waited behind it would time out unseen.
  *
- * <p><b>Threads.</b> Thread-safe.
+ * <p><b>Threads.</b> Thread-safe. No method is called under its monitor.
  */
 final class ConsumerDispatch implements DeliveryListener<Object> {
-    private final int concurrency;
-    private final NodeTracker node;
-    private final DeliveryLeases leases;
-    private final FailedDeliveries failed;
-    private final BiConsumer<Delivery<Object>, Runnable> method;
 
-    // Guarded by this. The prefetch bounds the calls whose leases have not ended.
-    private final ArrayDeque<Call> waiting = new ArrayDeque<>();
-    private boolean busy;
+    private static final System.Logger LOG = System.getLogger(ConsumerDispatch.class.getName());
 
-    private record Call(
-            Delivery<Object> delivery, DeliveryLeases.Lease lease, @Nullable Object correlation) {}
+    /** The waiting deliveries at which the listener blocks. Only FIRE_AND_FORGET ones get there. */
+    private static final int MAX_WAITING = 4 * Prefetch.MAX_DELIVERIES;
+
+    /** The wait, beyond two round trips, after which deliveries are left to other consumers. */
+    private static final Duration STALL = Duration.ofMillis(250);
 
     /**
-     * Creates a listener.
-     *
-     * @param method calls the method, and runs its second argument when the call has ended
+     * The calls after which a thread leaves the application's context, which the server then
+     * cleans.
      */
-    ConsumerDispatch(
-            int concurrency,
-            NodeTracker node,
-            DeliveryLeases leases,
-            FailedDeliveries failed,
-            BiConsumer<Delivery<Object>, Runnable> method) {
+    private static final int CALLS_PER_TASK = 256;
+
+    private final int concurrency;
+    private final NodeTracker node;
+    private final ClientThreads threads;
+    private final DeliveryLeases leases;
+    private final ConsumerCalls method;
+
+    // Guarded by this.
+    private final Prefetch prefetch;
+    private final ArrayDeque<Call> waiting = new ArrayDeque<>();
+    private int active;
+    private boolean watched;
+
+    /**
+     * The messages that were given back, until the first of them comes again. Any other delivery
+     * before that may have been on its way already, and would overtake them.
+     */
+    private final Set<Ulid> givenBack = new HashSet<>();
+
+    private final class Call {
+        final Delivery<Object> delivery;
+        final DeliveryLeases.Lease lease;
+        // Reads the id without converting it to text.
+        final @Nullable Object correlation = Correlation.capture();
+        long arrived;
+        long begun;
+
+        // Guarded by the dispatch. The call keeps its place until its thread has left and its work
+        // has ended.
+        boolean left;
+        boolean ended;
+        boolean freed;
+
+        Call(Delivery<Object> delivery) {
+            this.delivery = delivery;
+            this.lease = leases.open(delivery);
+        }
+
+        boolean canReturn() {
+            return delivery instanceof DistantConsumer.Delivered distant && distant.isKept();
+        }
+
+        boolean isTakenBack() {
+            return delivery instanceof DistantConsumer.Delivered distant && distant.isTakenBack();
+        }
+
+        void release() {
+            lease.end();
+            FailedDeliveries.logFailure(delivery.nack(Refusal.release()));
+        }
+    }
+
+    ConsumerDispatch(int concurrency, DeliveryLeases leases, ConsumerCalls method) {
         this.concurrency = concurrency;
-        this.node = node;
+        this.node = method.node();
+        this.threads = node.application().threads();
         this.leases = leases;
-        this.failed = failed;
         this.method = method;
+        this.prefetch = new Prefetch(concurrency, threads::nanos);
+    }
+
+    void attach(Consumer consumer) {
+        if (consumer instanceof DistantConsumer distant) {
+            prefetch.attach(distant);
+        }
     }
 
     @Override
-    public void onDelivery(Delivery<Object> delivery) {
-        // Reads the id without converting it to text.
-        Object correlation = Correlation.capture();
-        Call call = new Call(delivery, leases.open(delivery), correlation);
-        if (concurrency > 1) {
-            if (!node.execute(() -> run(call))) {
-                refuse(call);
-            }
-        } else if (node.isDirect()) {
-            run(call);
-        } else if (isFirst(call)) {
-            start(call);
-        }
-    }
-
-    private synchronized boolean isFirst(Call call) {
-        if (busy) {
-            waiting.removeIf(earlier -> earlier.lease.hasEnded());
-            waiting.addLast(call);
-            return false;
-        }
-        busy = true;
-        return true;
-    }
-
-    private synchronized @Nullable Call next() {
-        busy = !waiting.isEmpty();
-        return waiting.pollFirst();
-    }
-
-    private void start(@Nullable Call first) {
-        for (Call call = first; call != null; call = next()) {
-            Call current = call;
-            if (node.execute(
-                    () -> {
-                        try {
-                            run(current);
-                        } finally {
-                            start(next());
-                        }
-                    })) {
+    public void onDelivery(Delivery<Object> delivery) throws InterruptedException {
+        Call call = new Call(delivery);
+        boolean here;
+        synchronized (this) {
+            if (mayOvertake(call)) {
+                call.release();
                 return;
             }
-            refuse(call);
+            while (waiting.size() >= MAX_WAITING && !method.running().isStopping()) {
+                wait(STALL.toMillis());
+            }
+            if (active == concurrency) {
+                call.arrived = threads.nanos();
+                waiting.add(call);
+                watch();
+                return;
+            }
+            active++;
+            here = concurrency == 1 && prefetch.size() == 0 && node.isDirect();
+        }
+        start(here ? run(call) : call);
+    }
+
+    private boolean mayOvertake(Call call) {
+        if (givenBack.isEmpty()) {
+            return false;
+        }
+        if (!call.canReturn()
+                || givenBack.size() > MAX_WAITING
+                || !givenBack.add(call.delivery.messageId())) {
+            givenBack.clear();
+        }
+        return !givenBack.isEmpty();
+    }
+
+    /** Runs a call that has its place on a thread of the application, and those that follow it. */
+    private void start(@Nullable Call first) {
+        Call call = first;
+        while (call != null) {
+            Call current = call;
+            if (node.execute(() -> runSeveral(current))) {
+                return;
+            }
+            call.lease.end();
+            method.failed().postpone(call.delivery, "the application has no thread for it");
+            call = advance(call, true, true);
         }
     }
 
-    private void run(Call call) {
-        if (call.lease.start()) {
-            Object before = Correlation.enter(call.correlation);
+    private void runSeveral(Call first) {
+        Call call = first;
+        for (int i = 0; call != null && i < CALLS_PER_TASK; i++) {
+            call = run(call);
+            if (call != null) {
+                // An interrupt was meant for the call before.
+                Thread.interrupted();
+            }
+        }
+        start(call);
+    }
+
+    /** Runs a call, and returns the one that has got its place. */
+    private @Nullable Call run(Call call) {
+        boolean called = false;
+        Object before = Correlation.enter(call.correlation);
+        try (InboxShare.Place place = method.awaitDatabase()) {
+            called = !call.isTakenBack() && call.lease.start(() -> overdue(call));
+            if (called) {
+                call.begun = prefetch.isDistant() ? threads.nanos() : 0;
+                method.process(call.delivery, () -> end(call));
+            }
+        } catch (RuntimeException | Error e) {
+            called = false;
+            LOG.log(System.Logger.Level.WARNING, "a delivery was not settled and will time out", e);
+        } finally {
+            Correlation.leave(before);
+        }
+        if (!called) {
+            call.lease.end();
+        }
+        return advance(call, true, !called);
+    }
+
+    private void end(Call call) {
+        call.lease.end();
+        start(advance(call, false, true));
+    }
+
+    /* Its delivery times out and comes again, so a call that never ends must not keep its place. */
+    private void overdue(Call call) {
+        start(advance(call, concurrency > 1, true));
+    }
+
+    /**
+     * Notes the progress of a call, and returns the waiting one that gets its place, if it is free
+     * now.
+     */
+    private synchronized @Nullable Call advance(Call call, boolean left, boolean ended) {
+        call.left |= left;
+        call.ended |= ended;
+        if (!call.left || !call.ended || call.freed) {
+            return null;
+        }
+        call.freed = true;
+        if (method.failed().isPostponing() || method.running().isStopping()) {
+            if (prefetch.wasUsed()) {
+                giveBack(0);
+                givenBack.add(call.delivery.messageId());
+            }
+        } else if (call.begun != 0
+                && prefetch.called(call.begun, threads.nanos(), call.delivery.payload().weight())) {
+            prefetch.send(prefetch.size());
+        }
+        Call next = waiting.poll();
+        if (next == null) {
+            active--;
+        } else if (waiting.size() == MAX_WAITING - 1) {
+            notifyAll();
+        }
+        return next;
+    }
+
+    private void watch() {
+        if (!watched && prefetch.isDistant()) {
             try {
-                method.accept(call.delivery, call.lease::end);
-            } finally {
-                Correlation.leave(before);
+                threads.after(STALL, this::checkForStall);
+                watched = true;
+            } catch (RejectedExecutionException stopping) {
+                // The stop gives the deliveries back.
             }
         }
     }
 
-    private void refuse(Call call) {
-        call.lease.end();
-        failed.postpone(call.delivery, "the application has no thread for it");
+    private synchronized void checkForStall() {
+        watched = false;
+        Call oldest = waiting.peek();
+        if (oldest != null && oldest.canReturn()) {
+            long waited = threads.nanos() - oldest.arrived;
+            if (waited >= STALL.toNanos() + 2 * prefetch.roundTripNanos() && prefetch.wasUsed()) {
+                giveBack(waited);
+            } else {
+                watch();
+            }
+        }
+    }
+
+    /* The size goes first, or the queue would deliver the messages here again at once. */
+    private void giveBack(long slowCallNanos) {
+        prefetch.reset(slowCallNanos);
+        prefetch.send(0);
+        for (Iterator<Call> all = waiting.iterator(); all.hasNext(); ) {
+            Call call = all.next();
+            if (call.canReturn()) {
+                all.remove();
+                givenBack.add(call.delivery.messageId());
+                call.release();
+            }
+        }
     }
 }

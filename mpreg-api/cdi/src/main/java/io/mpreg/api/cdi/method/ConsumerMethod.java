@@ -16,7 +16,6 @@ import io.mpreg.api.jta.MpregTransactions;
 import io.mpreg.api.queue.Consumer;
 import io.mpreg.api.queue.ConsumerSpec;
 import io.mpreg.api.queue.Delivery;
-import io.mpreg.api.queue.DeliveryListener;
 import io.mpreg.api.queue.MpregConsumer;
 import io.mpreg.api.queue.MpregReplicas;
 import io.mpreg.api.queue.MpregThrottle;
@@ -24,6 +23,7 @@ import io.mpreg.api.queue.QueueClient;
 import io.mpreg.api.schedule.MpregSchedule;
 import io.mpreg.api.stream.MpregStream;
 import io.mpreg.client.DeliveryLeases;
+import io.mpreg.client.Receiver;
 import io.mpreg.wire.name.NameGrammar;
 import jakarta.enterprise.inject.Produces;
 import jakarta.enterprise.inject.spi.Bean;
@@ -37,7 +37,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A method with {@link MpregConsumer} or {@link MpregSchedule}. Its concurrency becomes the
- * prefetch, so the limit also holds for methods that return a stage.
+ * prefetch, to which {@link Prefetch} adds while the queue is on another node.
  */
 record ConsumerMethod(
         Bean<?> bean,
@@ -173,7 +173,7 @@ record ConsumerMethod(
 
     @Override
     public TrackedRegistration<Consumer> tracked(
-            BeanInvoker invoker, CallsInFlight running, NodeTracker node) {
+            BeanInvoker invoker, CallsInFlight running, NodeTracker node, Receiver receiver) {
         ConsumerSpec spec = declared.consumer(annotation).selector(selector);
         return new TrackedRegistration<>(
                 "consumer "
@@ -185,19 +185,22 @@ record ConsumerMethod(
                                 client.queues(),
                                 id.map(spec::id).orElse(spec),
                                 input.type(),
-                                listener(invoker, running, node)));
+                                listener(invoker, running, node, receiver)));
     }
 
     /** Starts a consumer, and creates the queue if it is missing. */
     private Consumer consume(
-            QueueClient queues, ConsumerSpec spec, Type type, DeliveryListener<Object> listener) {
+            QueueClient queues, ConsumerSpec spec, Type type, ConsumerDispatch listener) {
         declared.apply(spec.queue(), queues);
-        return declared.creatingIfMissing(
-                spec.queue(), queues, () -> queues.consume(spec, type, listener));
+        Consumer consumer =
+                declared.creatingIfMissing(
+                        spec.queue(), queues, () -> queues.consume(spec, type, listener));
+        listener.attach(consumer);
+        return consumer;
     }
 
     private ConsumerDispatch listener(
-            BeanInvoker invoker, CallsInFlight running, NodeTracker node) {
+            BeanInvoker invoker, CallsInFlight running, NodeTracker node, Receiver receiver) {
         Application application = node.application();
         Duration maxRunTime =
                 DeclaredQueues.maxRunTime(annotation).orElse(application.settings().maxRunTime());
@@ -207,10 +210,8 @@ record ConsumerMethod(
                         maxRunTime,
                         "its maxRunTime or " + ApplicationSettings.MAX_RUN_TIME,
                         application.threads());
-        FailedDeliveries failed =
-                new FailedDeliveries(
-                        DefinitionErrors.name(signature.method()), running, application.threads());
+        FailedDeliveries failed = new FailedDeliveries(receiver, running, application.threads());
         ConsumerCalls calls = new ConsumerCalls(this, invoker, running, node, failed, maxRunTime);
-        return new ConsumerDispatch(annotation.concurrency(), node, leases, failed, calls::process);
+        return new ConsumerDispatch(annotation.concurrency(), leases, calls);
     }
 }

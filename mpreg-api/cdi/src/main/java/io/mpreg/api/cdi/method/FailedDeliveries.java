@@ -1,18 +1,15 @@
 package io.mpreg.api.cdi.method;
 
-import io.mpreg.api.Ulid;
 import io.mpreg.api.cdi.bean.CallsInFlight;
 import io.mpreg.api.cdi.transaction.MethodNotCalledException;
-import io.mpreg.api.cdi.transaction.Outage;
-import io.mpreg.api.cdi.transaction.RootCause;
 import io.mpreg.api.queue.Delivery;
 import io.mpreg.api.queue.Refusal;
+import io.mpreg.api.spi.RootCause;
 import io.mpreg.client.ClientThreads;
+import io.mpreg.client.Receiver;
 import io.mpreg.wire.rpc.CallDenial;
 import io.mpreg.wire.text.LogText;
 import java.time.Duration;
-import java.util.LinkedHashMap;
-import java.util.Map;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.RejectedExecutionException;
 
@@ -27,56 +24,26 @@ final class FailedDeliveries {
 
     private static final System.Logger LOG = System.getLogger(FailedDeliveries.class.getName());
 
-    private static final long FIRST_PAUSE_MS = 125;
-
-    /** Makes the longest pause 4 s, which a stopping application waits for. */
-    private static final int MAX_DOUBLINGS = 5;
-
     private static final Duration GRACE = Duration.ofSeconds(30);
-    private static final long REMINDER_MS = 60_000;
 
-    /**
-     * The number of failures that are excused for one message although it may have caused them. It
-     * covers a pool of connections that a restart of the database has broken.
-     */
-    static final int MAX_EXCUSES = 20;
-
-    /** The number of messages whose excuses are counted; the oldest count is forgotten. */
-    private static final int MAX_MESSAGES = 1024;
-
-    private final String method;
+    private final Receiver receiver;
     private final CallsInFlight running;
     private final ClientThreads threads;
 
-    // Guarded by this.
-    private final Map<Ulid, Integer> excuses = new LinkedHashMap<>();
-    private long nextReminder;
-
-    /** The deliveries that were given back since the last success. */
-    private volatile long postponed;
-
-    FailedDeliveries(String method, CallsInFlight running, ClientThreads threads) {
-        this.method = method;
+    FailedDeliveries(Receiver receiver, CallsInFlight running, ClientThreads threads) {
+        this.receiver = receiver;
         this.running = running;
         this.threads = threads;
     }
 
     /** Notes a delivery that the method has processed. */
     void succeeded() {
-        if (postponed > 0) {
-            recovered();
-        }
+        receiver.worked();
     }
 
-    private synchronized void recovered() {
-        if (postponed > 0) {
-            LOG.log(
-                    System.Logger.Level.INFO,
-                    "{0} works again, after {1} deliveries that cost no attempt",
-                    method,
-                    postponed);
-            postponed = 0;
-        }
+    /** Returns whether deliveries are being given back, because the method cannot work. */
+    boolean isPostponing() {
+        return receiver.hasFailed();
     }
 
     /** Settles a delivery for which the method has failed. */
@@ -87,12 +54,14 @@ final class FailedDeliveries {
         } else if (running.isStopping()) {
             LOG.log(System.Logger.Level.DEBUG, "a call has failed in a stop", LogText.of(failure));
             refuse(delivery, Refusal.release());
-        } else if (isExcused(delivery.messageId(), failure)) {
+        } else if (failure instanceof MethodNotCalledException
+                || receiver.excuses(delivery.messageId(), failure)) {
             postpone(delivery, RootCause.describe(failure));
         } else {
+            receiver.worked();
             LOG.log(
                     System.Logger.Level.WARNING,
-                    method
+                    receiver.name()
                             + " rejects message "
                             + delivery.messageId()
                             + " of queue '"
@@ -104,25 +73,9 @@ final class FailedDeliveries {
         }
     }
 
-    private boolean isExcused(Ulid message, Throwable failure) {
-        Outage outage = Outage.of(failure);
-        if (failure instanceof MethodNotCalledException || outage == Outage.UNREACHABLE) {
-            return true;
-        }
-        return outage != Outage.NONE && takeExcuse(message);
-    }
-
-    private synchronized boolean takeExcuse(Ulid message) {
-        int used = excuses.merge(message, 1, Integer::sum);
-        if (excuses.size() > MAX_MESSAGES) {
-            excuses.remove(excuses.keySet().iterator().next());
-        }
-        return used <= MAX_EXCUSES;
-    }
-
     /** Gives a delivery back after a pause that grows until the method works again. */
     void postpone(Delivery<?> delivery, String cause) {
-        Duration pause = nextPause(delivery, cause);
+        Duration pause = receiver.pause("the messages of queue '" + delivery.queue() + "'", cause);
         if (!running.enter()) {
             refuse(delivery, Refusal.release());
             return;
@@ -141,22 +94,6 @@ final class FailedDeliveries {
         } catch (RejectedExecutionException stopping) {
             release.run();
         }
-    }
-
-    private synchronized Duration nextPause(Delivery<?> delivery, String cause) {
-        long before = postponed;
-        postponed = before + 1;
-        long now = threads.millis();
-        if (before == 0 || now >= nextReminder) {
-            nextReminder = now + REMINDER_MS;
-            LOG.log(
-                    System.Logger.Level.WARNING,
-                    "{0} cannot work, so the messages of queue ''{1}'' wait without using up attempts: {2}",
-                    method,
-                    LogText.of(delivery.queue()),
-                    LogText.message(cause));
-        }
-        return Duration.ofMillis(FIRST_PAUSE_MS << Math.min(before, MAX_DOUBLINGS));
     }
 
     private static void refuse(Delivery<?> delivery, Refusal refusal) {

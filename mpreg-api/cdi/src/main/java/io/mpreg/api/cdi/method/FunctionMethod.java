@@ -13,12 +13,13 @@ import io.mpreg.api.cdi.node.NodeTracker;
 import io.mpreg.api.cdi.node.TrackedRegistration;
 import io.mpreg.api.cdi.security.Callers;
 import io.mpreg.api.cdi.security.MethodGuard;
-import io.mpreg.api.cdi.transaction.Outage;
-import io.mpreg.api.cdi.transaction.RootCause;
 import io.mpreg.api.rpc.FunctionSpec;
 import io.mpreg.api.rpc.MpregFunction;
 import io.mpreg.api.rpc.RpcContext;
 import io.mpreg.api.spi.Identity;
+import io.mpreg.api.spi.Outage;
+import io.mpreg.api.spi.RootCause;
+import io.mpreg.client.Receiver;
 import io.mpreg.concurrent.Futures;
 import io.mpreg.wire.DurationText;
 import io.mpreg.wire.name.TopicGrammar;
@@ -105,7 +106,7 @@ record FunctionMethod(
 
     @Override
     public TrackedRegistration<Registration> tracked(
-            BeanInvoker invoker, CallsInFlight running, NodeTracker node) {
+            BeanInvoker invoker, CallsInFlight running, NodeTracker node, Receiver receiver) {
         FunctionSpec spec = spec();
         ArgumentBinder arguments = new ArgumentBinder(annotation.value(), signature);
         return new TrackedRegistration<>(
@@ -123,7 +124,8 @@ record FunctionMethod(
                                                         arguments,
                                                         invoker,
                                                         running,
-                                                        node.callers())));
+                                                        node.callers(),
+                                                        receiver)));
     }
 
     private FunctionSpec spec() {
@@ -162,7 +164,8 @@ record FunctionMethod(
             ArgumentBinder arguments,
             BeanInvoker invoker,
             CallsInFlight running,
-            Callers callers)
+            Callers callers,
+            Receiver receiver)
             throws Exception {
         if (!running.enter()) {
             throw MpregException.of(
@@ -177,11 +180,13 @@ record FunctionMethod(
             if (result instanceof CompletionStage<?> stage) {
                 later = true;
                 return running.untilAbandoned(stage)
-                        .handle((value, failure) -> ended(value, failure, running));
+                        .handle((answer, failure) -> ended(answer, failure, running, receiver));
             }
-            return result instanceof Future<?> future ? running.valueOf(future) : result;
+            Object value = result instanceof Future<?> future ? running.valueOf(future) : result;
+            receiver.worked();
+            return value;
         } catch (Exception | Error e) {
-            MpregException lost = asLost(e, running);
+            MpregException lost = asLost(e, running, receiver);
             if (lost != null) {
                 throw lost;
             }
@@ -194,12 +199,16 @@ record FunctionMethod(
     }
 
     private @Nullable Object ended(
-            @Nullable Object value, @Nullable Throwable failure, CallsInFlight running) {
+            @Nullable Object value,
+            @Nullable Throwable failure,
+            CallsInFlight running,
+            Receiver receiver) {
         try {
             if (failure == null) {
+                receiver.worked();
                 return value;
             }
-            MpregException lost = asLost(failure, running);
+            MpregException lost = asLost(failure, running, receiver);
             throw failure instanceof CompletionException wrapped && lost == null
                     ? wrapped
                     : new CompletionException(lost == null ? failure : lost);
@@ -212,12 +221,15 @@ record FunctionMethod(
      * Returns the loss of the provider for a failure that is not the function's, so that a stored
      * request runs again and an idempotent call goes to another provider.
      */
-    private @Nullable MpregException asLost(Throwable failure, CallsInFlight running) {
+    private @Nullable MpregException asLost(
+            Throwable failure, CallsInFlight running, Receiver receiver) {
         boolean stopping = running.isStopping() && !CallDenial.is(failure);
         Outage outage = Outage.of(failure);
         if (!stopping && outage == Outage.NONE) {
+            receiver.worked();
             return null;
         }
+        receiver.failing(RootCause.describe(Futures.unwrap(failure)));
         return MpregException.of(
                 ErrorCode.PROVIDER_UNREACHABLE,
                 "the application that provides "

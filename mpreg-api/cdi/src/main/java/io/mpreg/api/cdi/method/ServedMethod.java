@@ -6,6 +6,7 @@ import io.mpreg.api.cdi.definition.MethodSignature;
 import io.mpreg.api.cdi.node.NodeTracker;
 import io.mpreg.api.cdi.node.TrackedRegistration;
 import io.mpreg.api.cdi.security.MethodGuard;
+import io.mpreg.client.Receiver;
 import jakarta.enterprise.inject.spi.Bean;
 
 /** A method of a bean that a node calls. */
@@ -25,6 +26,8 @@ interface ServedMethod {
      * @param invoker calls the method
      * @param running counts its calls
      * @param node provides application threads
+     * @param receiver takes the failures that are not the fault of a message
      */
-    TrackedRegistration<?> tracked(BeanInvoker invoker, CallsInFlight running, NodeTracker node);
+    TrackedRegistration<?> tracked(
+            BeanInvoker invoker, CallsInFlight running, NodeTracker node, Receiver receiver);
 }

@@ -12,6 +12,7 @@ import io.mpreg.api.cdi.security.MethodGuard;
 import io.mpreg.api.cdi.transaction.ApplicationTransactions;
 import io.mpreg.api.cdi.transaction.ConsumerTransaction;
 import io.mpreg.api.topic.OnTopic;
+import io.mpreg.client.Receiver;
 import io.mpreg.wire.name.TopicGrammar;
 import jakarta.enterprise.inject.spi.AnnotatedType;
 import jakarta.enterprise.inject.spi.Bean;
@@ -125,6 +126,19 @@ public final class ServedMethods {
                 .toList();
     }
 
+    /** Returns the number of calls that the consumer methods may make at once. */
+    public int concurrency() {
+        long calls =
+                found.stream()
+                        .mapToLong(
+                                method ->
+                                        method instanceof ConsumerMethod consumer
+                                                ? consumer.annotation().concurrency()
+                                                : 0)
+                        .sum();
+        return (int) Math.min(Integer.MAX_VALUE, calls);
+    }
+
     public boolean isEmpty() {
         return found.isEmpty()
                 && observers.isEmpty()
@@ -139,15 +153,24 @@ public final class ServedMethods {
             logStart(node.application().name());
         }
         RequestScope requests = new RequestScope(manager);
-        observers.forEach(
-                observer -> receivers.add(observer.tracked(requests, running, node.callers())));
+        for (TopicObserver observer : observers) {
+            Receiver shown = node.receivers().add(Receiver.Kind.OBSERVER, observer.name());
+            receivers.add(
+                    observer.tracked(requests, running, node.callers(), shown).shownAs(shown));
+        }
         List<TrackedRegistration<?>> persistent = new ArrayList<>();
         for (ServedMethod served : found) {
             BeanInvoker invoker =
                     BeanInvoker.of(manager, served.bean(), served.signature().method(), requests)
                             .orElseThrow();
             invokers.add(invoker);
-            TrackedRegistration<?> tracked = served.tracked(invoker, running, node);
+            Receiver shown =
+                    node.receivers()
+                            .add(
+                                    served.role().kind(),
+                                    DefinitionErrors.name(served.signature().method()));
+            TrackedRegistration<?> tracked =
+                    served.tracked(invoker, running, node, shown).shownAs(shown);
             (served instanceof ConsumerMethod ? consumers : receivers).add(tracked);
             if (served instanceof SubscriberMethod subscriber && subscriber.isPersistent()) {
                 persistent.add(tracked);
@@ -156,7 +179,7 @@ public final class ServedMethods {
         // Those that may wait for the cluster's registry come last, so that they delay no others.
         List<TrackedRegistration<?>> all = new ArrayList<>(receivers);
         all.removeAll(persistent);
-        all.addAll(leaders.start(manager, requests, node.host()));
+        all.addAll(leaders.start(manager, requests, node.host(), node.receivers()));
         node.prerequisites().tryNow();
         all.addAll(bound);
         all.addAll(persistent);
@@ -180,7 +203,8 @@ public final class ServedMethods {
 
     private void logStart(String application) {
         StartLine line = new StartLine(application);
-        observers.forEach(observer -> line.add(MethodRole.OBSERVER, observer.name()));
+        observers.forEach(
+                observer -> line.add(MethodRole.OBSERVER, StartLine.shortName(observer.name())));
         found.forEach(
                 served -> line.add(served.role(), served.bean(), served.signature().method()));
         leaders.beginnings()

@@ -11,6 +11,7 @@ import io.mpreg.api.cdi.node.TrackedRegistration;
 import io.mpreg.api.cdi.security.Callers;
 import io.mpreg.api.cdi.security.MethodGuard;
 import io.mpreg.api.spi.Identity;
+import io.mpreg.api.spi.Outage;
 import io.mpreg.api.topic.GroupChoice;
 import io.mpreg.api.topic.MpregSubscribe;
 import io.mpreg.api.topic.SharedSubscription;
@@ -18,6 +19,7 @@ import io.mpreg.api.topic.SlowConsumerPolicy;
 import io.mpreg.api.topic.Subscription;
 import io.mpreg.api.topic.SubscriptionOptions;
 import io.mpreg.api.topic.SubscriptionSpec;
+import io.mpreg.client.Receiver;
 import io.mpreg.wire.name.TopicGrammar;
 import io.mpreg.wire.topic.ListenerStop;
 import jakarta.enterprise.inject.spi.Bean;
@@ -107,7 +109,9 @@ record SubscriberMethod(
 
     @Override
     public TrackedRegistration<Subscription> tracked(
-            BeanInvoker invoker, CallsInFlight running, NodeTracker node) {
+            BeanInvoker invoker, CallsInFlight running, NodeTracker node, Receiver receiver) {
+        RefusedCalls refused =
+                new RefusedCalls(receiver, running, String.join(", ", annotation.value()));
         SubscriptionSpec spec =
                 DeclaredSubscription.of(annotation, options).shared(shared).selector(selector);
         MethodSignature.PayloadParameter payload = signature.payloads().get(0);
@@ -122,7 +126,7 @@ record SubscriberMethod(
                                         id.map(spec::id).orElse(spec),
                                         payload.type(),
                                         message ->
-                                                deliver(message, payload, invoker, running, node)));
+                                                deliver(message, payload, invoker, refused, node)));
     }
 
     boolean isPersistent() {
@@ -133,9 +137,10 @@ record SubscriberMethod(
             Message<Object> message,
             MethodSignature.PayloadParameter payload,
             BeanInvoker invoker,
-            CallsInFlight running,
+            RefusedCalls refused,
             NodeTracker node)
             throws Exception {
+        CallsInFlight running = refused.running();
         if (!running.enter()) {
             if (isPersistent()) {
                 throw new ListenerStop();
@@ -146,13 +151,24 @@ record SubscriberMethod(
             Callers callers = node.callers();
             Identity sender = guard.admit(message.headers(), callers);
             Object result =
-                    guard.call(
-                            sender,
-                            callers,
-                            () -> invoker.call(payload.whole() ? message : message.body()));
+                    refused.repeat(
+                            () ->
+                                    guard.call(
+                                            sender,
+                                            callers,
+                                            () ->
+                                                    invoker.call(
+                                                            payload.whole()
+                                                                    ? message
+                                                                    : message.body())));
             if (result instanceof CompletionStage<?> stage) {
                 node.host().subscriberReturned(signature.method(), stage);
             }
+        } catch (Exception e) {
+            if (running.isStopping() && isPersistent() && Outage.of(e) == Outage.CALL_REFUSED) {
+                throw new ListenerStop();
+            }
+            throw e;
         } finally {
             running.leave();
         }

@@ -12,6 +12,7 @@ import io.mpreg.api.topic.MessageListener;
 import io.mpreg.api.topic.OnTopic;
 import io.mpreg.api.topic.Subscription;
 import io.mpreg.api.topic.SubscriptionSpec;
+import io.mpreg.client.Receiver;
 import jakarta.enterprise.inject.spi.EventContext;
 import jakarta.enterprise.inject.spi.EventMetadata;
 import jakarta.enterprise.inject.spi.InjectionPoint;
@@ -27,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * An observer method with {@link OnTopic}.
  *
  * @param observer the method
- * @param name its name in the start line
+ * @param name its class and method
  * @param guard its security annotations
  * @param annotation the annotation with the pattern
  * @param type the type that payloads are converted to
@@ -54,7 +55,7 @@ record TopicObserver(
                             boolean whole = MethodSignature.erased(observed) == Message.class;
                             return new TopicObserver(
                                     (ObserverMethod<Object>) observer,
-                                    StartLine.shortName(name),
+                                    name,
                                     guard,
                                     annotation,
                                     whole ? MethodSignature.argument(observed) : observed,
@@ -63,7 +64,8 @@ record TopicObserver(
     }
 
     TrackedRegistration<Subscription> tracked(
-            RequestScope requests, CallsInFlight running, Callers callers) {
+            RequestScope requests, CallsInFlight running, Callers callers, Receiver receiver) {
+        RefusedCalls refused = new RefusedCalls(receiver, running, annotation.value());
         MessageListener<Object> listener =
                 message -> {
                     if (!running.enter()) {
@@ -76,14 +78,15 @@ record TopicObserver(
                                     observer.notify(new TopicEvent(event(message), this));
                                     return null;
                                 };
-                        guard.call(sender, callers, () -> requests.call(notify));
+                        refused.repeat(
+                                () -> guard.call(sender, callers, () -> requests.call(notify)));
                     } finally {
                         running.leave();
                     }
                 };
         SubscriptionSpec spec = SubscriptionSpec.of(annotation.value());
         return new TrackedRegistration<>(
-                "observer " + name + " of " + annotation.value(),
+                "observer " + StartLine.shortName(name) + " of " + annotation.value(),
                 (client, id) ->
                         client.topics().subscribe(id.map(spec::id).orElse(spec), type, listener));
     }

@@ -5,6 +5,7 @@ import io.mpreg.api.cdi.bean.RequestScope;
 import io.mpreg.api.cdi.node.NodeTracker;
 import io.mpreg.api.monitor.ApplicationMonitor;
 import io.mpreg.api.monitor.MonitorReading;
+import io.mpreg.client.report.MonitorLoop;
 import jakarta.enterprise.inject.spi.Bean;
 import jakarta.enterprise.inject.spi.BeanManager;
 import java.lang.reflect.Method;
@@ -40,7 +41,7 @@ public final class MonitorBeans {
         for (Bean<?> bean : beans) {
             BeanInvoker invoker =
                     BeanInvoker.of(manager, bean, READ, new RequestScope(manager)).orElseThrow();
-            MonitorLoop loop = MonitorLoop.of(node, name(bean), () -> read(invoker));
+            MonitorLoop loop = node.monitor(name(bean), () -> read(invoker));
             ends.add(loop::stop);
             ends.add(invoker::close);
             loop.start();

@@ -1,6 +1,6 @@
 /**
- * The monitors of an application, which it reads itself and reports to its node. The extension and
- * the outbox use it. Start at {@link io.mpreg.api.cdi.monitor.MonitorLoop}.
+ * The monitors of an application, which it reads itself and reports to its node. The extension uses
+ * it. Start at {@link io.mpreg.api.cdi.monitor.MonitorBeans}.
  */
 @NullMarked
 package io.mpreg.api.cdi.monitor;

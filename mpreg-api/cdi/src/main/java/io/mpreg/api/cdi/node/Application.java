@@ -37,12 +37,24 @@ public record Application(
     private static final System.Logger LOG = System.getLogger(Application.class.getName());
     private static final String UNNAMED = "application";
 
+    /** The limit of its pool, beside the threads of its consumer methods. */
+    private static final int MAX_THREADS = 256;
+
     /**
      * Captures the application of the calling thread.
      *
      * @throws io.mpreg.api.MpregConfigException if its settings are invalid
      */
     public static Application capture() {
+        return capture(0);
+    }
+
+    /**
+     * Captures an application whose consumers need threads of their own.
+     *
+     * @param concurrency the calls that its consumer methods may make at once
+     */
+    public static Application capture(int concurrency) {
         ClassLoader loader = contextLoader();
         Configuration configuration = Configuration.of(loader);
         ApplicationSettings settings = ApplicationSettings.read(configuration);
@@ -56,23 +68,18 @@ public record Application(
         ApplicationSettings.KEYS
                 .unknown(configuration.names())
                 .forEach(key -> LOG.log(System.Logger.Level.WARNING, "{0}", key));
-        ApplicationCodec codec = Codecs.standard(loader);
-        try {
-            ManagedThreads managed = ManagedThreads.capture();
-            return new Application(lookUpName(), settings, managed, managed.context(), codec);
-        } catch (NamingException | LinkageError | RuntimeException e) {
-            LOG.log(
-                    System.Logger.Level.DEBUG,
-                    "no managed threads, the client makes its own: {0}",
-                    e.toString());
-            Executor context = task -> within(loader, task);
-            return new Application(
-                    lookUpName(),
-                    settings,
-                    new UnmanagedThreads(ClientThreads.own(), context),
-                    context,
-                    codec);
-        }
+        String name = lookUpName();
+        Executor context = ApplicationContext.capture(name, loader);
+        ClientThreads own =
+                ClientThreads.own(
+                        "mpreg-" + name,
+                        (int) Math.min(Integer.MAX_VALUE, (long) MAX_THREADS + concurrency));
+        return new Application(
+                name,
+                settings,
+                new ApplicationThreads(own, context),
+                context,
+                Codecs.standard(loader));
     }
 
     /** Returns this application with a replacement for its codec. */
@@ -120,17 +127,6 @@ public record Application(
         } catch (NamingException | RuntimeException e) {
             LOG.log(System.Logger.Level.DEBUG, "{0} is not bound: {1}", name, e.toString());
             return Optional.empty();
-        }
-    }
-
-    private static void within(ClassLoader loader, Runnable task) {
-        Thread thread = Thread.currentThread();
-        ClassLoader before = thread.getContextClassLoader();
-        thread.setContextClassLoader(loader);
-        try {
-            task.run();
-        } finally {
-            thread.setContextClassLoader(before);
         }
     }
 

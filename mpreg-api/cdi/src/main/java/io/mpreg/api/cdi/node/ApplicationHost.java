@@ -24,6 +24,11 @@ public interface ApplicationHost {
         return NodeRegistry.current();
     }
 
+    /** Returns whether the application reports the states of its receivers every few seconds. */
+    default boolean listsReceivers() {
+        return this == SERVER;
+    }
+
     /** Runs one attempt to make a registration in the background. */
     default void register(String description, Runnable attempt) {
         attempt.run();

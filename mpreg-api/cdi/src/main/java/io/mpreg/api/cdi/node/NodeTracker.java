@@ -11,7 +11,9 @@ import io.mpreg.api.spi.Bridge;
 import io.mpreg.api.spi.Identity;
 import io.mpreg.api.spi.NodeRegistry;
 import io.mpreg.client.ConnectionState;
+import io.mpreg.client.Receivers;
 import io.mpreg.client.RemoteMpregClient;
+import io.mpreg.client.report.MonitorLoop;
 import io.mpreg.wire.Millis;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -46,6 +48,8 @@ public final class NodeTracker implements AutoCloseable {
     private final TrackedRegistrations registrations = new TrackedRegistrations(this);
     private final TrackedRegions regions = new TrackedRegions(this);
     private final Prerequisites prerequisites = new Prerequisites(this);
+    private final Receivers receivers = new Receivers();
+    private final EarlyStart early = new EarlyStart(this);
     private volatile boolean closed;
     private volatile @Nullable Application application;
     private @Nullable NodeLocator locator;
@@ -146,6 +150,28 @@ public final class NodeTracker implements AutoCloseable {
                         client ->
                                 !(client instanceof RemoteMpregClient remote)
                                         || remote.state() == ConnectionState.CONNECTED);
+    }
+
+    /** Creates the loop of a monitor. It reports to whichever node the application has. */
+    public MonitorLoop monitor(String name, MonitorLoop.Source source) {
+        Application own = application();
+        return new MonitorLoop(
+                own.name(),
+                name,
+                source,
+                own.threads(),
+                own.context(),
+                MonitorLoop.to(this::connectedClient));
+    }
+
+    /** Returns the methods and channels of the application, with their states. */
+    public Receivers receivers() {
+        return receivers;
+    }
+
+    /** Returns the operations that wait until the node has joined its cluster. */
+    public EarlyStart early() {
+        return early;
     }
 
     /** Registers with the current node now, and with every node that replaces it. */

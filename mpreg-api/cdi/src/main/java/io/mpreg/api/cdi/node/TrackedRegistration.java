@@ -6,7 +6,9 @@ import io.mpreg.api.MpregException;
 import io.mpreg.api.Registration;
 import io.mpreg.api.queue.Consumer;
 import io.mpreg.api.queue.pull.PullConsumer;
+import io.mpreg.api.spi.RootCause;
 import io.mpreg.api.topic.Subscription;
+import io.mpreg.client.Receiver;
 import io.mpreg.concurrent.Futures;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -35,7 +37,9 @@ public final class TrackedRegistration<R extends Registration> {
     private final AtomicBoolean open = new AtomicBoolean(true);
     private volatile @Nullable Registered<R> registered;
     private volatile boolean abandoned;
+    private volatile Optional<String> firstId = Optional.empty();
     private volatile @Nullable Runnable retry;
+    private volatile Optional<Receiver> receiver = Optional.empty();
 
     /** The last registration that has lost its right. */
     private volatile @Nullable R denied;
@@ -82,6 +86,25 @@ public final class TrackedRegistration<R extends Registration> {
 
     private record Registered<R>(AttachedNode at, R registration) {}
 
+    /** Makes a receiver show the state of this registration, and returns this. */
+    public TrackedRegistration<R> shownAs(Receiver shown) {
+        receiver = Optional.of(shown);
+        return this;
+    }
+
+    /** Notes why a node lacks it. */
+    void missing(AttachedNode node, String reason, boolean forGood) {
+        if (isOpen() && !isAt(node)) {
+            receiver.ifPresent(
+                    forGood ? shown -> shown.ended(reason) : shown -> shown.waiting(reason));
+        }
+    }
+
+    /** Returns whether any node has had it. */
+    public boolean wasRegistered() {
+        return registered != null;
+    }
+
     String description() {
         return description;
     }
@@ -103,8 +126,14 @@ public final class TrackedRegistration<R extends Registration> {
         return now != null && now.at().isSame(node) && now.registration() != denied;
     }
 
+    /** Returns its id. One that no node has had yet keeps the id that it was given. */
     public String id() {
-        return current().id();
+        return registered == null && firstId.isPresent() ? firstId.get() : current().id();
+    }
+
+    /** Gives it an id before its first registration. */
+    void name(String id) {
+        firstId = Optional.of(id);
     }
 
     /** Returns the registration at the most recent node. */
@@ -134,12 +163,16 @@ public final class TrackedRegistration<R extends Registration> {
             }
             Registered<R> before = registered;
             Optional<String> id =
-                    Optional.ofNullable(before).map(Registered::registration).map(Registration::id);
+                    Optional.ofNullable(before)
+                            .map(Registered::registration)
+                            .map(Registration::id)
+                            .or(() -> firstId);
             if (before != null) {
                 closeQuietly(before.registration());
             }
             R made = registrar.register(node.client(), id);
             registered = new Registered<>(node, made);
+            receiver.ifPresent(Receiver::registered);
             if (abandoned) {
                 closeQuietly(made);
             } else if (made instanceof Subscription subscription) {
@@ -173,6 +206,7 @@ public final class TrackedRegistration<R extends Registration> {
                     description,
                     why.getMessage());
             denied = made;
+            receiver.ifPresent(shown -> shown.waiting(String.valueOf(why.getMessage())));
             again.run();
         } else if (open.compareAndSet(true, false)) {
             LOG.log(
@@ -180,6 +214,7 @@ public final class TrackedRegistration<R extends Registration> {
                     "{0} has ended: {1}",
                     description,
                     failure.getMessage());
+            receiver.ifPresent(shown -> shown.ended(RootCause.describe(Futures.unwrap(failure))));
             ended.completeExceptionally(failure);
         }
     }
@@ -199,6 +234,7 @@ public final class TrackedRegistration<R extends Registration> {
         if (!open.compareAndSet(true, false)) {
             return false;
         }
+        receiver.ifPresent(Receiver::remove);
         boolean settled = awaitRegistration();
         try {
             Registered<R> now = registered;

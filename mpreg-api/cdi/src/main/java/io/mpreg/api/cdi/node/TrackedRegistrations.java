@@ -57,6 +57,7 @@ final class TrackedRegistrations {
                                 () -> tracked.registerWith(at, node::isCurrent));
                 logged.remove(tracked.description());
             } catch (MpregUnavailableException e) {
+                tracked.missing(at, describe(e), false);
                 complete = false;
                 if (isPostponed(e)) {
                     postponed = true;
@@ -66,9 +67,11 @@ final class TrackedRegistrations {
                 logOnce(tracked, e);
                 if (!e.details().containsKey("queue")) {
                     // Each remaining registration would wait just as long for the node.
+                    all.forEach(other -> other.missing(at, describe(e), false));
                     break;
                 }
             } catch (RuntimeException e) {
+                tracked.missing(at, describe(e), isFinal(e));
                 complete &= isFinal(e);
                 logOnce(tracked, e);
             }
@@ -132,9 +135,13 @@ final class TrackedRegistrations {
                         ? "{0} is refused by the node: {1}"
                         : "{0} could not be registered and will be retried: {1}",
                 tracked.description(),
-                failure instanceof MpregException known
-                        ? known.code().id() + " " + known.getMessage()
-                        : failure.toString());
+                describe(failure));
+    }
+
+    static String describe(RuntimeException failure) {
+        return failure instanceof MpregException known
+                ? known.code().id() + " " + known.getMessage()
+                : failure.toString();
     }
 
     /**

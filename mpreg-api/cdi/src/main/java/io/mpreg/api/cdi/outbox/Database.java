@@ -54,6 +54,17 @@ final class Database {
         T run(Connection connection) throws SQLException;
     }
 
+    /** Returns the data source of the last look-up; empty if it does not exist. */
+    Optional<Object> known() {
+        try {
+            DataSource last = found;
+            return Optional.of(last != null ? last : lookUp());
+        } catch (MpregException missing) {
+            // The work that needs it reports that.
+            return Optional.empty();
+        }
+    }
+
     Dialect dialect() {
         return dialect;
     }

@@ -6,7 +6,6 @@ import io.mpreg.api.MpregTimeoutException;
 import io.mpreg.api.MpregUnavailableException;
 import io.mpreg.api.Ulid;
 import io.mpreg.api.cdi.config.TransactionSettings;
-import io.mpreg.api.cdi.monitor.MonitorLoop;
 import io.mpreg.api.cdi.node.Application;
 import io.mpreg.api.cdi.node.NodeTracker;
 import io.mpreg.api.queue.Delivery;
@@ -14,6 +13,7 @@ import io.mpreg.api.spi.Identity;
 import io.mpreg.api.transaction.DeferredOperation;
 import io.mpreg.api.transaction.TransactionClient;
 import io.mpreg.client.ClientThreads;
+import io.mpreg.client.report.MonitorLoop;
 import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.List;
@@ -70,7 +70,7 @@ public final class JdbcOutbox {
                         new EnlistmentCheck(inbox, application.context(), trial)::isOutsideJta);
         this.relay = new OutboxRelay(database, table, threads::millis);
         this.loop = new RelayLoop(application.context(), this::step);
-        this.monitor = MonitorLoop.of(node, "outbox", new OutboxMonitor(database, table));
+        this.monitor = node.monitor("outbox", new OutboxMonitor(database, table));
         this.nextRelease = threads.millis();
         this.nextPurge = nextRelease;
         this.nextCount = nextRelease + HOUSEKEEPING_MS;
@@ -80,6 +80,16 @@ public final class JdbcOutbox {
         if (!threads.dedicate(work)) {
             threads.callbacks().execute(work);
         }
+    }
+
+    /** Returns the data source, without a connection; empty if it does not exist now. */
+    public Optional<Object> dataSource() {
+        return database.known();
+    }
+
+    /** Deletes the row of an operation that the caller's transaction has written. */
+    public void remove(Ulid operation) {
+        database.joined(connection -> table.withdraw(connection, operation));
     }
 
     /** Starts the relay, which first sends the rows of earlier runs. */
@@ -186,7 +196,8 @@ public final class JdbcOutbox {
             nextRelease = now + HOLD_MS;
             relay.releaseHeld();
         }
-        boolean connected = node.connectedClient().isPresent();
+        // Rows must not overtake the queues and bindings that the application has asked for.
+        boolean connected = node.connectedClient().isPresent() && !node.early().hasDeclarations();
         boolean more = connected && relay.relay(this::deliver);
         if (more) {
             silent = false;

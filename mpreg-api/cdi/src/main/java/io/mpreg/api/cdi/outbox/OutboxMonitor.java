@@ -1,8 +1,8 @@
 package io.mpreg.api.cdi.outbox;
 
 import io.mpreg.api.Ulid;
-import io.mpreg.api.cdi.monitor.MonitorLoop;
 import io.mpreg.api.monitor.MonitorReading;
+import io.mpreg.client.report.MonitorLoop;
 import io.mpreg.wire.monitor.MonitorReport.Retry;
 import io.mpreg.wire.monitor.OutboxState;
 import io.mpreg.wire.monitor.OutboxState.Origin;

@@ -1,5 +1,6 @@
 package io.mpreg.api.cdi.outbox;
 
+import io.mpreg.api.Ulid;
 import io.mpreg.api.cdi.outbox.OutboxRow.Head;
 import io.mpreg.api.spi.Identity;
 import io.mpreg.api.transaction.DeferredOperation;
@@ -85,6 +86,25 @@ record OutboxTable(RowOwner owner, InstantSource clock, Duration takeover) {
             // Oracle takes no short value after a long one.
             insert.setBytes(7, operation.toBytes());
             return insert.executeUpdate();
+        }
+    }
+
+    /** Deletes a row that this transaction has written; returns false if there is none. */
+    boolean withdraw(Connection connection, Ulid id) throws SQLException {
+        try (PreparedStatement query =
+                        connection.prepareStatement("SELECT SEQ FROM MPREG_OUTBOX WHERE ID = ?");
+                PreparedStatement delete =
+                        connection.prepareStatement("DELETE FROM MPREG_OUTBOX WHERE SEQ = ?")) {
+            query.setString(1, id.toString());
+            long last = -1;
+            // A sender may repeat an id, and the row of an earlier transaction must stay.
+            try (ResultSet rows = query.executeQuery()) {
+                while (rows.next()) {
+                    last = Math.max(last, rows.getLong(1));
+                }
+            }
+            delete.setLong(1, last);
+            return delete.executeUpdate() > 0;
         }
     }
 

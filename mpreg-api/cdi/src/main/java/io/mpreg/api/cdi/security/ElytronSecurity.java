@@ -46,28 +46,18 @@ final class ElytronSecurity implements ServerSecurity {
         try {
             return Optional.of(
                     new ElytronSecurity(
-                            module("org.wildfly.security.elytron", "org.wildfly.security.")));
+                            VendorApi.ofModule(
+                                    "org.wildfly.security.elytron", "org.wildfly.security.")));
         } catch (ReflectiveOperationException anotherServer) {
             return Optional.empty();
         }
-    }
-
-    /* Loads a public module of the server, so that applications need not depend on it. */
-    private static VendorApi module(String name, String prefix)
-            throws ReflectiveOperationException {
-        VendorApi modules = new VendorApi(ClassLoader.getSystemClassLoader(), "org.jboss.modules.");
-        Object boot = modules.method("Module", "getBootModuleLoader").invoke(null);
-        Object module =
-                modules.method("ModuleLoader", "loadModule", String.class).invoke(boot, name);
-        return new VendorApi(
-                (ClassLoader) modules.method("Module", "getClassLoader").invoke(module), prefix);
     }
 
     /* Authentication within a request changes Undertow's account, but not the thread's identity. */
     @Override
     public Set<String> groupsOfRequest() {
         try {
-            VendorApi web = module("io.undertow.servlet", "io.undertow.");
+            VendorApi web = VendorApi.ofModule("io.undertow.servlet", "io.undertow.");
             Object request = web.method(REQUEST, "requireCurrent").invoke(null);
             Object exchange = web.method(REQUEST, "getExchange").invoke(request);
             Object context =

@@ -18,12 +18,24 @@ import org.jspecify.annotations.Nullable;
  * @param loader a class loader that sees the API
  * @param prefix the common start of its class names
  */
-record VendorApi(@Nullable ClassLoader loader, String prefix) {
-    Class<?> type(String name) throws ClassNotFoundException {
+public record VendorApi(@Nullable ClassLoader loader, String prefix) {
+
+    /** Loads a module of WildFly, so that applications need not depend on it. */
+    public static VendorApi ofModule(String name, String prefix)
+            throws ReflectiveOperationException {
+        VendorApi modules = new VendorApi(ClassLoader.getSystemClassLoader(), "org.jboss.modules.");
+        Object boot = modules.method("Module", "getBootModuleLoader").invoke(null);
+        Object module =
+                modules.method("ModuleLoader", "loadModule", String.class).invoke(boot, name);
+        return new VendorApi(
+                (ClassLoader) modules.method("Module", "getClassLoader").invoke(module), prefix);
+    }
+
+    public Class<?> type(String name) throws ClassNotFoundException {
         return Class.forName(prefix + name, false, loader);
     }
 
-    Method method(String type, String name, Class<?>... parameters)
+    public Method method(String type, String name, Class<?>... parameters)
             throws ReflectiveOperationException {
         return type(type).getMethod(name, parameters);
     }

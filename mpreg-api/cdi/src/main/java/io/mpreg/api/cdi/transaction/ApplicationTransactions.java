@@ -24,7 +24,6 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
-import javax.naming.InitialContext;
 import javax.naming.NamingException;
 import org.jspecify.annotations.Nullable;
 
@@ -38,7 +37,7 @@ public final class ApplicationTransactions {
 
     private static final System.Logger LOG =
             System.getLogger(ApplicationTransactions.class.getName());
-    private static final String REGISTRY = "java:comp/TransactionSynchronizationRegistry";
+    private static final String REGISTRY = "TransactionSynchronizationRegistry";
 
     private final NodeTracker node;
     private final Clock clock;
@@ -46,6 +45,7 @@ public final class ApplicationTransactions {
     private final UnsetModeWarning warning = new UnsetModeWarning();
     private final AtomicReference<@Nullable Parts> parts = new AtomicReference<>();
     private final AtomicLong cacheWorks = new AtomicLong();
+    private final RetriedCalls tries = new RetriedCalls();
     private volatile @Nullable Jta jta;
 
     public ApplicationTransactions(NodeTracker node, Clock clock) {
@@ -86,11 +86,10 @@ public final class ApplicationTransactions {
      * Returns the transaction service. A miss is not remembered, because unmanaged threads cannot
      * look it up.
      */
-    @SuppressWarnings("BanJNDI") // a constant name
     @Nullable Jta findJta() {
         if (jta == null) {
             try {
-                Object registry = InitialContext.doLookup(REGISTRY);
+                Object registry = TransactionNames.lookUp(REGISTRY);
                 jta = new Jta(registry);
             } catch (NamingException | RuntimeException e) {
                 LOG.log(System.Logger.Level.DEBUG, "no JTA on this thread: {0}", e.toString());
@@ -107,6 +106,11 @@ public final class ApplicationTransactions {
 
     private boolean tryOut(Callable<Boolean> work) throws Exception {
         return findJta() != null && Jta.tryOut(work);
+    }
+
+    /** Returns the calls of methods with Fault Tolerance's {@code @Retry}. */
+    public RetriedCalls tries() {
+        return tries;
     }
 
     Optional<TransactionMode> mode() {
@@ -128,7 +132,7 @@ public final class ApplicationTransactions {
         if (findJta() == null) {
             LOG.log(
                     System.Logger.Level.WARNING,
-                    "application ''{0}'' is to join transactions, but {1} is not available: its operations take effect at once",
+                    "application ''{0}'' is to join transactions, but java:comp/{1} is not available: its operations take effect at once",
                     application.name(),
                     REGISTRY);
             return;
@@ -198,9 +202,30 @@ public final class ApplicationTransactions {
         Jta service = Objects.requireNonNull(jta);
         T operation = create.apply(parts().operations());
         Identity caller = node.actor();
-        service.work(List.of(this, caller), JoinedWork.class, () -> newWork(service, caller))
-                .add(operation);
+        JoinedWork work =
+                service.work(
+                        List.of(this, caller), JoinedWork.class, () -> newWork(service, caller));
+        work.add(operation);
+        // The database keeps what a failed try has written, so its invalidations stay too.
+        if (!(operation instanceof DeferredOperation.Invalidate)) {
+            tries.note(() -> work.withdraw(operation));
+        }
         return operation;
+    }
+
+    /** Returns whether operations wait for the node to join its cluster. */
+    public boolean isBeforeJoin() {
+        return node.early().isDeferring();
+    }
+
+    /**
+     * Stores an operation outside any transaction, until the node has joined; empty if it cannot.
+     */
+    public <T extends DeferredOperation> Optional<T> storeEarly(
+            Function<DeferredOperations, T> create) {
+        DeferredOperations operations = parts().operations();
+        return Optional.of(create.apply(operations))
+                .filter(operation -> node.early().store(operation, operations.nextId()));
     }
 
     /**

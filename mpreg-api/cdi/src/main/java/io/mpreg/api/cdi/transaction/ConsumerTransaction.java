@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
 
 /**
  * The transaction that MPREG begins around each call of one consumer method. The inbox row, the
@@ -31,6 +32,8 @@ public final class ConsumerTransaction {
     private final Optional<TransactionMode> chosen;
     private final boolean hidesItsEnd;
     private final boolean leavesThread;
+    private final InboxShare.Calls calls = new InboxShare.Calls();
+    private final AtomicBoolean limitIsKnown = new AtomicBoolean();
     private volatile Optional<String> apart;
 
     public ConsumerTransaction(
@@ -73,6 +76,43 @@ public final class ConsumerTransaction {
     /** Returns whether the method is to be called through {@link #run}. */
     public boolean applies() {
         return isJoining() && apart.isEmpty() && transactions.findJta() != null;
+    }
+
+    /**
+     * Waits until the consumers' share of the connection pool has room for a call with an inbox.
+     */
+    public InboxShare.Place awaitPlace(int concurrency, BooleanSupplier stopping) {
+        ConnectionPool pool = isJoining() && apart.isEmpty() ? pool().orElse(null) : null;
+        if (pool == null) {
+            return InboxShare.Place.NONE;
+        }
+        int limit = InboxShare.limit(pool.size());
+        if (concurrency > limit && !limitIsKnown.getAndSet(true)) {
+            LOG.log(
+                    System.Logger.Level.WARNING,
+                    "{0} has a concurrency of {1}, but runs at most {2} calls at once: each holds a connection for the inbox, and consumers get half of the pool of {3}. Enlarge the pool, or use @MpregTransactions(IGNORE) if the method needs no database",
+                    name,
+                    concurrency,
+                    limit,
+                    pool.size());
+        }
+        return InboxShare.of(pool.identity()).await(calls, pool.size(), stopping);
+    }
+
+    private Optional<ConnectionPool> pool() {
+        Object source = transactions.outbox().flatMap(JdbcOutbox::dataSource).orElse(null);
+        try {
+            return source == null ? Optional.empty() : ConnectionPool.of(source);
+        } catch (ReflectiveOperationException | RuntimeException e) {
+            if (!limitIsKnown.getAndSet(true)) {
+                LOG.log(
+                        System.Logger.Level.WARNING,
+                        "{0} may take all connections of the pool for the inbox, because this server does not show the pool''s size; keep the concurrency of all consumers below half of it: {1}",
+                        name,
+                        e.toString());
+            }
+            return Optional.empty();
+        }
     }
 
     /**

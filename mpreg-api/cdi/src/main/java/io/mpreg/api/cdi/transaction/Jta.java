@@ -3,6 +3,7 @@ package io.mpreg.api.cdi.transaction;
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.cdi.transaction.TransactionEnd.Outcome;
+import io.mpreg.api.spi.RootCause;
 import jakarta.transaction.NotSupportedException;
 import jakarta.transaction.RollbackException;
 import jakarta.transaction.Status;
@@ -16,7 +17,6 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
-import javax.naming.InitialContext;
 import javax.naming.NamingException;
 import org.jspecify.annotations.Nullable;
 
@@ -155,9 +155,8 @@ final class Jta {
     }
 
     /** Looks it up each time, because Liberty ties it to a component. */
-    @SuppressWarnings("BanJNDI") // a constant name
     private static UserTransaction userTransaction() throws NamingException {
-        return InitialContext.doLookup("java:comp/UserTransaction");
+        return (UserTransaction) TransactionNames.lookUp("UserTransaction");
     }
 
     /** The server's callbacks for one transaction. */

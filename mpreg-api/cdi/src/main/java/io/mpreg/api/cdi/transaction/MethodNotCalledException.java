@@ -1,5 +1,7 @@
 package io.mpreg.api.cdi.transaction;
 
+import io.mpreg.api.spi.RootCause;
+
 /** The failure of a consumer's transaction before its method was called, as of the inbox. */
 public final class MethodNotCalledException extends Exception {
 

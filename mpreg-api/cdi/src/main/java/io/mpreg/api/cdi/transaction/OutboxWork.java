@@ -3,6 +3,7 @@ package io.mpreg.api.cdi.transaction;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.cdi.outbox.JdbcOutbox;
 import io.mpreg.api.spi.Identity;
+import io.mpreg.api.spi.Outage;
 import io.mpreg.api.transaction.DeferredOperation;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,6 +20,7 @@ final class OutboxWork implements JoinedWork {
     private final Identity caller;
     private final Runnable markForRollback;
     private final List<DeferredOperation> invalidations = new ArrayList<>();
+    private volatile boolean ended;
 
     OutboxWork(JdbcOutbox outbox, Identity caller, Runnable markForRollback) {
         this.markForRollback = markForRollback;
@@ -44,12 +46,24 @@ final class OutboxWork implements JoinedWork {
     }
 
     @Override
+    public void withdraw(DeferredOperation operation) {
+        try {
+            if (!ended) {
+                outbox.remove(operation.id());
+            }
+        } catch (MpregException e) {
+            markForRollback.run();
+        }
+    }
+
+    @Override
     public void beforeCommit() {
         // The rows commit with the application's.
     }
 
     @Override
     public void ended(Outcome outcome) {
+        ended = true;
         if (outcome == Outcome.COMMITTED) {
             outbox.committed(caller, invalidations);
         }

@@ -35,6 +35,7 @@ final class PreparedWork implements JoinedWork {
     private volatile @Nullable String holder;
 
     private volatile boolean split;
+    private volatile boolean ended;
     private volatile boolean rolledBack;
 
     PreparedWork(
@@ -51,8 +52,9 @@ final class PreparedWork implements JoinedWork {
     }
 
     @Override
-    public void add(DeferredOperation operation) {
-        node.clientOf(caller).transactions().check(operation);
+    public void add(DeferredOperation given) {
+        DeferredOperation operation =
+                node.early().checked(given, node.clientOf(caller).transactions());
         int size = operation.toBytes().length;
         try {
             if (collected.size() == MAX_OPERATIONS || bytes + size > MAX_BYTES) {
@@ -67,6 +69,21 @@ final class PreparedWork implements JoinedWork {
             // The node may hold some of the operations.
             markForRollback.run();
             throw e;
+        }
+    }
+
+    @Override
+    public void withdraw(DeferredOperation operation) {
+        if (ended) {
+            return;
+        }
+        int place =
+                collected.stream().map(DeferredOperation::id).toList().lastIndexOf(operation.id());
+        if (place < 0) {
+            // The node has it already.
+            markForRollback.run();
+        } else {
+            bytes -= collected.remove(place).toBytes().length;
         }
     }
 
@@ -115,6 +132,7 @@ final class PreparedWork implements JoinedWork {
 
     @Override
     public void ended(Outcome outcome) {
+        ended = true;
         rolledBack = outcome == Outcome.ROLLED_BACK;
         if (!rolledBack) {
             prepareRest();

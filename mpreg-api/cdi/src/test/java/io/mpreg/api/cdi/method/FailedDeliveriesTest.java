@@ -10,7 +10,10 @@ import io.mpreg.api.cdi.bean.CallsInFlight;
 import io.mpreg.api.cdi.fake.Partial;
 import io.mpreg.api.queue.Delivery;
 import io.mpreg.api.queue.Refusal;
+import io.mpreg.api.spi.Outage;
 import io.mpreg.client.ClientThreads;
+import io.mpreg.client.Receiver;
+import io.mpreg.client.Receivers;
 import jakarta.ejb.NoSuchEJBException;
 import jakarta.resource.ResourceException;
 import java.net.ConnectException;
@@ -25,6 +28,8 @@ import java.util.logging.LogRecord;
 import java.util.logging.Logger;
 import java.util.logging.SimpleFormatter;
 import java.util.logging.StreamHandler;
+import org.eclipse.microprofile.faulttolerance.exceptions.BulkheadException;
+import org.eclipse.microprofile.faulttolerance.exceptions.CircuitBreakerOpenException;
 import org.junit.jupiter.api.Test;
 
 /** The failures that cost an attempt, on a clock that skips every pause. */
@@ -35,7 +40,10 @@ class FailedDeliveriesTest {
     private final List<String> settled = new ArrayList<>();
     private final CallsInFlight running = new CallsInFlight();
     private final FailedDeliveries failed =
-            new FailedDeliveries("bill", running, Partial.of(ClientThreads.class, this));
+            new FailedDeliveries(
+                    new Receivers().add(Receiver.Kind.CONSUMER, "bill"),
+                    running,
+                    Partial.of(ClientThreads.class, this));
 
     long millis() {
         return 0;
@@ -98,7 +106,7 @@ class FailedDeliveriesTest {
 
     @Test
     void aMessageThatBreaksTheConnectionEachTimeUsesUpItsAttempts() {
-        fail(FailedDeliveries.MAX_EXCUSES + 2, new SQLException("packet too large", "08S01"));
+        fail(Receiver.MAX_EXCUSES + 2, new SQLException("packet too large", "08S01"));
 
         assertThat(settled).startsWith("RELEASE").endsWith("RELEASE", "REQUEUE", "REQUEUE");
     }
@@ -109,6 +117,24 @@ class FailedDeliveriesTest {
         fail(1, new ResourceException(new SQLException("duplicate", "23505")));
 
         assertThat(settled).containsExactly("RELEASE", "REQUEUE");
+    }
+
+    @Test
+    void anOpenBreakerOrAFullBulkheadNeverCostsAnAttempt() {
+        fail(50, new CircuitBreakerOpenException());
+        fail(50, new IllegalStateException(new BulkheadException()));
+
+        assertThat(settled).hasSize(100).containsOnly("RELEASE");
+    }
+
+    @Test
+    void aMessageWhoseOwnRetriesOpenTheBreakerUsesAnAttempt() {
+        Exception refusal = new CircuitBreakerOpenException();
+        Outage.noteFailedTry(refusal, new IllegalStateException("no such customer"));
+
+        fail(1, refusal);
+
+        assertThat(settled).containsExactly("REQUEUE");
     }
 
     @Test

@@ -20,7 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** The monitors and outboxes that applications have reported to any member. */
+/** The receivers, monitors and outboxes that applications have reported to any member. */
 public final class ApplicationResource {
     /** The name on which a retry needs the action {@code transport}. */
     private static final String RETRY = "outbox.retry";
@@ -45,6 +45,11 @@ public final class ApplicationResource {
                 Paging.by("application", "application", "monitor", "node", "instance")
                         .searching("monitor", "status", "message"),
                 ApplicationResource::ownMonitors);
+        table.addList(
+                "GET /receivers",
+                Paging.by("application", "application", "receiver", "node", "instance")
+                        .searching("receiver", "kind", "state", "reason"),
+                ApplicationResource::ownReceivers);
         table.add("GET /outboxes", resource::list);
         table.add("POST /outboxes/{outbox}/retry", resource::retry);
     }
@@ -65,6 +70,22 @@ public final class ApplicationResource {
                                         .with("status", one.reading().status())
                                         .with("message", one.reading().message())
                                         .with("values", one.reading().values()));
+    }
+
+    private static Stream<Row> ownReceivers(Inquiry in) {
+        in.authorize(MonitorForms.ALERTS);
+        return in.node().monitor().applications().receivers().stream()
+                .map(
+                        one ->
+                                new Row()
+                                        .with("application", one.application())
+                                        .with("receiver", one.receiver().name())
+                                        .with("kind", one.receiver().kind())
+                                        .with("node", in.nodeId())
+                                        .with("instance", one.instance())
+                                        .with("state", one.receiver().state())
+                                        .with("reason", one.receiver().reason())
+                                        .with("troubleMs", one.receiver().troubleMs()));
     }
 
     private static List<Current> ownOutboxes(Inquiry in) {

@@ -19,6 +19,8 @@ import java.util.ArrayDeque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -50,6 +52,7 @@ final class ConsumerFeed implements DeliverySink<NodeDelivery> {
     private final Map<String, NodeDelivery> unsettled = new LinkedHashMap<>();
     private final DeliveryWindow<Outgoing> window;
     private long prefetch = UNKNOWN_PREFETCH;
+    private int mostAhead;
     private @Nullable FeedTakes takes;
     private int sweepAt = UNKNOWN_PREFETCH;
 
@@ -179,13 +182,28 @@ final class ConsumerFeed implements DeliverySink<NodeDelivery> {
         }
     }
 
+    CompletionStage<Boolean> readAhead(int deliveries) {
+        NodeConsumer to;
+        synchronized (this) {
+            refusePull();
+            // Deliveries of a larger size may still be unsettled.
+            mostAhead = Math.max(mostAhead, deliveries);
+            to = consumer;
+        }
+        return to == null ? CompletableFuture.completedFuture(false) : to.readAhead(deliveries);
+    }
+
+    private void refusePull() {
+        if (takes != null) {
+            throw MpregRequestException.field(
+                    "consumer", "'" + id + "' is a pull consumer; ask with queue.take");
+        }
+    }
+
     void allow(int deliveries) {
         Consumer to;
         synchronized (this) {
-            if (takes != null) {
-                throw MpregRequestException.field(
-                        "consumer", "'" + id + "' is a pull consumer; ask with queue.take");
-            }
+            refusePull();
             prefetch += deliveries;
             to = consumer;
         }
@@ -209,7 +227,7 @@ final class ConsumerFeed implements DeliverySink<NodeDelivery> {
             if (wanted && !autoAck) {
                 unsettled.put(handle, delivery);
                 index.put(handle, this);
-                if (unsettled.size() > prefetch * REMEMBERED) {
+                if (unsettled.size() > (prefetch + mostAhead) * REMEMBERED) {
                     forgotten = unsettled.keySet().iterator().next();
                     unsettled.remove(forgotten);
                 }

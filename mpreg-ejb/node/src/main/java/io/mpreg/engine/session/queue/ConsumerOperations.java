@@ -61,6 +61,11 @@ public final class ConsumerOperations {
         finishing.addVoid(ConsumerForms.CANCEL, CONSUME, WORKER, ConsumerOperations::cancel);
         finishing.addByHand("queue.ack", CONSUME, READER, ConsumerOperations::ack);
         finishing.addVoid(ConsumerForms.PASSED, CONSUME, READER, ConsumerOperations::passed);
+        finishing.addAsync(
+                ConsumerForms.READ_AHEAD,
+                CONSUME,
+                READER,
+                (on, asked) -> on.feed(asked.consumer()).readAhead(asked.deliveries()));
         finishing.addAsync(ConsumerForms.NACK, CONSUME, READER, ConsumerOperations::nack);
         finishing.addAsync(ConsumerForms.EXTEND, CONSUME, READER, ConsumerOperations::extend);
     }

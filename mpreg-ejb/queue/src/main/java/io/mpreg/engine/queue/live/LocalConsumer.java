@@ -154,6 +154,17 @@ public final class LocalConsumer extends ConsumerState implements NodeConsumer {
         live.run(s -> s.groups().addCredit(this, deliveries));
     }
 
+    @Override
+    public boolean isDistant() {
+        return false;
+    }
+
+    @Override
+    public CompletionStage<Boolean> readAhead(int deliveries) {
+        live.run(s -> s.groups().setReadAhead(this, deliveries));
+        return CompletableFuture.completedFuture(true);
+    }
+
     /** Gives a pull consumer credit for some deliveries, once. Its former grant must have ended. */
     @Override
     public PullGrant grant(int max) {

@@ -473,6 +473,16 @@ public final class ConsumerGroups {
         credited(consumer);
     }
 
+    /** Sets the deliveries that a consumer may have beyond its prefetch and its credit. */
+    public void setReadAhead(ConsumerState consumer, int deliveries) {
+        if (consumer.setReadAhead(deliveries) > 0) {
+            credited(consumer);
+        } else {
+            // It may have been woken for messages that it can no longer take.
+            wakeAll();
+        }
+    }
+
     /** Passes a consumer's work to the others, because its executor has refused a task. */
     public void refused(ConsumerState consumer) {
         consumer.activity = ConsumerState.Activity.REFUSED;

@@ -113,6 +113,7 @@ public abstract class ConsumerState {
     boolean provisional;
 
     private int limit;
+    private int readAhead;
     private long acknowledged;
     private @Nullable EventRate acknowledging;
     private volatile long availableSince;
@@ -205,7 +206,7 @@ public abstract class ConsumerState {
         if (grant != null) {
             return grant.left();
         }
-        return bytesLeft > 0 ? limit - unsettled : 0;
+        return bytesLeft > 0 ? Math.max(0, limit - unsettled) : 0;
     }
 
     final boolean isDraining() {
@@ -229,6 +230,14 @@ public abstract class ConsumerState {
 
     public final DispatchOptions options() {
         return options;
+    }
+
+    /** Sets the part of the limit that the consumer may lower again, and returns its growth. */
+    final int setReadAhead(int deliveries) {
+        int growth = deliveries - readAhead;
+        readAhead = deliveries;
+        limit += growth;
+        return growth;
     }
 
     final void addCredit(int more) {

@@ -5,6 +5,7 @@ import io.mpreg.api.Headers;
 import io.mpreg.api.Payload;
 import io.mpreg.api.Ulid;
 import io.mpreg.api.queue.Refusal;
+import io.mpreg.api.spi.DistantConsumer;
 import io.mpreg.api.spi.TraceScope;
 import io.mpreg.engine.queue.live.LocalConsumer;
 import io.mpreg.engine.queue.live.LocalDelivery;
@@ -36,7 +37,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p><b>Threads.</b> Thread-safe.
  */
-public final class ForwardedDelivery implements NodeDelivery {
+public final class ForwardedDelivery implements NodeDelivery, DistantConsumer.Delivered {
     private static final Logger LOG = System.getLogger(ForwardedDelivery.class.getName());
     private static final int OVERHEAD = 256;
     private static final Payload DISCARDED = new Payload("", new byte[0]);
@@ -198,6 +199,16 @@ public final class ForwardedDelivery implements NodeDelivery {
     @Override
     public boolean isSettled() {
         return settled.get() || attachment.isAbandoned();
+    }
+
+    @Override
+    public boolean isKept() {
+        return timeout > 0;
+    }
+
+    @Override
+    public boolean isTakenBack() {
+        return isKept() && attachment.isAbandoned();
     }
 
     private boolean settle() {

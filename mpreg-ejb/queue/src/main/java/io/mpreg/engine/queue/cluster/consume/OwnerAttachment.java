@@ -7,6 +7,7 @@ import io.mpreg.engine.queue.spi.client.ConsumerEnd;
 import io.mpreg.engine.queue.spi.client.PullGrant;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 
 /** The stay of a consumer at one owner of its queue. */
 interface OwnerAttachment {
@@ -25,6 +26,9 @@ interface OwnerAttachment {
     CompletableFuture<Void> ended();
 
     void request(int deliveries);
+
+    /** Sets the deliveries beyond the prefetch; completes with false if the owner has not. */
+    CompletionStage<Boolean> readAhead(int deliveries);
 
     /** Gives a pull consumer credit. The grant fails if the queue is leaving this owner. */
     PullGrant grant(int max);
@@ -57,6 +61,11 @@ interface OwnerAttachment {
         @Override
         public void request(int deliveries) {
             consumer.request(deliveries);
+        }
+
+        @Override
+        public CompletionStage<Boolean> readAhead(int deliveries) {
+            return consumer.readAhead(deliveries);
         }
 
         @Override

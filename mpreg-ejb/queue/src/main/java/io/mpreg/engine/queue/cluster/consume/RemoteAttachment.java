@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
@@ -142,6 +143,12 @@ final class RemoteAttachment implements OwnerAttachment, CooperativeTask {
     @Override
     public void request(int deliveries) {
         link.tell(ConsumerChannel.CREDIT, number, out -> out.number(deliveries));
+    }
+
+    /* It travels as a negative credit: an owner of 0.3.0 refuses that, but could not skip a new entry. */
+    @Override
+    public CompletionStage<Boolean> readAhead(int deliveries) {
+        return link.ask(ConsumerChannel.CREDIT, number, out -> out.number(~deliveries));
     }
 
     @Override

@@ -153,6 +153,17 @@ public final class RoamingConsumer implements NodeConsumer {
     }
 
     @Override
+    public boolean isDistant() {
+        return life.present() instanceof RemoteAttachment;
+    }
+
+    @Override
+    public CompletionStage<Boolean> readAhead(int deliveries) {
+        OwnerAttachment at = life.present();
+        return at == null ? CompletableFuture.completedFuture(false) : at.readAhead(deliveries);
+    }
+
+    @Override
     public PullGrant grant(int max) {
         RoamingGrant made = new RoamingGrant(max, context, this::wake);
         // Set first: if the attachment is lost from here on, the loop breaks the grant off.

@@ -126,7 +126,11 @@ final class ServedMember {
             return YES;
         }
         if (entry == ConsumerChannel.CREDIT) {
-            served.consumer().request((int) in.number());
+            int credit = (int) in.number();
+            if (credit < 0) {
+                return served.consumer().readAhead(~credit);
+            }
+            served.consumer().request(credit);
             return YES;
         }
         if (entry == ConsumerChannel.GRANT) {

@@ -2,13 +2,14 @@ package io.mpreg.engine.queue.spi.client;
 
 import io.mpreg.api.MpregException;
 import io.mpreg.api.queue.Consumer;
+import io.mpreg.api.spi.DistantConsumer;
 
 /**
  * A consumer whose listener runs on this node, wherever its queue is.
  *
  * <p><b>Threads.</b> Thread-safe.
  */
-public interface NodeConsumer extends Consumer {
+public interface NodeConsumer extends Consumer, DistantConsumer {
 
     /** Gives a pull consumer credit for one take. Its previous grant must have ended. */
     PullGrant grant(int max);

@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import org.junit.jupiter.api.Test;
 
 /** The transitions of a roaming consumer, by what its owners are told. */
@@ -50,6 +51,11 @@ class AttachmentLifecycleTest {
         @Override
         public CompletableFuture<Void> ended() {
             return new CompletableFuture<>();
+        }
+
+        @Override
+        public CompletionStage<Boolean> readAhead(int deliveries) {
+            throw new UnsupportedOperationException();
         }
 
         @Override

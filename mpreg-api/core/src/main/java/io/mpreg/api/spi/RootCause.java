@@ -1,11 +1,15 @@
-package io.mpreg.api.cdi.transaction;
+package io.mpreg.api.spi;
 
 import io.mpreg.api.MpregConfigException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 
-/** The description of a consumer's failure, without the wrappers of the server. */
+/**
+ * The description of a receiver's failure, without the wrappers of the server.
+ *
+ * @since 0.4
+ */
 public final class RootCause {
 
     private static final int MAX_DEPTH = 32;
@@ -46,7 +50,7 @@ public final class RootCause {
     /**
      * Returns a failure and its causes. WildFly reports the cause of a failed commit as suppressed.
      */
-    static List<Throwable> chain(Throwable failure) {
+    public static List<Throwable> chain(Throwable failure) {
         List<Throwable> causes = new ArrayList<>();
         Throwable next = failure;
         while (next != null && causes.size() < MAX_DEPTH) {

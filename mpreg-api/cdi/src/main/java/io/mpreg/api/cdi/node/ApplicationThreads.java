@@ -5,13 +5,18 @@ import java.time.Duration;
 import java.util.concurrent.Executor;
 
 /**
- * The client's own threads, used when the server has no managed executor.
+ * The threads of one application, whose callbacks run in its context. They are not the server's
+ * managed executor, which has few threads on WildFly and also serves HTTP on Open Liberty.
  *
- * @param own the threads
  * @param context runs a task on the calling thread, in the application's context
  */
-record UnmanagedThreads(ClientThreads own, Executor context) implements ClientThreads {
+record ApplicationThreads(ClientThreads own, Executor context) implements ClientThreads {
 
+    /*
+     * The submitting thread must not enter the context. That would suspend its transaction, and on
+     * Open Liberty wait until a starting web module is initialised. The module may itself be waiting
+     * for a reply that only this thread can deliver.
+     */
     @Override
     public Executor callbacks() {
         return task -> own.callbacks().execute(() -> context.execute(task));

@@ -1,15 +1,16 @@
-package io.mpreg.api.cdi.monitor;
+package io.mpreg.client.report;
 
+import io.mpreg.api.MpregClient;
 import io.mpreg.api.MpregException;
-import io.mpreg.api.cdi.node.Application;
-import io.mpreg.api.cdi.node.NodeTracker;
 import io.mpreg.api.monitor.ApplicationMonitor;
 import io.mpreg.api.monitor.MonitorReading;
 import io.mpreg.client.ClientThreads;
 import io.mpreg.wire.monitor.MonitorReport;
 import io.mpreg.wire.monitor.OutboxState;
+import io.mpreg.wire.monitor.ReceiverReport;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
@@ -19,6 +20,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,11 +28,11 @@ import org.jspecify.annotations.Nullable;
  * that hangs holds one thread; no further one begins, and the delay is reported in its place.
  *
  * <p><b>Threads.</b> Thread-safe. Readings and reports run on threads of their own, because slow
- * consumers may occupy the whole managed executor.
+ * methods may occupy the application's whole pool.
  */
 public final class MonitorLoop {
 
-    static final Duration INTERVAL = Duration.ofSeconds(5);
+    public static final Duration INTERVAL = Duration.ofSeconds(5);
 
     private static final System.Logger LOG = System.getLogger(MonitorLoop.class.getName());
     private static final long PATIENCE_MS = 10_000;
@@ -40,6 +42,11 @@ public final class MonitorLoop {
     public interface Source extends ApplicationMonitor {
         /** Returns the outbox as the last reading found it. */
         default Optional<OutboxState> outbox() {
+            return Optional.empty();
+        }
+
+        /** Returns the receivers as the last reading found them. */
+        default Optional<List<ReceiverReport>> receivers() {
             return Optional.empty();
         }
 
@@ -65,7 +72,7 @@ public final class MonitorLoop {
     private volatile boolean reported;
     private String lastRefusal = "";
 
-    MonitorLoop(
+    public MonitorLoop(
             String application,
             String name,
             Source source,
@@ -80,20 +87,14 @@ public final class MonitorLoop {
         this.node = node;
     }
 
-    /** Creates the loop of a monitor. It reports to whichever node the application has. */
-    public static MonitorLoop of(NodeTracker node, String name, Source source) {
-        Application application = node.application();
-        return new MonitorLoop(
-                application.name(),
-                name,
-                source,
-                application.threads(),
-                application.context(),
-                report ->
-                        node.connectedClient()
-                                .map(client -> client.monitor())
-                                .filter(MonitorReport.Receiver.class::isInstance)
-                                .flatMap(to -> ((MonitorReport.Receiver) to).report(report)));
+    /** Returns the way to whichever node a client has at the time of a report. */
+    public static MonitorReport.Receiver to(Supplier<Optional<MpregClient>> connected) {
+        return report ->
+                connected
+                        .get()
+                        .map(MpregClient::monitor)
+                        .filter(MonitorReport.Receiver.class::isInstance)
+                        .flatMap(to -> ((MonitorReport.Receiver) to).report(report));
     }
 
     private static String fitted(String name) {
@@ -169,7 +170,14 @@ public final class MonitorLoop {
         try {
             if (stopped == latest.isEmpty()) {
                 reported = true;
-                node.report(new MonitorReport(application, instance, name, latest, source.outbox()))
+                node.report(
+                                new MonitorReport(
+                                        application,
+                                        instance,
+                                        name,
+                                        latest,
+                                        source.outbox(),
+                                        source.receivers()))
                         .ifPresent(source::retry);
                 lastRefusal = "";
             }

@@ -1,4 +1,4 @@
-package io.mpreg.api.cdi.transaction;
+package io.mpreg.api.spi;
 
 import io.mpreg.api.MpregConfigException;
 import io.mpreg.api.MpregUnavailableException;
@@ -9,10 +9,13 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
- * The absence of something that a method needs, as the causes of its failure show it. JDBC, JTA and
- * EJB are matched by name, because they may be absent.
+ * The absence of something that a method needs, as the causes of its failure show it. JDBC, JTA,
+ * EJB and Fault Tolerance are matched by name, because they may be absent.
+ *
+ * @since 0.4
  */
 public enum Outage {
     /** The failure has another cause. */
@@ -28,11 +31,19 @@ public enum Outage {
     NODE_UNAVAILABLE("cannot use MPREG now"),
 
     /** An EJB has stopped. A server may stop them before it tells their application. */
-    BEAN_STOPPED("has lost an EJB");
+    BEAN_STOPPED("has lost an EJB"),
+    /** A circuit breaker or a bulkhead of MicroProfile Fault Tolerance has refused a call. */
+    CALL_REFUSED("has an open circuit breaker or a full bulkhead");
+
+    private static final List<String> REFUSALS =
+            List.of(
+                    "org.eclipse.microprofile.faulttolerance.exceptions.CircuitBreakerOpenException",
+                    "org.eclipse.microprofile.faulttolerance.exceptions.BulkheadException");
 
     private static final List<String> STOPPED_BEANS =
             List.of(
                     "com.ibm.websphere.ejbcontainer.EJBStoppedException",
+                    "com.ibm.ejs.container.EJBNotFoundException",
                     "org.jboss.as.ee.component.ComponentIsStoppedException",
                     "org.jboss.as.ejb3.component.EJBComponentUnavailableException");
 
@@ -68,11 +79,45 @@ public enum Outage {
         return predicate;
     }
 
+    /**
+     * Returns whether no message can have caused it, so that waiting for its end never costs an
+     * attempt.
+     */
+    public boolean isCertain() {
+        return this == UNREACHABLE || this == CALL_REFUSED;
+    }
+
+    /**
+     * Notes that a try of the same call had failed before it ended with a refusal. That try is then
+     * judged, or a message whose own retries open the breaker would be repeated for ever.
+     */
+    public static void noteFailedTry(Throwable end, Throwable earlier) {
+        if (has(List.of(end), REFUSALS)) {
+            end.addSuppressed(new FailedTry(earlier));
+        }
+    }
+
+    private static final class FailedTry extends Exception {
+        private static final long serialVersionUID = 1L;
+
+        FailedTry(Throwable failure) {
+            super("an earlier try has failed", failure, false, false);
+        }
+    }
+
     /** Judges a failure by its causes. */
     public static Outage of(Throwable failure) {
         List<Throwable> causes = RootCause.chain(failure);
         if (causes.stream().anyMatch(MpregConfigException.class::isInstance)) {
             return NONE;
+        }
+        if (has(causes, REFUSALS)) {
+            return causes.stream()
+                    .flatMap(cause -> Stream.of(cause.getSuppressed()))
+                    .filter(FailedTry.class::isInstance)
+                    .findFirst()
+                    .map(Outage::of)
+                    .orElse(CALL_REFUSED);
         }
         if (has(causes, STOPPED_BEANS)) {
             return BEAN_STOPPED;
@@ -103,7 +148,7 @@ public enum Outage {
     }
 
     /** Returns whether a failure stems from JDBC. */
-    static boolean isSqlFailure(Throwable failure) {
+    public static boolean isSqlFailure(Throwable failure) {
         return has(RootCause.chain(failure), List.of(SQL_EXCEPTION));
     }
 
@@ -115,20 +160,14 @@ public enum Outage {
 
     private static boolean has(List<Throwable> causes, List<String> types) {
         return causes.stream()
-                .anyMatch(
-                        cause ->
-                                types.stream()
-                                        .anyMatch(
-                                                type ->
-                                                        ServerInternals.typeOf(cause, type)
-                                                                != null));
+                .anyMatch(cause -> types.stream().anyMatch(type -> typeOf(cause, type) != null));
     }
 
     private static Stream<String> sqlStates(List<Throwable> causes) {
         return causes.stream()
                 .flatMap(
                         cause ->
-                                Stream.ofNullable(ServerInternals.typeOf(cause, SQL_EXCEPTION))
+                                Stream.ofNullable(typeOf(cause, SQL_EXCEPTION))
                                         .map(type -> sqlState(cause, type)));
     }
 
@@ -138,5 +177,14 @@ public enum Outage {
         } catch (ReflectiveOperationException e) {
             return "";
         }
+    }
+
+    /** Returns the class of a name that a failure is an instance of, or null. */
+    private static @Nullable Class<?> typeOf(Throwable failure, String name) {
+        Class<?> type = failure.getClass();
+        while (type != null && !type.getName().equals(name)) {
+            type = type.getSuperclass();
+        }
+        return type;
     }
 }

@@ -1,11 +1,12 @@
-package io.mpreg.executor;
+package io.mpreg.concurrent;
 
-import io.mpreg.engine.time.Timers;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
@@ -14,15 +15,17 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The threads on which listeners, functions and the engine's own longer tasks run.
+ * A pool of threads that grows while its tasks block. It runs the code of applications, and the
+ * longer tasks of the node.
  *
- * <p>A few threads serve any number of short tasks best. Functions of applications may block,
- * though, and wait for each other: when tasks have found no thread for some milliseconds, the pool
- * grows, up to its limit. A thread beyond the usual number ends after a second without work.
+ * <p>A few threads serve any number of tasks that compute. Other tasks block, and may wait for each
+ * other. So while tasks wait, the pool adds a thread for each one that is blocked, up to its limit.
+ * A thread beyond the usual number ends after a second without work, and any other after a minute.
  *
  * <p>Waking a thread costs more than most tasks. So one thread is woken at a time, and wakes the
  * next only if it leaves tasks behind. It is always the one that has rested least, which lets the
@@ -38,15 +41,18 @@ public final class WorkerPool implements Executor, AutoCloseable {
     private static final Logger LOG = System.getLogger(WorkerPool.class.getName());
     private static final Duration CHECK_INTERVAL = Duration.ofMillis(2);
 
-    /** The number of checks without a started task after which all threads count as blocked. */
-    private static final int STUCK_CHECKS = 10;
+    /** The checks without a started task after which one thread is added, although all compute. */
+    private static final int STUCK_CHECKS = 500;
 
-    private static final long KEEP_ALIVE_NANOS = TimeUnit.SECONDS.toNanos(1);
+    private static final long SURPLUS_KEEP_ALIVE_NANOS = TimeUnit.SECONDS.toNanos(1);
+    private static final long KEEP_ALIVE_NANOS = TimeUnit.MINUTES.toNanos(1);
     private static final long STOP_SECONDS = 5;
 
-    private final WorkerSettings settings;
+    private final int threads;
+    private final int maxThreads;
+    private final int maxWaiting;
     private final ThreadFactory factory;
-    private final Timers timers;
+    private final BiConsumer<Duration, Runnable> timer;
     private final LongAdder refused = new LongAdder();
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition ended = lock.newCondition();
@@ -60,11 +66,28 @@ public final class WorkerPool implements Executor, AutoCloseable {
     private long started;
     private boolean watched;
     private boolean closed;
+    private boolean interrupting;
 
-    public WorkerPool(WorkerSettings settings, ThreadFactory factory, Timers timers) {
-        this.settings = settings;
+    /** The number of checks so far; for the timer's thread. */
+    private long checks;
+
+    /**
+     * Creates a pool without threads.
+     *
+     * @param threads the usual number of threads
+     * @param timer runs short actions after a delay, one at a time
+     */
+    public WorkerPool(
+            int threads,
+            int maxThreads,
+            int maxWaiting,
+            ThreadFactory factory,
+            BiConsumer<Duration, Runnable> timer) {
+        this.threads = threads;
+        this.maxThreads = maxThreads;
+        this.maxWaiting = maxWaiting;
         this.factory = factory;
-        this.timers = timers;
+        this.timer = timer;
     }
 
     @Override
@@ -72,14 +95,14 @@ public final class WorkerPool implements Executor, AutoCloseable {
         Worker added;
         lock.lock();
         try {
-            boolean full = shortage() >= settings.maxWaiting();
-            if (closed || (full && workers.size() >= settings.maxThreads())) {
+            boolean full = shortage() >= maxWaiting;
+            if (closed || (full && workers.size() >= maxThreads)) {
                 refused.increment();
                 throw new RejectedExecutionException(
                         closed ? "the pool is closed" : tasks.size() + " tasks wait for a thread");
             }
             tasks.add(task);
-            added = shortage() > 0 && (full || workers.size() < settings.threads()) ? add() : null;
+            added = shortage() > 0 && (full || workers.size() < threads) ? add() : null;
             serve();
         } finally {
             lock.unlock();
@@ -120,6 +143,17 @@ public final class WorkerPool implements Executor, AutoCloseable {
         }
     }
 
+    /** Refuses new tasks. The accepted ones still run, and nobody waits for them. */
+    public void shutdown() {
+        lock.lock();
+        try {
+            closed = true;
+            renew();
+        } finally {
+            lock.unlock();
+        }
+    }
+
     /**
      * Refuses new tasks, interrupts the accepted ones and waits a limited time for them.
      *
@@ -130,8 +164,8 @@ public final class WorkerPool implements Executor, AutoCloseable {
     public void close() {
         lock.lock();
         try {
-            closed = true;
-            renew();
+            interrupting = true;
+            shutdown();
             workers.forEach(Worker::interrupt);
             long left = TimeUnit.SECONDS.toNanos(STOP_SECONDS);
             while ((!workers.isEmpty() || !tasks.isEmpty()) && left > 0) {
@@ -140,7 +174,7 @@ public final class WorkerPool implements Executor, AutoCloseable {
             if (!workers.isEmpty()) {
                 LOG.log(
                         Level.WARNING,
-                        "{0} listeners or functions did not end within {1} s of the stop",
+                        "{0} tasks did not end within {1} s of the stop",
                         workers.size(),
                         STOP_SECONDS);
             }
@@ -205,26 +239,36 @@ public final class WorkerPool implements Executor, AutoCloseable {
 
     private void checkLater(int looks) {
         long before = started;
-        timers.schedule(CHECK_INTERVAL, () -> check(before, looks));
+        try {
+            timer.accept(CHECK_INTERVAL, () -> check(before, looks));
+        } catch (RejectedExecutionException timerHasStopped) {
+            watched = false;
+        }
     }
 
     /** Grows the pool while tasks find no thread. */
     private void check(long startedBefore, int looks) {
-        int wanted = 0;
+        List<ThreadActivity> busy;
+        int wanted;
         lock.lock();
         try {
             watched = shortage() > 0;
-            if (watched) {
-                boolean stuck = started == startedBefore && looks >= STUCK_CHECKS;
-                checkLater(started == startedBefore && !stuck ? looks + 1 : 1);
-                wanted =
-                        stuck || leavesProcessorsIdle()
-                                ? settings.threads()
-                                : settings.threads() - workers.size();
+            if (!watched) {
+                return;
             }
+            boolean stuck = started == startedBefore && looks >= STUCK_CHECKS;
+            checkLater(started == startedBefore && !stuck ? looks + 1 : 1);
+            if (workers.size() >= maxThreads) {
+                return;
+            }
+            // Threads that queue for this pool's lock only seem to be blocked.
+            busy = lock.hasQueuedThreads() ? List.of() : busy();
+            wanted = stuck ? 1 : threads - workers.size();
         } finally {
             lock.unlock();
         }
+        long check = ++checks;
+        wanted += (int) busy.stream().filter(thread -> thread.isBlocked(check)).count();
         for (int i = 0; i < wanted; i++) {
             Worker worker = addIfNeeded();
             if (worker == null) {
@@ -234,24 +278,21 @@ public final class WorkerPool implements Executor, AutoCloseable {
         }
     }
 
+    private List<ThreadActivity> busy() {
+        return workers.stream()
+                .filter(worker -> worker.state == State.BUSY)
+                .map(worker -> worker.activity)
+                .filter(Objects::nonNull)
+                .toList();
+    }
+
     private @Nullable Worker addIfNeeded() {
         lock.lock();
         try {
-            return shortage() > 0 && workers.size() < settings.maxThreads() ? add() : null;
+            return shortage() > 0 && workers.size() < maxThreads ? add() : null;
         } finally {
             lock.unlock();
         }
-    }
-
-    /*
-     * More threads only help if the existing ones are blocked. Threads blocked in native calls look
-     * runnable; the count of started tasks detects that case.
-     */
-    private boolean leavesProcessorsIdle() {
-        return starting + waking == 0
-                && !lock.hasQueuedThreads()
-                && workers.stream().filter(Worker::isRunnable).count()
-                        < Runtime.getRuntime().availableProcessors();
     }
 
     /** A thread is starting or waking until it looks for a task. */
@@ -266,7 +307,7 @@ public final class WorkerPool implements Executor, AutoCloseable {
         private final Condition woken = lock.newCondition();
 
         // Guarded by the lock.
-        private @Nullable Thread thread;
+        private @Nullable ThreadActivity activity;
         private State state = State.STARTING;
         private boolean retired;
 
@@ -302,7 +343,9 @@ public final class WorkerPool implements Executor, AutoCloseable {
         private @Nullable Runnable next() {
             lock.lock();
             try {
-                thread = Thread.currentThread();
+                if (activity == null) {
+                    activity = new ThreadActivity(Thread.currentThread());
+                }
                 becomeBusy();
                 while (!retired && !closed && tasks.isEmpty()) {
                     rest();
@@ -315,7 +358,7 @@ public final class WorkerPool implements Executor, AutoCloseable {
                 Runnable task = tasks.remove();
                 started++;
                 serve();
-                if (closed) {
+                if (interrupting) {
                     interrupt();
                 } else {
                     // An interrupt was meant for the task before.
@@ -330,17 +373,17 @@ public final class WorkerPool implements Executor, AutoCloseable {
         private void rest() {
             state = State.IDLE;
             idle.push(this);
-            long left = KEEP_ALIVE_NANOS;
+            long rested = 0;
             while (state == State.IDLE) {
-                if (workers.size() <= settings.threads()) {
-                    woken.awaitUninterruptibly();
-                } else if (left > 0) {
-                    left = await(left);
-                } else {
+                long left =
+                        (workers.size() > threads ? SURPLUS_KEEP_ALIVE_NANOS : KEEP_ALIVE_NANOS)
+                                - rested;
+                if (left <= 0) {
                     idle.removeLastOccurrence(this);
                     retired = tasks.isEmpty();
                     return;
                 }
+                rested += left - await(left);
             }
         }
 
@@ -374,13 +417,9 @@ public final class WorkerPool implements Executor, AutoCloseable {
             }
         }
 
-        boolean isRunnable() {
-            return thread != null && thread.getState() == Thread.State.RUNNABLE;
-        }
-
         void interrupt() {
-            if (thread != null) {
-                thread.interrupt();
+            if (activity != null) {
+                activity.thread.interrupt();
             }
         }
     }

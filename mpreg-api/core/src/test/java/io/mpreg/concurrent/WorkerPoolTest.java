@@ -1,40 +1,53 @@
-package io.mpreg.executor;
+package io.mpreg.concurrent;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import io.mpreg.engine.time.ThreadTimers;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.CyclicBarrier;
+import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BiConsumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** The pool serves tasks that block and wait for each other, within its limits. */
 class WorkerPoolTest {
 
-    private final ThreadTimers timers = new ThreadTimers(Thread::new);
-    private final WorkerPool pool =
-            new WorkerPool(new WorkerSettings(2, 8, 4), Thread::new, timers);
+    private final ScheduledExecutorService clock = Executors.newSingleThreadScheduledExecutor();
+    private final BiConsumer<Duration, Runnable> timers =
+            (delay, action) -> {
+                var unused = clock.schedule(action, delay.toNanos(), TimeUnit.NANOSECONDS);
+            };
+    private final WorkerPool pool = new WorkerPool(2, 8, 4, Thread::new, timers);
 
     @AfterEach
     void close() {
         pool.close();
-        timers.close();
+        clock.shutdownNow();
     }
 
     @Test
@@ -46,6 +59,80 @@ class WorkerPoolTest {
         }
         CompletableFuture.allOf(tasks.toArray(CompletableFuture[]::new)).get(30, TimeUnit.SECONDS);
         assertThat(pool.threads()).isGreaterThan(2);
+    }
+
+    @Test
+    void growsForTasksThatWaitInSockets() throws Exception {
+        int waiting = 20;
+        List<Socket> accepted = new ArrayList<>();
+        try (ServerSocket server = new ServerSocket(0, waiting, InetAddress.getLoopbackAddress());
+                WorkerPool sockets = new WorkerPool(2, 64, 1000, Thread::new, timers)) {
+            server.setSoTimeout(15_000);
+            for (int i = 0; i < waiting; i++) {
+                sockets.execute(() -> read(server));
+            }
+            // The last resort of one thread a second would not get there in time.
+            await().atMost(Duration.ofSeconds(15)).until(() -> sockets.threads() >= waiting);
+            while (accepted.size() < waiting) {
+                accepted.add(server.accept());
+            }
+            for (Socket socket : accepted) {
+                socket.close();
+            }
+        }
+    }
+
+    private static void read(ServerSocket server) {
+        try (Socket socket = new Socket(server.getInetAddress(), server.getLocalPort())) {
+            assertThat(socket.getInputStream().read()).isNegative();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    @Test
+    void addsNoThreadForTasksThatComputeUntilAllHaveStoodStillForLong() {
+        Deque<Runnable> checks = new ConcurrentLinkedDeque<>();
+        AtomicInteger computing = new AtomicInteger();
+        AtomicBoolean done = new AtomicBoolean();
+        try (WorkerPool busy =
+                new WorkerPool(2, 8, 100, Thread::new, (delay, check) -> checks.add(check))) {
+            for (int i = 0; i < 6; i++) {
+                busy.execute(
+                        () -> {
+                            computing.incrementAndGet();
+                            while (!done.get()) {
+                                Thread.onSpinWait();
+                            }
+                        });
+            }
+            try {
+                await().until(() -> computing.get() == 2);
+                for (int i = 0; i < 400; i++) {
+                    checks.remove().run();
+                }
+                assertThat(busy.threads()).isEqualTo(2);
+                for (int i = 0; i < 200; i++) {
+                    checks.remove().run();
+                }
+                assertThat(busy.threads()).isEqualTo(3);
+            } finally {
+                done.set(true);
+            }
+        }
+    }
+
+    @Test
+    void aShutdownLetsTheAcceptedTasksRunUndisturbed() throws Exception {
+        CountDownLatch gate = new CountDownLatch(1);
+        try (WorkerPool one = new WorkerPool(1, 1, 4, Thread::new, timers)) {
+            one.execute(() -> pass(gate));
+            CompletableFuture<Boolean> interrupted =
+                    CompletableFuture.supplyAsync(Thread::interrupted, one);
+            one.shutdown();
+            gate.countDown();
+            assertThat(interrupted.get(30, TimeUnit.SECONDS)).isFalse();
+        }
     }
 
     @Test
@@ -138,9 +225,7 @@ class WorkerPoolTest {
     void losesNoTaskWhileThreadsAreRenewedAndFail() throws Exception {
         int tasks = 20_000;
         CountDownLatch done = new CountDownLatch(2 * tasks);
-        try (WorkerPool busy =
-                new WorkerPool(
-                        new WorkerSettings(3, 6, 2 * tasks), WorkerPoolTest::quiet, timers)) {
+        try (WorkerPool busy = new WorkerPool(3, 6, 2 * tasks, WorkerPoolTest::quiet, timers)) {
             for (int i = 0; i < tasks; i++) {
                 boolean fails = i % 1000 == 1;
                 busy.execute(
@@ -176,9 +261,7 @@ class WorkerPoolTest {
                     return new Thread(work);
                 };
         List<String> ran = new CopyOnWriteArrayList<>();
-        try (WorkerPool one =
-                new WorkerPool(
-                        new WorkerSettings(1, 1, 4), factory, (delay, task) -> () -> false)) {
+        try (WorkerPool one = new WorkerPool(1, 1, 4, factory, (delay, task) -> {})) {
             assertThatThrownBy(() -> one.execute(() -> ran.add("refused"))).hasMessage("no thread");
             CompletableFuture.runAsync(() -> ran.add("taken"), one).get(30, TimeUnit.SECONDS);
             assertThat(one.refused()).isEqualTo(1);
@@ -188,7 +271,7 @@ class WorkerPoolTest {
 
     @Test
     void anInterruptDoesNotReachTheNextTask() throws Exception {
-        try (WorkerPool one = new WorkerPool(new WorkerSettings(1, 1, 4), Thread::new, timers)) {
+        try (WorkerPool one = new WorkerPool(1, 1, 4, Thread::new, timers)) {
             one.execute(() -> Thread.currentThread().interrupt());
             assertThat(
                             CompletableFuture.supplyAsync(Thread::interrupted, one)
@@ -217,7 +300,7 @@ class WorkerPoolTest {
     void itsEndRunsTheWaitingTasksInterrupted() {
         CountDownLatch running = new CountDownLatch(1);
         List<Boolean> interrupted = new CopyOnWriteArrayList<>();
-        try (WorkerPool one = new WorkerPool(new WorkerSettings(1, 1, 4), Thread::new, timers)) {
+        try (WorkerPool one = new WorkerPool(1, 1, 4, Thread::new, timers)) {
             one.execute(
                     () -> {
                         running.countDown();

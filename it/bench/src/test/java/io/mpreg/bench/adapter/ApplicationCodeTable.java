@@ -1,0 +1,442 @@
+package io.mpreg.bench.adapter;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.DynamicTest.dynamicTest;
+
+import io.mpreg.api.MpregClient;
+import io.mpreg.api.queue.QueueMessage;
+import io.mpreg.api.queue.QueueSpec;
+import io.mpreg.api.rpc.Command;
+import io.mpreg.api.rpc.RpcRequest;
+import io.mpreg.api.schedule.MpregSchedule;
+import io.mpreg.bench.server.TestUsers;
+import io.mpreg.client.Receiver;
+import io.mpreg.client.RemoteMpregClient;
+import io.mpreg.wire.Fields;
+import io.mpreg.wire.json.Json;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.EnumSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.CyclicBarrier;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestFactory;
+import org.junit.jupiter.api.TestMethodOrder;
+
+/**
+ * The table "Application code": each kind of method, in each situation, on both servers, in a WAR
+ * and in an EAR. A test is a column. Its cells run at the same time, so each also shows that the
+ * others do not hold it up. Every call must have its application's context, and no thread of the
+ * server's pools.
+ */
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+abstract class ApplicationCodeTable {
+
+    private static final List<String> ARCHIVES = List.of("war", "ear");
+
+    private interface Check {
+        void run(Cell cell) throws Exception;
+    }
+
+    private interface Step {
+        void run(AdapterServer server) throws Exception;
+    }
+
+    abstract Collection<AdapterServer> servers();
+
+    @Test
+    @Order(0)
+    void eachKindOfReceiverHasARow() {
+        assertThat(Stream.of(Row.values()).map(row -> row.kind)).contains(Receiver.Kind.values());
+    }
+
+    /* The other rows have no address before their application has started. */
+    @TestFactory
+    @Order(1)
+    Stream<DynamicTest> actsDuringStartup() {
+        return column(
+                EnumSet.of(Row.CONSUMER, Row.LISTENER, Row.OUTGOING),
+                cell -> {
+                    if (cell.row == Row.OUTGOING) {
+                        String ticks = cell.name.replace("cdi.outgoing", "ticks");
+                        await().atMost(Cell.PATIENCE)
+                                .ignoreExceptions()
+                                .until(
+                                        () ->
+                                                !cell.server
+                                                        .client()
+                                                        .queues()
+                                                        .browse(ticks, 1)
+                                                        .isEmpty());
+                    } else {
+                        assertThat(
+                                        cell.server
+                                                .switchboard
+                                                .first(cell.name, "started")
+                                                .get(Cell.PATIENCE.toSeconds(), TimeUnit.SECONDS)
+                                                .faults())
+                                .isEqualTo("[]");
+                    }
+                });
+    }
+
+    @TestFactory
+    @Order(2)
+    Stream<DynamicTest> blocksInASocket() {
+        Set<Row> rows = EnumSet.allOf(Row.class);
+        column(rows, ApplicationCodeTable::goesOn);
+        CountDownLatch blocked = new CountDownLatch(cells(rows));
+        return column(
+                rows,
+                cell -> {
+                    try {
+                        for (int i = 0; i < cell.row.concurrency; i++) {
+                            var unused = cell.cause();
+                            cell.next();
+                        }
+                    } finally {
+                        blocked.countDown();
+                    }
+                    blocked.await();
+                    assertThat(cell.server.get("/mpreg/api/v1/me")).contains(TestUsers.ADMIN);
+                });
+    }
+
+    /* A listener and a generator have no transaction, and the crowd has refused one. */
+    @TestFactory
+    @Order(3)
+    Stream<DynamicTest> joinsATransaction() {
+        return column(
+                without(Row.LISTENER, Row.OUTGOING, Row.CROWD),
+                cell -> {
+                    var unused = cell.cause();
+                    cell.answer("rollback");
+                    if (!cell.row.isRepeated()) {
+                        unused = cell.cause();
+                    }
+                    cell.answer("commit");
+                    // The tries of @Retry share one transaction, so the application's own row
+                    // stays.
+                    cell.assertWrittenOnce(
+                            cell.row == Row.RETRYING
+                                    ? List.of("rollback", "commit")
+                                    : List.of("commit"));
+                });
+    }
+
+    /*
+     * A listener has no annotations, a failure ends a generator's stream, and the caller of a
+     * cached method gets the breaker's exception.
+     */
+    @TestFactory
+    @Order(4)
+    Stream<DynamicTest> hasAnOpenBreaker() {
+        return column(
+                without(Row.LISTENER, Row.OUTGOING, Row.CACHED, Row.CROWD, Row.RETRYING),
+                cell -> {
+                    MpregClient client = cell.server.client();
+                    if (cell.row.way == Row.Way.QUEUE || cell.row == Row.SCHEDULE) {
+                        // The failure that opens the breaker costs the first of two attempts.
+                        String queue =
+                                (cell.row == Row.SCHEDULE ? MpregSchedule.QUEUES : "") + cell.name;
+                        client.queues()
+                                .configure(
+                                        QueueSpec.builder(queue)
+                                                .maxRetries(1)
+                                                .backoff(Duration.ofMillis(10))
+                                                .build());
+                    }
+                    CompletionStage<?> first = cell.cause();
+                    cell.answer("unreachable");
+                    first.handle((value, failure) -> value).toCompletableFuture().join();
+                    if (cell.row == Row.FUNCTION) {
+                        client.rpc()
+                                .submit(
+                                        RpcRequest.of(
+                                                Command.of("step", cell.name, "in a workflow")));
+                    } else if (!cell.row.isRepeated()) {
+                        var unused = cell.cause();
+                    }
+                    cell.answer("ok");
+                });
+    }
+
+    /* The other rows have no caller, or the application itself. */
+    @TestFactory
+    @Order(5)
+    Stream<DynamicTest> hasRolesAllowed() {
+        return column(
+                EnumSet.of(Row.CONSUMER, Row.SUBSCRIBER, Row.OBSERVER, Row.FUNCTION),
+                cell -> {
+                    try (RemoteMpregClient stranger = cell.server.connect("client")) {
+                        cell.cause(stranger, "denied")
+                                .handle((value, failure) -> value)
+                                .toCompletableFuture()
+                                .join();
+                    }
+                    if (cell.row == Row.CONSUMER) {
+                        await().atMost(Cell.PATIENCE)
+                                .until(
+                                        () ->
+                                                cell.server
+                                                        .client()
+                                                        .queues()
+                                                        .deadLetters(cell.name, 9)
+                                                        .toString()
+                                                        .contains("may not invoke"));
+                    }
+                    var unused = cell.cause(cell.server.client(), "allowed");
+                    assertThat(cell.next().payload()).isEqualTo("allowed");
+                });
+    }
+
+    /* Two applications share a pool of 50, and each has a consumer with a concurrency of 60. */
+    @TestFactory
+    @Order(6)
+    Stream<DynamicTest> sharesThePoolWithConsumersOfTheInbox() throws Exception {
+        onEachServer(
+                server -> {
+                    for (String archive : ARCHIVES) {
+                        server.switchboard.hold(archive + ".cdi.inbox");
+                        Stream.generate(
+                                        () ->
+                                                server.client()
+                                                        .queues()
+                                                        .sendAsync(
+                                                                archive + ".cdi.inbox",
+                                                                QueueMessage.of("held"))
+                                                        .toCompletableFuture())
+                                .limit(60)
+                                .toList()
+                                .forEach(CompletableFuture::join);
+                    }
+                    await().atMost(Cell.PATIENCE)
+                            .until(
+                                    () ->
+                                            ARCHIVES.stream()
+                                                            .mapToInt(
+                                                                    archive ->
+                                                                            server.switchboard
+                                                                                    .hold(
+                                                                                            archive
+                                                                                                    + ".cdi.inbox")
+                                                                                    .size())
+                                                            .sum()
+                                                    >= 20);
+                });
+        try {
+            return column(
+                    EnumSet.of(Row.CONSUMER, Row.FUNCTION),
+                    cell -> {
+                        int before = cell.server.written(cell.name).size();
+                        var unused = cell.cause();
+                        cell.answer("commit");
+                        await().atMost(Cell.PATIENCE)
+                                .until(() -> cell.server.written(cell.name).size() > before);
+                    });
+        } finally {
+            onEachServer(
+                    server -> {
+                        ARCHIVES.forEach(
+                                archive -> server.switchboard.release(archive + ".cdi.inbox"));
+                        for (String archive : ARCHIVES) {
+                            await().atMost(Cell.PATIENCE)
+                                    .until(
+                                            () ->
+                                                    server.client()
+                                                                    .queues()
+                                                                    .info(archive + ".cdi.inbox")
+                                                                    .orElseThrow()
+                                                                    .stats()
+                                                                    .acknowledged()
+                                                            == 60);
+                        }
+                    });
+        }
+    }
+
+    /* The other rows get no message again, or have no transaction. */
+    @TestFactory
+    @Order(7)
+    Stream<DynamicTest> losesItsDatabase() throws Exception {
+        Set<Row> rows = EnumSet.of(Row.CONSUMER, Row.SCHEDULE, Row.INCOMING, Row.DRIVEN);
+        Map<List<Object>, Integer> before = new ConcurrentHashMap<>();
+        column(
+                rows,
+                cell ->
+                        before.put(
+                                List.of(cell.server, cell.name),
+                                cell.server.written(cell.name).size()));
+        onEachServer(AdapterServer::stopDatabase);
+        CyclicBarrier restart =
+                new CyclicBarrier(cells(rows), () -> onEachServer(AdapterServer::startDatabase));
+        return column(
+                rows,
+                cell -> {
+                    var unused = cell.cause();
+                    // Their queues give two attempts. The inbox keeps the calls of the annotated
+                    // methods from beginning.
+                    try {
+                        for (int i = 0;
+                                i < 3 && (cell.row == Row.INCOMING || cell.row == Row.DRIVEN);
+                                i++) {
+                            cell.answer("commit");
+                        }
+                    } finally {
+                        restart.await();
+                    }
+                    int earlier = before.get(List.of(cell.server, cell.name));
+                    cell.answerUntil(
+                            "commit", () -> cell.server.written(cell.name).size() > earlier);
+                    assertThat(cell.server.written(cell.name)).hasSize(earlier + 1);
+                });
+    }
+
+    /* A listener is listed only if it had to wait for the cluster. */
+    @TestFactory
+    @Order(8)
+    Stream<DynamicTest> isListedAsRunning() {
+        return column(
+                without(Row.LISTENER),
+                cell ->
+                        await().atMost(Cell.PATIENCE)
+                                .pollInterval(Duration.ofSeconds(1))
+                                .untilAsserted(
+                                        () -> {
+                                            String filter =
+                                                    "/mpreg/api/v1/receivers?filter="
+                                                            + cell.row.method(cell.name);
+                                            assertThat(
+                                                            Fields.of(
+                                                                            Json.parse(
+                                                                                    cell.server
+                                                                                            .get(
+                                                                                                    filter)
+                                                                                            .getBytes(
+                                                                                                    UTF_8)))
+                                                                    .objects("items"))
+                                                    .filteredOn(
+                                                            item ->
+                                                                    item.text("application")
+                                                                            .equals(
+                                                                                    "table-"
+                                                                                            + cell
+                                                                                                    .name
+                                                                                                    .substring(
+                                                                                                            0,
+                                                                                                            3)))
+                                                    .map(
+                                                            item ->
+                                                                    item.text("kind")
+                                                                            + " "
+                                                                            + item.text("state"))
+                                                    .containsExactly(
+                                                            cell.row.kind.label() + " RUNNING");
+                                        }));
+    }
+
+    @TestFactory
+    @Order(9)
+    Stream<DynamicTest> outlivesARedeploymentOfTheNode() {
+        onEachServer(AdapterServer::redeployNode);
+        return column(EnumSet.allOf(Row.class), ApplicationCodeTable::goesOn);
+    }
+
+    @TestFactory
+    @Order(10)
+    Stream<DynamicTest> isRedeployed() {
+        onEachServer(
+                server -> {
+                    server.redeploy("table-war.war");
+                    server.redeploy("table-ear.ear");
+                });
+        return column(EnumSet.allOf(Row.class), ApplicationCodeTable::goesOn);
+    }
+
+    private static void goesOn(Cell cell) throws InterruptedException {
+        cell.causeUntilCalled();
+        cell.answer("ok");
+    }
+
+    private static Set<Row> without(Row first, Row... others) {
+        return EnumSet.complementOf(EnumSet.of(first, others));
+    }
+
+    private int cells(Set<Row> rows) {
+        return servers().size()
+                * ARCHIVES.size()
+                * (int) rows.stream().flatMap(row -> row.names("")).count();
+    }
+
+    /** Runs a check in all cells at once, and returns their outcomes. */
+    private Stream<DynamicTest> column(Set<Row> rows, Check check) {
+        Map<String, CompletableFuture<Void>> outcomes = new LinkedHashMap<>();
+        for (AdapterServer server : servers()) {
+            for (Row row : rows) {
+                for (String name : ARCHIVES.stream().flatMap(row::names).toList()) {
+                    outcomes.put(
+                            server.spec.product().label() + " " + name,
+                            begin(
+                                    server,
+                                    same -> {
+                                        try (Cell cell = new Cell(server, row, name)) {
+                                            check.run(cell);
+                                        }
+                                    }));
+                }
+            }
+        }
+        outcomes.values().forEach(outcome -> outcome.exceptionally(failure -> null).join());
+        return outcomes.entrySet().stream()
+                .map(
+                        cell ->
+                                dynamicTest(
+                                        cell.getKey(),
+                                        () -> {
+                                            Throwable failure =
+                                                    cell.getValue()
+                                                            .handle((none, cause) -> cause)
+                                                            .join();
+                                            if (failure != null) {
+                                                throw new AssertionError(
+                                                        cell.getKey() + ": " + failure, failure);
+                                            }
+                                        }));
+    }
+
+    private void onEachServer(Step step) {
+        servers().stream()
+                .map(server -> begin(server, step))
+                .toList()
+                .forEach(CompletableFuture::join);
+    }
+
+    private static CompletableFuture<Void> begin(AdapterServer server, Step step) {
+        CompletableFuture<Void> outcome = new CompletableFuture<>();
+        new Thread(
+                        () -> {
+                            try {
+                                step.run(server);
+                                outcome.complete(null);
+                            } catch (Exception | AssertionError e) {
+                                outcome.completeExceptionally(e);
+                            }
+                        })
+                .start();
+        return outcome;
+    }
+}

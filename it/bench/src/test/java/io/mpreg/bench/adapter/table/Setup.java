@@ -1,0 +1,32 @@
+package io.mpreg.bench.adapter.table;
+
+import io.mpreg.api.MpregClient;
+import io.mpreg.api.queue.QueueBinding;
+import io.mpreg.api.queue.QueueSpec;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+
+/** The code that runs while the application starts. */
+@ApplicationScoped
+public class Setup {
+
+    @Inject MpregClient mpreg;
+    @Inject Work work;
+
+    public void run() {
+        String queue = "xxx.cdi.listener";
+        mpreg.queues().create(QueueSpec.named(queue));
+        mpreg.queues().bind(QueueBinding.of(queue, "xxx.started"));
+        mpreg.queues()
+                .consume(
+                        queue,
+                        String.class,
+                        delivery -> {
+                            work.run(queue, delivery.body());
+                            var unused = delivery.ack();
+                        });
+        mpreg.queues().sendVia("xxx.started", "started");
+        mpreg.queues().send("xxx.cdi.consumer", "started");
+        mpreg.queues().send("xxx.ejb.consumer", "started");
+    }
+}

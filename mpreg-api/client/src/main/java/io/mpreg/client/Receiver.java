@@ -1,0 +1,214 @@
+package io.mpreg.client;
+
+import io.mpreg.api.Ulid;
+import io.mpreg.api.spi.Outage;
+import io.mpreg.wire.monitor.ReceiverReport;
+import io.mpreg.wire.monitor.ReceiverReport.State;
+import io.mpreg.wire.text.LogText;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.Locale;
+import java.util.Map;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+
+/**
+ * One method, channel or bean that MPREG calls: its state, and the rule for failures that are not
+ * the message's fault. Such a failure costs no attempt, and pauses the receiver.
+ *
+ * <p><b>Threads.</b> Thread-safe.
+ *
+ * @since 0.4
+ */
+public final class Receiver {
+
+    /**
+     * The number of failures that are excused for one message although it may have caused them. It
+     * covers a pool of connections that a restart of the database has broken.
+     */
+    public static final int MAX_EXCUSES = 20;
+
+    private static final System.Logger LOG = System.getLogger(Receiver.class.getName());
+
+    private static final long FIRST_PAUSE_MS = 125;
+
+    /** Makes the longest pause 4 s, which a stopping application waits for. */
+    private static final int MAX_DOUBLINGS = 5;
+
+    /**
+     * The time between two warnings. A receiver without a failure for that long no longer counts as
+     * paused, because others may have taken its messages.
+     */
+    private static final long REMINDER_MS = 60_000;
+
+    /** The number of messages whose excuses are counted; the oldest count is forgotten. */
+    private static final int MAX_MESSAGES = 1024;
+
+    /** The kinds of application code that MPREG calls. */
+    public enum Kind {
+        CONSUMER,
+        SUBSCRIBER,
+        OBSERVER,
+        FUNCTION,
+        SCHEDULE,
+        LEADER,
+        /** A listener that was registered before the node had joined its cluster. */
+        LISTENER,
+        INCOMING_CHANNEL,
+        OUTGOING_CHANNEL,
+        MESSAGE_DRIVEN_BEAN;
+
+        /** Returns its name in lists, such as {@code incoming channel}. */
+        public String label() {
+            return name().toLowerCase(Locale.ROOT).replace("e_d", "e-d").replace('_', ' ');
+        }
+    }
+
+    private final Kind kind;
+    private final String name;
+    private final LongSupplier millis;
+    private final Consumer<Receiver> removal;
+
+    // Guarded by this.
+    private final Map<Ulid, Integer> excuses = new LinkedHashMap<>();
+    private State registration = State.WAITING;
+    private String registrationProblem = "it is not registered yet";
+    private long unregisteredSince;
+    private String failure = "";
+    private long failingSince;
+    private long failedAt;
+    private long nextWarning = Long.MIN_VALUE;
+    private boolean warned;
+
+    /** The excused failures since the last call that has reached its end. */
+    private volatile long failures;
+
+    Receiver(Kind kind, String name, LongSupplier millis, Consumer<Receiver> removal) {
+        this.kind = kind;
+        this.name = name;
+        this.millis = millis;
+        this.removal = removal;
+        restartClock();
+    }
+
+    synchronized void restartClock() {
+        unregisteredSince = millis.getAsLong();
+    }
+
+    /** Returns its class and method. */
+    public String name() {
+        return name;
+    }
+
+    /** Notes that the node has its registration. */
+    public void registered() {
+        register(State.RUNNING, "");
+    }
+
+    /** Notes that the node lacks its registration, which is tried again. */
+    public void waiting(String reason) {
+        register(State.WAITING, reason);
+    }
+
+    /** Notes that it gets no more work. */
+    public void ended(String reason) {
+        register(State.ENDED, reason);
+    }
+
+    private synchronized void register(State state, String reason) {
+        if (registration == State.RUNNING) {
+            restartClock();
+        }
+        registration = state;
+        registrationProblem = reason;
+    }
+
+    /** Takes it off the list, because its application has closed it. */
+    public void remove() {
+        removal.accept(this);
+    }
+
+    /** Returns whether a failure costs the message no attempt. */
+    public boolean excuses(Ulid message, Throwable cause) {
+        Outage outage = Outage.of(cause);
+        return outage.isCertain() || (outage != Outage.NONE && takeExcuse(message));
+    }
+
+    private synchronized boolean takeExcuse(Ulid message) {
+        int used = excuses.merge(message, 1, Integer::sum);
+        if (excuses.size() > MAX_MESSAGES) {
+            excuses.remove(excuses.keySet().iterator().next());
+        }
+        return used <= MAX_EXCUSES;
+    }
+
+    /** Notes that it cannot work now, for a receiver that has no messages to hold back. */
+    public synchronized void failing(String cause) {
+        long now = millis.getAsLong();
+        long before = isPaused(now) ? failures : 0;
+        failingSince = before == 0 ? now : failingSince;
+        failedAt = now;
+        failure = cause;
+        failures = before + 1;
+    }
+
+    /**
+     * Notes an excused failure, and returns the pause before the next call. It grows until the
+     * receiver works again.
+     *
+     * @param messages the subject of the warning, such as {@code the messages of queue 'mail'}
+     */
+    public synchronized Duration pause(String messages, String cause) {
+        failing(cause);
+        if (failedAt >= nextWarning) {
+            nextWarning = failedAt + REMINDER_MS;
+            warned = true;
+            LOG.log(
+                    System.Logger.Level.WARNING,
+                    "{0} cannot work, so {1} wait without using up attempts: {2}",
+                    name,
+                    LogText.of(messages),
+                    LogText.message(cause));
+        }
+        return Duration.ofMillis(FIRST_PAUSE_MS << Math.min(failures - 1, MAX_DOUBLINGS));
+    }
+
+    /** Returns whether its last call has failed for a cause outside the message. */
+    public boolean hasFailed() {
+        return failures > 0;
+    }
+
+    /** Notes a call that nothing outside the message has hindered. */
+    public void worked() {
+        if (failures > 0) {
+            recovered();
+        }
+    }
+
+    private synchronized void recovered() {
+        if (warned) {
+            LOG.log(
+                    System.Logger.Level.INFO,
+                    "{0} works again, after {1} deliveries that cost no attempt",
+                    name,
+                    failures);
+        }
+        warned = false;
+        failures = 0;
+    }
+
+    private boolean isPaused(long now) {
+        return failures > 0 && now - failedAt < REMINDER_MS;
+    }
+
+    synchronized ReceiverReport report() {
+        long now = millis.getAsLong();
+        if (registration != State.RUNNING) {
+            return new ReceiverReport(
+                    kind.label(), name, registration, registrationProblem, now - unregisteredSince);
+        }
+        return isPaused(now)
+                ? new ReceiverReport(kind.label(), name, State.PAUSED, failure, now - failingSince)
+                : new ReceiverReport(kind.label(), name, State.RUNNING, "", 0);
+    }
+}

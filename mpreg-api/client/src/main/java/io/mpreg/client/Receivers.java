@@ -1,0 +1,143 @@
+package io.mpreg.client;
+
+import io.mpreg.api.MpregAccessException;
+import io.mpreg.api.MpregClient;
+import io.mpreg.api.MpregUnavailableException;
+import io.mpreg.api.monitor.MonitorReading;
+import io.mpreg.client.report.MonitorLoop;
+import io.mpreg.wire.monitor.MonitorReport;
+import io.mpreg.wire.monitor.ReceiverReport;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The methods, channels and beans of one application that MPREG calls. Their states go to the node
+ * every few seconds, which lists them and raises an alert for one that does not work.
+ *
+ * <p><b>Threads.</b> Thread-safe.
+ *
+ * @since 0.4
+ */
+public final class Receivers implements AutoCloseable {
+
+    /** A node of 0.3 shows the list as a monitor of this name. */
+    private static final String MONITOR = "mpreg.receivers";
+
+    /** The pause after a rule has denied a report, each of which the node records. */
+    private static final Duration AFTER_DENIAL = Duration.ofMinutes(10);
+
+    private final List<Receiver> all = new CopyOnWriteArrayList<>();
+
+    private volatile @Nullable ClientThreads clock;
+    private volatile long silentUntil = Long.MIN_VALUE;
+
+    // Guarded by this.
+    private @Nullable MonitorLoop loop;
+    private boolean reporting;
+
+    /** Creates an empty list, which reports nothing yet. */
+    public Receivers() {}
+
+    /**
+     * Adds a receiver that waits for its registration.
+     *
+     * @param name its class and method
+     */
+    public synchronized Receiver add(Receiver.Kind kind, String name) {
+        Receiver added = new Receiver(kind, name, this::millis, all::remove);
+        all.add(added);
+        reportIfDue();
+        return added;
+    }
+
+    /**
+     * Reports the receivers from now on, as soon as there is one.
+     *
+     * @param connected returns the client of the node if that is reachable now
+     */
+    public synchronized void start(
+            String application, ClientThreads threads, Supplier<Optional<MpregClient>> connected) {
+        if (loop != null) {
+            return;
+        }
+        clock = threads;
+        all.forEach(Receiver::restartClock);
+        MonitorReport.Receiver node = MonitorLoop.to(connected);
+        loop =
+                new MonitorLoop(
+                        application,
+                        MONITOR,
+                        new Listing(),
+                        threads,
+                        Runnable::run,
+                        report -> send(report, node));
+        reportIfDue();
+    }
+
+    private void reportIfDue() {
+        if (loop != null && !reporting && !all.isEmpty()) {
+            reporting = true;
+            loop.start();
+        }
+    }
+
+    private Optional<MonitorReport.Retry> send(MonitorReport report, MonitorReport.Receiver node) {
+        try {
+            return millis() < silentUntil ? Optional.empty() : node.report(report);
+        } catch (MpregAccessException denied) {
+            silentUntil = millis() + AFTER_DENIAL.toMillis();
+            throw denied;
+        } catch (MpregUnavailableException away) {
+            // The registrations report an absent node themselves.
+            return Optional.empty();
+        }
+    }
+
+    private long millis() {
+        ClientThreads known = clock;
+        return known == null ? 0 : known.millis();
+    }
+
+    /** Withdraws the list from the node. */
+    @Override
+    public void close() {
+        MonitorLoop last;
+        synchronized (this) {
+            last = loop;
+            reporting = true;
+        }
+        if (last != null) {
+            last.stop();
+        }
+    }
+
+    private final class Listing implements MonitorLoop.Source {
+        private volatile List<ReceiverReport> latest = List.of();
+
+        @Override
+        public MonitorReading read() {
+            // If there are too many, those in trouble come first.
+            latest =
+                    all.stream()
+                            .map(Receiver::report)
+                            .sorted(Comparator.comparing(ReceiverReport::state).reversed())
+                            .limit(MonitorReport.MAX_RECEIVERS)
+                            .toList();
+            return latest.stream()
+                    .filter(one -> one.state() == ReceiverReport.State.ENDED)
+                    .findFirst()
+                    .map(one -> MonitorReading.degraded(one.name() + " has ended: " + one.reason()))
+                    .orElseGet(MonitorReading::healthy);
+        }
+
+        @Override
+        public Optional<List<ReceiverReport>> receivers() {
+            return Optional.of(latest);
+        }
+    }
+}

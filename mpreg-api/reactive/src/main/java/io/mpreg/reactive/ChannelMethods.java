@@ -1,0 +1,67 @@
+package io.mpreg.reactive;
+
+import java.lang.reflect.Method;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The methods at the ends of an application's channels.
+ *
+ * <p><b>Threads.</b> Thread-safe.
+ */
+final class ChannelMethods {
+
+    /** The longest chain of processors that is followed; a longer one is a circle. */
+    private static final int MAX_CHAIN = 64;
+
+    private final Map<String, Method> consumers = new ConcurrentHashMap<>();
+    private final Map<String, Method> producers = new ConcurrentHashMap<>();
+    private final Map<Method, String> inputs = new ConcurrentHashMap<>();
+
+    void addIncoming(String channel, Method method) {
+        consumers.put(channel, method);
+        inputs.put(method, channel);
+    }
+
+    void addOutgoing(String channel, Method method) {
+        producers.put(channel, method);
+    }
+
+    boolean hasConsumer(String channel) {
+        return consumers.containsKey(channel);
+    }
+
+    String describeIncoming(String channel) {
+        return describe(consumers.get(channel), "from", channel);
+    }
+
+    String describeOutgoing(String channel) {
+        return describe(producers.get(channel), "to", channel);
+    }
+
+    /* An emitter or an injected stream has no method. */
+    private static String describe(@Nullable Method method, String direction, String channel) {
+        return (method == null
+                        ? "the stream"
+                        : method.getDeclaringClass().getName() + "." + method.getName())
+                + " "
+                + direction
+                + " channel "
+                + channel;
+    }
+
+    /**
+     * Returns whether the messages of a channel stem from a stream that a method has returned.
+     * Unlike a generator method, an emitter or a connector, such a stream may not wait for demand.
+     */
+    boolean startsAtStream(String channel) {
+        Method method = producers.get(channel);
+        for (int i = 0; i < MAX_CHAIN && method != null && inputs.containsKey(method); i++) {
+            method = producers.get(inputs.get(method));
+        }
+        return method != null
+                && method.getParameterCount() == 0
+                && PayloadTypes.isStream(method.getReturnType());
+    }
+}
