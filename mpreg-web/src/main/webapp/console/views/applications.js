@@ -12,7 +12,9 @@ const shortName = (name) => html`<code title=${name}>${name.replace(/^(?:[a-z_][
 const RECEIVER_COLUMNS = [
   text("Application", "application"),
   text("Receiver", "receiver", shortName),
-  text("State", "state", (value) => (value === "RUNNING" ? html`<span class="good">running</span>` : html`<b class="bad">${words(value)}</b>`)),
+  text("State", "state", (value) =>
+    value === "RUNNING" ? html`<span class="good">running</span>` : html`<b class="bad">${words(value)}</b>`,
+  ),
   text("Kind", "kind"),
   text("Node", "node"),
   sparse(numeric("Since", "troubleMs", (time) => time > 0 && duration(time))),

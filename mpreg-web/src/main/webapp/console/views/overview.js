@@ -8,6 +8,8 @@ import { Notice, Resource, tone } from "../ui/parts.js";
 import { Nodes } from "./cluster.js";
 
 const SHOWN = 20;
+/* Further problems are folded away, so that the curves stay on the screen. */
+const UNFOLDED = 3;
 const SINCE = / \(since \S+\)$/;
 
 function remedy({ alert, subjectKind, subject }) {
@@ -16,6 +18,7 @@ function remedy({ alert, subjectKind, subject }) {
     queue: href("queues", subject),
     schedule: href("schedules", subject),
     monitor: href("applications"),
+    receiver: href("applications"),
     outbox: href("applications"),
     transactions: href("clients"),
     system: href("events", "", { system: subject, failed: alert === "error_rate" }),
@@ -24,22 +27,39 @@ function remedy({ alert, subjectKind, subject }) {
 }
 
 function Problems() {
+  const dead = useResource("queues?dead=true&sort=-dead&limit=5", 10_000).data?.items ?? [];
   const { data, error, stale } = useResource(`alerts?sort=severity&limit=${SHOWN}`);
   const { data: health, error: noHealth } = useResource("health");
   if (error || noHealth || stale) return html`<h1>State unknown</h1>`;
   if (!data || !health) return html`<h1 aria-busy="true">Loading…</h1>`;
   // A reason with a start repeats an alert.
   const reasons = health.status === "HEALTHY" ? [] : health.reasons.filter((reason) => !data.total || !SINCE.test(reason));
-  const total = data.total + reasons.length;
-  return html`<h1>${total ? count(total, "problem") : "All healthy"}</h1>
-    ${data.items.map(
+  // The alert for new dead letters ends after five minutes, but they still need somebody.
+  const unattended = dead.filter(({ queue }) => !data.items.some(({ alert, subject }) => alert === "dead_letters" && subject === queue));
+  const total = data.total + reasons.length + unattended.length;
+  const notices = [
+    ...data.items.map(
       (alert) => html`<${Notice} level=${tone(alert.severity)}>
       <a href=${remedy(alert)}>${alert.message.replace(SINCE, "")}</a><br />
       <small>${words(alert.severity)} · ${alert.node} · since ${time(alert.since)}</small>
     <//>`,
-    )}
-    ${reasons.map((reason) => html`<${Notice} level=${tone(health.status)}><a href=${href("cluster")}>${reason}</a><//>`)}
-    ${data.total > SHOWN && html`<p class="note">and ${number(data.total - SHOWN)} more</p>`}`;
+    ),
+    ...reasons.map((reason) => html`<${Notice} level=${tone(health.status)}><a href=${href("cluster")}>${reason}</a><//>`),
+    ...unattended.map(
+      (row) =>
+        html`<${Notice} level="warn"><a href=${href("queues", row.queue)}>Queue '${row.queue}' has ${count(row.dead, "dead letter")}</a><//>`,
+    ),
+  ];
+  return html`<h1>${total ? count(total, "problem") : "All healthy"}</h1>
+    ${notices.slice(0, UNFOLDED)}
+    ${
+      total > UNFOLDED &&
+      html`<details>
+      <summary class="note">${number(total - UNFOLDED)} more</summary>
+      ${notices.slice(UNFOLDED)}
+      ${data.total > SHOWN && html`<p class="note">and ${number(data.total - SHOWN)} more</p>`}
+    </details>`
+    }`;
 }
 
 const title = (name) => html`<a href=${href(name.toLowerCase())}>${name}</a>`;

@@ -1,6 +1,7 @@
 package io.mpreg.ejb;
 
 import io.mpreg.api.cdi.config.Configuration;
+import io.mpreg.config.ChangedKeys;
 import io.mpreg.config.NodeConfiguration;
 import io.mpreg.ejb.cluster.Dialler;
 import io.mpreg.ejb.cluster.DiallerPolicy;
@@ -35,6 +36,7 @@ import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.util.Optional;
 import java.util.logging.LogManager;
+import org.eclipse.microprofile.config.Config;
 import org.eclipse.microprofile.config.ConfigProvider;
 
 /**
@@ -87,12 +89,14 @@ public class ServicesBean {
     }
 
     private Opened open(OpenParts parts) {
-        Configuration source = Configuration.of(ConfigProvider.getConfig());
+        Config config = ConfigProvider.getConfig();
+        Configuration source = Configuration.of(config);
         NodeConfiguration configuration = NodeConfiguration.read(source, source.names());
         configuration.notices().forEach(notice -> LOG.log(Level.WARNING, "{0}", notice));
         configuration.unknown(source.names()).forEach(key -> LOG.log(Level.WARNING, "{0}", key));
         parts.onClose(ShutdownLog.keepOpen(LogManager.getLogManager()));
         ServerPlatform server = parts.add(new ServerPlatform(configuration.workers(), threads));
+        parts.add(new ChangedKeys(() -> Configuration.of(config), server.platform()));
         // TransportBean opens the ports. They close here, after the systems have said goodbye.
         parts.onClose(tcp::shut);
         Optional<Fabric> fabric = fabric(configuration, server.platform()).map(parts::add);

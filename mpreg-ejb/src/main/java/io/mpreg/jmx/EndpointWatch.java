@@ -7,10 +7,13 @@ import io.mpreg.engine.time.Timers;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.lang.management.ManagementFactory;
+import java.lang.management.ThreadInfo;
+import java.lang.management.ThreadMXBean;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import javax.management.JMException;
 import javax.management.MBeanServer;
 import javax.management.ObjectName;
@@ -22,7 +25,8 @@ import org.jspecify.annotations.Nullable;
  * the shutdown immediately.
  *
  * <p>{@code server pause} holds the MBean's lock for those 30 s. So the MBean is read on a thread
- * of its own, and a read that stays blocked on a lock counts as a pause.
+ * of its own, and a read that stays blocked on a lock counts as a pause, unless the lock's owner is
+ * pausing a message-driven bean.
  *
  * <p><b>Threads.</b> Safe for use by any number of threads.
  */
@@ -151,10 +155,28 @@ public final class EndpointWatch implements AutoCloseable {
         }
         Thread thread = readerThread;
         blockedPolls =
-                thread != null && thread.getState() == Thread.State.BLOCKED ? blockedPolls + 1 : 0;
+                thread != null && thread.getState() == Thread.State.BLOCKED && !waitsForBean(thread)
+                        ? blockedPolls + 1
+                        : 0;
         if (blockedPolls >= BLOCKED_POLLS) {
             follower.accept(true);
         }
+    }
+
+    /**
+     * Returns whether a thread waits for a lock whose owner is in the container of message-driven
+     * beans.
+     */
+    private static boolean waitsForBean(Thread reader) {
+        ThreadMXBean threads = ManagementFactory.getThreadMXBean();
+        ThreadInfo waiting = threads.getThreadInfo(reader.getId());
+        ThreadInfo owner =
+                waiting == null || waiting.getLockOwnerId() < 0
+                        ? null
+                        : threads.getThreadInfo(waiting.getLockOwnerId(), Integer.MAX_VALUE);
+        return owner != null
+                && Stream.of(owner.getStackTrace())
+                        .anyMatch(frame -> frame.getClassName().contains("MessageEndpointFactory"));
     }
 
     private void read() {

@@ -9,6 +9,7 @@ import io.mpreg.api.spi.Bridge;
 import io.mpreg.api.spi.Identity;
 import io.mpreg.api.spi.MpregNode;
 import io.mpreg.api.spi.NodeRegistry;
+import io.mpreg.api.spi.ServerRuntime;
 import io.mpreg.wire.Millis;
 import java.time.Duration;
 import java.util.Map;
@@ -77,9 +78,13 @@ public final class NodeFinder implements AutoCloseable {
     /**
      * Waits for a node; returns empty if none comes in time.
      *
-     * @throws MpregException {@link ErrorCode#CANCELLED} if the thread is interrupted
+     * @throws MpregException {@link ErrorCode#CANCELLED} if the thread is interrupted, {@link
+     *     ErrorCode#UNAVAILABLE} if the server shuts down
      */
     public Optional<MpregClient> await(Duration limit) {
+        if (ServerRuntime.isStopping()) {
+            return Optional.of(current().orElseThrow(ServerRuntime::stopping));
+        }
         CountDownLatch found = new CountDownLatch(1);
         Runnable look =
                 () -> {

@@ -4,7 +4,6 @@ import io.mpreg.api.MpregAccessException;
 import io.mpreg.api.MpregClient;
 import io.mpreg.api.MpregUnavailableException;
 import io.mpreg.api.monitor.MonitorReading;
-import io.mpreg.client.report.MonitorLoop;
 import io.mpreg.wire.monitor.MonitorReport;
 import io.mpreg.wire.monitor.ReceiverReport;
 import java.time.Duration;

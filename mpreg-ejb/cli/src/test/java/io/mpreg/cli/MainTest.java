@@ -245,6 +245,18 @@ class MainTest extends ScriptedNode {
     }
 
     @Test
+    void aCheckListsTheReceiversBelowItsVerdict() {
+        replies.add("{'status':'HEALTHY','reasons':[]}");
+        replies.add("{'items':[]}");
+        replies.add("{'totals':{}}");
+        replies.add(
+                "{'items':[{'application':'shop','receiver':'Labels.print(Order)','state':'RUNNING'}]}");
+        assertThat(run("check", "--receivers").out())
+                .startsWith("MPREG OK")
+                .contains("shop", "Labels.print(Order)", "RUNNING");
+    }
+
+    @Test
     void aWarningDoesNotHideTheReasonOfACriticalCheck() {
         replies.add("{'status':'CRITICAL','reasons':['a: calls fail']}");
         replies.add("{'items':[{'severity':'WARNING','message':'old mail'}]}");

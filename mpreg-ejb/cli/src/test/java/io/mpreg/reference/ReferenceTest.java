@@ -140,8 +140,8 @@ class ReferenceTest {
                         .add(List.of(code(doc.name()), memberDefault(fallback), doc.text()));
             }
         }
-        // Applications do not write these two.
-        names.removeAll(Set.of("@ObservedConsumer", "@CheckReturnValue"));
+        // Applications do not write these.
+        names.removeAll(Set.of("@ObservedConsumer", "@Retried", "@CheckReturnValue"));
         assertThat(Files.readString(page.file())).contains(names);
         // A sentence describes an annotation with one member better than a table.
         rows.values().removeIf(members -> members.size() == 1);

@@ -32,9 +32,9 @@ final class BeanRounds {
      */
     record Plan(List<Part> parts, int rounds, long ms, long warmUpMs, long tailMs, int senders) {
 
-        static Plan of(Options options) {
+        static Plan of(Options options, List<String> parts) {
             boolean quick = options.quick();
-            List<String> parts = options.choices("parts", "topic", "queue", "call", "cached");
+
             return new Plan(
                     Stream.of(Part.values()).filter(part -> parts.contains(part.label())).toList(),
                     options.number("rounds", quick ? 3 : 5, 1000),

@@ -27,7 +27,30 @@ public final class BeansWorkload implements Workload {
 
     @Override
     public void measure(Options options, Lines lines) throws Exception {
-        BeanRounds.Plan plan = BeanRounds.Plan.of(options);
+        List<String> parts =
+                options.choices(
+                        "parts",
+                        "topic",
+                        "queue",
+                        "call",
+                        "cached",
+                        "blocking",
+                        "computing",
+                        "distant");
+        BeanRounds.Plan plan = BeanRounds.Plan.of(options, parts);
+        if (!plan.parts().isEmpty()) {
+            compare(plan, options, lines);
+        }
+        // They need further servers, for which a quick run has no time unless it names them.
+        List<String> own = parts.stream().filter(ConsumerParts.NAMES::contains).toList();
+        if (!own.isEmpty() && (!options.quick() || options.settings().containsKey("parts"))) {
+            try (ConsumerParts consumers = new ConsumerParts(root, options)) {
+                consumers.measure(own, lines);
+            }
+        }
+    }
+
+    private void compare(BeanRounds.Plan plan, Options options, Lines lines) throws Exception {
         List<Subject> subjects = subjects(options, plan.parts(), lines);
         try (BeanServers servers = new BeanServers(root, options, subjects)) {
             lines.progress("starting two servers");

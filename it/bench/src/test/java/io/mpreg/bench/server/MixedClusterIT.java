@@ -55,6 +55,7 @@ class MixedClusterIT {
         Path war =
                 new WebArchive()
                         .type(StartupSender.class.getName())
+                        .type(StartupDeclarer.class.getName())
                         .writeTo(folder.resolve("early.war"));
         List<NodeSpec> specs =
                 ClusterSpecs.of(
@@ -113,6 +114,16 @@ class MixedClusterIT {
                     .map(one -> Codecs.plain().<String>decode(one.payload(), String.class))
                     .startsWith("plain")
                     .containsExactlyInAnyOrder("plain", "committed", "plain", "committed");
+            await(
+                    "both servers' consumers have run",
+                    () -> queues.list().contains("heard") && queues.browse("heard", 9).size() >= 4);
+            assertThat(queues.browse("heard", 9))
+                    .map(one -> Codecs.plain().<String>decode(one.payload(), String.class))
+                    .containsExactlyInAnyOrder(
+                            "early.mixed1 routed",
+                            "early.mixed1 sent",
+                            "early.mixed2 routed",
+                            "early.mixed2 sent");
         }
     }
 

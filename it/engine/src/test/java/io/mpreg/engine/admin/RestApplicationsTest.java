@@ -10,6 +10,7 @@ import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.monitor.ApplicationReports;
 import io.mpreg.wire.monitor.MonitorReport;
 import io.mpreg.wire.monitor.OutboxState;
+import io.mpreg.wire.monitor.ReceiverReport;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
@@ -62,6 +63,48 @@ class RestApplicationsTest extends RestFixture {
         report("a", CLIENT, withdrawal);
         pass(15_000);
         assertThat(get("/health").text("status")).isEqualTo("HEALTHY");
+    }
+
+    private static MonitorReport receivers(String instance, ReceiverReport... all) {
+        return new MonitorReport(
+                "shop",
+                instance,
+                "mpreg.receivers",
+                Optional.of(MonitorReading.healthy()),
+                Optional.empty(),
+                Optional.of(List.of(all)));
+    }
+
+    private static ReceiverReport labels(ReceiverReport.State state, String reason, long ms) {
+        return new ReceiverReport("consumer", "Labels.print(Order)", state, reason, ms);
+    }
+
+    @Test
+    void aReceiverThatCannotWorkIsListedMeasuredAndAlertedUntilItWorks() {
+        start("a", "b");
+        report("b", CLIENT, receivers("1", labels(ReceiverReport.State.RUNNING, "", 0)));
+        report(
+                "b",
+                CLIENT,
+                receivers("2", labels(ReceiverReport.State.PAUSED, "no database", 11_000)));
+        pass(5_000);
+
+        assertThat(column("/receivers", "state")).containsExactly("RUNNING", "PAUSED");
+        assertThat(get("/monitors").rows("items")).isEmpty();
+        assertThat(only("/alerts").text("message"))
+                .contains("shop/Labels.print(Order)", "paused: no database");
+        at = "b";
+        assertThat(get("/health").text("status")).isEqualTo("DEGRADED");
+        assertThat(scrape())
+                .contains(
+                        "mpreg_receiver_state{application=\"shop\",receiver=\"Labels.print(Order)\"} 2");
+
+        report("b", CLIENT, receivers("2", labels(ReceiverReport.State.RUNNING, "", 0)));
+        pass(15_000);
+        assertThat(get("/health").text("status")).isEqualTo("HEALTHY");
+
+        pass(30_000);
+        assertThat(get("/receivers").rows("items")).isEmpty();
     }
 
     @Test

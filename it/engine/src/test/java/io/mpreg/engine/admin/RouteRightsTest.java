@@ -29,6 +29,7 @@ class RouteRightsTest extends RestFixture {
             """
             viewer | monitor on monitor.alerts | GET /monitors
             viewer | monitor on monitor.alerts | GET /outboxes
+            viewer | monitor on monitor.alerts | GET /receivers
             operator | transport on outbox.retry | POST /outboxes/shop/retry
             client | all on q | GET /queues/q/why
             client | monitor on queue.list | GET /messages?filter=secret

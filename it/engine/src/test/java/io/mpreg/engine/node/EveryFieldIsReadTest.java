@@ -145,6 +145,14 @@ class EveryFieldIsReadTest {
                     case "acknowledgements[0]" ->
                             (next.equals("queue") ? "" : "'queue':'orders',")
                                     + (next.equals("delivery") ? "" : "'delivery':'none',");
+                    case "receivers[0]" ->
+                            Stream.of(
+                                            "'kind':'consumer',",
+                                            "'name':'bill',",
+                                            "'state':'RUNNING',",
+                                            "'reason':'',")
+                                    .filter(field -> !field.startsWith("'" + next + "'"))
+                                    .collect(Collectors.joining());
                     case "retry" -> next.equals("attempts") ? "" : "'attempts':2,";
                     case "compensate" -> next.equals("function") ? "" : "'function':'mpreg.echo',";
                     case "cacheable" -> next.equals("ttlMs") ? "" : "'ttlMs':1000,";

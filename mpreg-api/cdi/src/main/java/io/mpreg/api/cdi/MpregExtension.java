@@ -8,6 +8,7 @@ import io.mpreg.api.cdi.cache.DeclaredRegions;
 import io.mpreg.api.cdi.client.InjectedClient;
 import io.mpreg.api.cdi.config.ApplicationSettings;
 import io.mpreg.api.cdi.definition.DefinitionErrors;
+import io.mpreg.api.cdi.definition.UnseenAnnotations;
 import io.mpreg.api.cdi.method.ObservedCalls;
 import io.mpreg.api.cdi.method.ServedMethods;
 import io.mpreg.api.cdi.monitor.MonitorBeans;
@@ -23,7 +24,9 @@ import io.mpreg.api.jta.MpregTransactions;
 import io.mpreg.api.jta.TransactionMode;
 import io.mpreg.api.queue.MpregConsumer;
 import io.mpreg.api.schedule.MpregSchedule;
+import io.mpreg.api.spi.ServerRuntime;
 import io.mpreg.client.ApplicationRuntime;
+import io.mpreg.client.ClientThreads;
 import io.mpreg.client.Receivers;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.context.BeforeDestroyed;
@@ -84,6 +87,7 @@ public class MpregExtension implements Extension {
     private final MonitorBeans monitors = new MonitorBeans();
     private final SuppliedCodec codec = new SuppliedCodec();
     private final DeclaredPayloads payloads = new DeclaredPayloads();
+    private final UnseenAnnotations unseen = new UnseenAnnotations();
     private final CacheCalls cacheCalls;
     private final ServiceInjectionPoints services;
     private final RegionInjectionPoints regions;
@@ -146,7 +150,12 @@ public class MpregExtension implements Extension {
         AnnotationDeclarations.observeRetries(type);
     }
 
+    void type(@Observes ProcessAnnotatedType<?> type) {
+        unseen.discovered(type.getAnnotatedType().getJavaClass());
+    }
+
     void bean(@Observes ProcessManagedBean<?> bean) {
+        UnseenAnnotations.inInterfaces(bean.getAnnotatedBeanClass()).forEach(MpregExtension::warn);
         methods.inspect(bean.getBean(), bean.getAnnotatedBeanClass());
         monitors.inspect(bean.getBean());
         cacheMethods.inspect(bean.getAnnotatedBeanClass());
@@ -248,6 +257,14 @@ public class MpregExtension implements Extension {
      * application.
      */
     void validated(@Observes AfterDeploymentValidation validation) {
+        // Elsewhere, as in a test, the class path has more than the application.
+        if (ServerRuntime.isPresent()) {
+            ClassLoader application = Application.contextLoader();
+            try (ClientThreads background = ClientThreads.own()) {
+                background.dedicate(
+                        () -> unseen.outsideBeans(application).forEach(MpregExtension::warn));
+            }
+        }
         if (isUsed() || codec.isPresent()) {
             checkPayloads(validation);
         }
@@ -259,6 +276,10 @@ public class MpregExtension implements Extension {
                             text -> validation.addDeploymentProblem(new DeploymentException(text)));
             methods.declareBindings(node);
         }
+    }
+
+    private static void warn(String text) {
+        LOG.log(System.Logger.Level.WARNING, "{0}", text);
     }
 
     private void checkPayloads(AfterDeploymentValidation validation) {

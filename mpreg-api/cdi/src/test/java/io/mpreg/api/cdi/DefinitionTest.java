@@ -104,7 +104,8 @@ class DefinitionTest {
     @Test
     void aParameterThatBelongsToAnotherKind() {
         assertRefused(Misplaced.class)
-                .hasMessageContaining("parameter 'delivery' cannot be a Delivery here; remove it");
+                .hasMessageContaining(
+                        "parameter 'delivery' cannot be a Delivery here; take a Message, or the payload");
     }
 
     @ApplicationScoped

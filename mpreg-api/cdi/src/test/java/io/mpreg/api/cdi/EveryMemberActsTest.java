@@ -22,6 +22,7 @@ import io.mpreg.api.jta.MpregTransactions;
 import io.mpreg.api.jta.TransactionMode;
 import io.mpreg.api.lock.MpregDeposed;
 import io.mpreg.api.lock.MpregElected;
+import io.mpreg.api.queue.ConsumerSpec;
 import io.mpreg.api.queue.Dedupe;
 import io.mpreg.api.queue.MpregConsumer;
 import io.mpreg.api.queue.MpregReplicas;
@@ -390,6 +391,8 @@ class EveryMemberActsTest {
                         calls.add(method.getName());
                         Stream.of(arguments)
                                 .filter(a -> a instanceof String || a instanceof Record)
+                                // A consumer's id is new in each run.
+                                .map(a -> a instanceof ConsumerSpec spec ? spec.id("any") : a)
                                 .forEach(calls::add);
                     }
                     try {

@@ -13,6 +13,7 @@ import io.mpreg.wire.rpc.ResultForm;
 import java.lang.reflect.Type;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,6 +32,16 @@ import org.jspecify.annotations.Nullable;
 public abstract class JsonCodec implements ValueCodec {
 
     private static final int QUOTED = 120;
+
+    /** The options of a message, which a method that takes any payload accepts by mistake. */
+    private static final Map<String, String> ENVELOPES =
+            Map.of(
+                    "io.mpreg.api.queue.QueueMessage",
+                            "for a topic, use publish(Publication.on(topic).payload(...).guarantee(...)) or sendVia(topic, message, strategy)",
+                    "io.mpreg.api.topic.Publication",
+                            "pass it alone to publish, or use QueueMessage for a queue");
+
+    private final AtomicBoolean warnedOfEnvelope = new AtomicBoolean();
 
     /** Creates a codec. */
     protected JsonCodec() {}
@@ -58,12 +69,26 @@ public abstract class JsonCodec implements ValueCodec {
         if (Payload.isPlain(value)) {
             return Payload.json(value, Json::write);
         }
+        warnOfEnvelope(value.getClass());
         try {
             return Payload.json(write(value));
         } catch (MpregException e) {
             throw e;
         } catch (RuntimeException | StackOverflowError e) {
             throw unwritable(value.getClass(), e);
+        }
+    }
+
+    /* The types are named, because their packages depend on this one. */
+    private void warnOfEnvelope(Class<?> type) {
+        String remedy = ENVELOPES.get(type.getName());
+        if (remedy != null && !warnedOfEnvelope.getAndSet(true)) {
+            System.getLogger(JsonCodec.class.getName())
+                    .log(
+                            System.Logger.Level.WARNING,
+                            "a {0} is sent as a payload, so its options, such as the guarantee, have no effect; {1}",
+                            type.getSimpleName(),
+                            remedy);
         }
     }
 

@@ -1,5 +1,6 @@
 package io.mpreg.api.codec;
 
+import io.mpreg.api.codec.mapping.ForeignObjects;
 import io.mpreg.api.codec.mapping.KeyRules;
 import io.mpreg.api.codec.mapping.MappingRules;
 import io.mpreg.api.codec.mapping.PlainRules;
@@ -17,10 +18,12 @@ final class PlainCodec extends JsonCodec {
 
     private final MappingRules rules;
     private final TreeReader reader;
+    private final ForeignObjects foreign;
 
     private PlainCodec(MappingRules rules) {
         this.rules = rules;
         this.reader = new TreeReader(rules);
+        this.foreign = new ForeignObjects(rules);
     }
 
     @Override
@@ -30,7 +33,9 @@ final class PlainCodec extends JsonCodec {
 
     @Override
     protected @Nullable Object read(byte[] utf8, Type type) {
-        return reader.read(tree(utf8, type), type);
+        Object value = reader.read(tree(utf8, type), type);
+        foreign.check(utf8, type);
+        return value;
     }
 
     @Override

@@ -3,6 +3,7 @@ package io.mpreg.wire.lock;
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.MpregRequestException;
+import io.mpreg.api.MpregTimeoutException;
 import io.mpreg.api.Registration;
 import io.mpreg.api.lock.FencedLock;
 import io.mpreg.api.lock.LeadershipListener;
@@ -10,6 +11,7 @@ import io.mpreg.api.lock.LockClient;
 import io.mpreg.api.lock.LockInfo;
 import io.mpreg.api.lock.LockSpec;
 import io.mpreg.concurrent.Futures;
+import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -23,6 +25,23 @@ import java.util.concurrent.CompletionStage;
  */
 public record LeasingClient(LeaseService service, LeaseThreads threads, HeldLeases held)
         implements LockClient {
+
+    @Override
+    public FencedLock acquire(String lock, Duration wait) {
+        try {
+            return LockClient.super.acquire(lock, wait);
+        } catch (MpregTimeoutException e) {
+            if (held.locks.stream().noneMatch(own -> own.name().equals(lock) && own.isHeld())) {
+                throw e;
+            }
+            throw MpregException.of(
+                    ErrorCode.TIMED_OUT,
+                    "lock '"
+                            + lock
+                            + "' has not become free in time, and this client holds it itself. Locks are not reentrant: close it before you take it again, or wait longer for the thread that has it",
+                    e.details());
+        }
+    }
 
     @Override
     public Optional<FencedLock> tryAcquire(LockSpec spec) {

@@ -30,6 +30,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
 import javax.transaction.xa.XAException;
 import javax.transaction.xa.XAResource;
 import javax.transaction.xa.Xid;
@@ -105,6 +106,19 @@ class ActivationTest {
                                                         .stats())
                                         .returns(0L, QueueStats::depth)
                                         .returns(0L, QueueStats::inFlight));
+    }
+
+    @Test
+    void theServersLimitOfEndpointsIsTheConcurrencyAndKeepsTheOrder() throws Exception {
+        bean.maxEndpoints = 1;
+        bean.body = text -> await().pollDelay(Duration.ZERO).until(() -> bean.refusals.get() > 0);
+        List<String> texts = IntStream.range(0, 40).mapToObj(String::valueOf).toList();
+        send(texts.toArray(String[]::new));
+
+        adapter.endpointActivation(bean, spec);
+
+        assertThat(got(40)).isEqualTo(texts);
+        assertThat(bean.refusals).hasValue(1);
     }
 
     @Test

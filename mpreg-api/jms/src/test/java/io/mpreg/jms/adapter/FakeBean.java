@@ -30,6 +30,7 @@ final class FakeBean implements MessageEndpointFactory {
     final AtomicInteger refusals = new AtomicInteger();
 
     volatile boolean unavailable;
+    volatile int maxEndpoints = Integer.MAX_VALUE;
     volatile Consumer<String> body = text -> {};
     volatile Ending ending = (resource, xid) -> resource.commit(xid, true);
 
@@ -39,8 +40,9 @@ final class FakeBean implements MessageEndpointFactory {
     }
 
     @Override
-    public MessageEndpoint createEndpoint(XAResource resource) throws UnavailableException {
-        if (unavailable) {
+    public synchronized MessageEndpoint createEndpoint(XAResource resource)
+            throws UnavailableException {
+        if (unavailable || endpoints.get() == maxEndpoints) {
             refusals.incrementAndGet();
             throw new UnavailableException("the application is paused");
         }

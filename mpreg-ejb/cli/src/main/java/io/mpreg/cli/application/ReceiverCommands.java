@@ -18,8 +18,11 @@ public final class ReceiverCommands extends BaseCommand {
 
     @Command(aliases = "list", description = "Lists the receivers with their states.")
     void ls(@Mixin ListOptions options) {
-        terminal.table(
-                options.list(rest(), "receivers", Row.of()),
-                new Table().texts("application", "receiver", "kind", "node", "state", "reason"));
+        terminal.table(options.list(rest(), "receivers", Row.of()), columns());
+    }
+
+    /** Returns the table of a list of receivers. */
+    public static Table columns() {
+        return new Table().texts("application", "receiver", "kind", "node", "state", "reason");
     }
 }

@@ -1,6 +1,7 @@
 package io.mpreg.cli.command;
 
 import io.mpreg.api.ErrorCode;
+import io.mpreg.cli.application.ReceiverCommands;
 import io.mpreg.cli.connection.Connector;
 import io.mpreg.cli.connection.RestClient;
 import io.mpreg.cli.terminal.CommandFailure;
@@ -131,6 +132,11 @@ public final class MonitorCommands extends BaseCommand {
                         "Checks instead whether a node may stop now; by default the one that answers.")
         @Nullable String stopping;
 
+        @Option(
+                names = "--receivers",
+                description = "Also lists the receivers of all applications, below the verdict.")
+        boolean receivers;
+
         @Override
         public Integer call() {
             try {
@@ -160,10 +166,17 @@ public final class MonitorCommands extends BaseCommand {
                         Stream.of("ready", "unacknowledged", "dead", "connections")
                                 .map(name -> name + "=" + totals.text(name))
                                 .collect(Collectors.joining(" ", " | ", ""));
-                return verdict(
-                        state,
-                        state == CheckState.OK ? "all healthy" : reasons(health, alerts),
-                        figures);
+                Row listed =
+                        receivers ? rest().list("receivers", Row.of(), Integer.MAX_VALUE) : null;
+                int exit =
+                        verdict(
+                                state,
+                                state == CheckState.OK ? "all healthy" : reasons(health, alerts),
+                                figures);
+                if (listed != null) {
+                    terminal.table(listed, ReceiverCommands.columns());
+                }
+                return exit;
             } catch (CommandFailure e) {
                 return verdict(
                         e.isOutage() ? CheckState.WARNING : CheckState.UNKNOWN,

@@ -105,6 +105,12 @@ public interface Router {
     /** Returns whether any binding takes publications without a guarantee. */
     boolean hasBindingsForAll();
 
+    /**
+     * Returns the interests whose patterns match a topic. Unlike a route, it is not counted or
+     * cached.
+     */
+    List<Interest> matching(TopicName topic);
+
     /** Waits for {@link #announced}. */
     void awaitAnnounced();
 

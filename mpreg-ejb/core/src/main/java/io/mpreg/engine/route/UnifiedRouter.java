@@ -11,6 +11,7 @@ import io.mpreg.engine.topic.TopicName;
 import io.mpreg.engine.topic.TopicPattern;
 import io.mpreg.engine.topic.TopicTable;
 import io.mpreg.engine.topic.table.TrieTable;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -192,6 +193,13 @@ public final class UnifiedRouter implements Router {
     @Override
     public boolean hasBindingsForAll() {
         return bindingsForAll.get() > 0;
+    }
+
+    @Override
+    public List<Interest> matching(TopicName topic) {
+        List<Interest> found = new ArrayList<>();
+        table.values(topic, entry -> found.add(entry.interest()));
+        return found;
     }
 
     /**

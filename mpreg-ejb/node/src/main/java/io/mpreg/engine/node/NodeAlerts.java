@@ -56,6 +56,7 @@ final class NodeAlerts implements AutoCloseable {
     private final Duration interval;
     private final File data;
     private final CounterGrowth deadLetters = new CounterGrowth();
+    private final MisspeltQueues misspelt = new MisspeltQueues();
     private final Map<String, StreamWatch> streams = new HashMap<>();
     private long refusals;
 
@@ -156,6 +157,7 @@ final class NodeAlerts implements AutoCloseable {
         Map<String, Long> present = new HashMap<>();
         Map<String, QueueGauges> queues = systems.queues().gauges();
         streams.keySet().retainAll(queues.keySet());
+        misspelt.review(queues, systems.queues().catalog()::names);
         queues.forEach(
                 (name, queue) -> {
                     // Messages wait in a throttled queue on purpose.
@@ -177,10 +179,7 @@ final class NodeAlerts implements AutoCloseable {
                     if (!name.startsWith(TopicName.CONTROL_PREFIX)
                             || systems.queues().isHalfFullName(name)) {
                         readings.add(
-                                AlertType.QUEUE_AGE,
-                                name,
-                                waited,
-                                queue.paused() ? "the queue is paused" : "");
+                                AlertType.QUEUE_AGE, name, waited, misspelt.remark(name, queue));
                     }
                     if (queue.held() > 0) {
                         readings.add(AlertType.HOLD_AGE, name, queue.oldestHoldMs() / 1e3);

@@ -58,6 +58,11 @@ public final class QueueCatalog {
         return QueueArguments.changed(change, present);
     }
 
+    /** Returns the names of the queues that this node knows of. It never blocks. */
+    public List<String> names() {
+        return placement.names().toList();
+    }
+
     /** Returns the queues of all nodes outside {@code mpreg.}, also those whose owner is away. */
     public SortedMap<String, StoredQueue> all() {
         SortedMap<String, StoredQueue> all = new TreeMap<>();

@@ -112,6 +112,11 @@ final class CountingRouter implements Router {
     }
 
     @Override
+    public List<Interest> matching(TopicName topic) {
+        return router.matching(topic);
+    }
+
+    @Override
     public void awaitAnnounced() {
         router.awaitAnnounced();
     }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.tuple;
 
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
+import io.mpreg.api.Registration;
 import io.mpreg.api.rpc.Command;
 import io.mpreg.api.rpc.FunctionInfo;
 import io.mpreg.api.rpc.FunctionReport;
@@ -190,5 +191,33 @@ class ProviderChoiceTest {
                         FunctionReport::inFlight)
                 .containsExactlyInAnyOrder(
                         tuple("mpreg.echo", 1L, 0L, 0), tuple("mpreg.fail", 1L, 1L, 0));
+    }
+
+    @Test
+    void theMeterOfAFunctionEndsSomeMinutesAfterItsProvider() {
+        Registration provider = fixture.client.register(FunctionSpec.named("gone"), call -> 1);
+        fixture.run(Command.of("a", "mpreg.echo", 1), Command.of("b", "gone"));
+        provider.close();
+        assertThat(fixture.client.analytics()).hasSize(2);
+
+        fixture.advance(Duration.ofMinutes(6));
+
+        assertThat(fixture.client.analytics())
+                .extracting(FunctionReport::function)
+                .containsExactly("mpreg.echo");
+    }
+
+    @Test
+    void functionsThatHaveGoneMakeRoomForTheMeterOfANewOne() {
+        for (int i = 0; i <= 1000; i++) {
+            try (Registration unused =
+                    fixture.client.register(FunctionSpec.named("f" + i), call -> 1)) {
+                fixture.run(Command.of("a", "f" + i));
+            }
+        }
+
+        assertThat(fixture.client.analytics())
+                .extracting(FunctionReport::function)
+                .containsExactly("f1000");
     }
 }

@@ -23,6 +23,8 @@ import java.util.function.Consumer;
  */
 public final class CacheMethods {
 
+    private static final System.Logger LOG = System.getLogger(CacheMethods.class.getName());
+
     /** Each cached method by the bean classes that declare or inherit it. */
     private final Map<Method, Map<Class<?>, CachedMethod>> cached = new ConcurrentHashMap<>();
 
@@ -40,15 +42,32 @@ public final class CacheMethods {
             if (keeping != null) {
                 region(MpregCached.class, method, keeping.region());
                 read(MpregCached.class, method, m -> add(type, m, keeping));
+                warnOfMistakes(MpregCached.class, method, keeping.key());
             }
             MpregInvalidate dropping = Annotations.read(annotated, MpregInvalidate.class);
             if (dropping != null) {
                 region(MpregInvalidate.class, method, dropping.region());
+                warnOfMistakes(MpregInvalidate.class, method, dropping.key());
                 read(
                         MpregInvalidate.class,
                         method,
                         m -> invalidations.put(m, InvalidatingMethod.of(m, dropping)));
             }
+        }
+    }
+
+    private static void warnOfMistakes(
+            Class<? extends Annotation> annotation, Method method, String... keys) {
+        for (String key : keys) {
+            MistakenKey.of(key, method)
+                    .ifPresent(
+                            mistake ->
+                                    LOG.log(
+                                            System.Logger.Level.WARNING,
+                                            "@{0} on {1}: {2}",
+                                            annotation.getSimpleName(),
+                                            DefinitionErrors.name(method),
+                                            mistake.warning(key)));
         }
     }
 

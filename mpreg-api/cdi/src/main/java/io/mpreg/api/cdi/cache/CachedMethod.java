@@ -25,6 +25,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param region the region of the entry
  * @param key the key of the entry
+ * @param mistake present if the key is a constant that names a parameter
  * @param options the options with the time to live
  * @param tags the tags of the entry
  * @param dependsOn the keys that the entry depends on
@@ -38,6 +39,7 @@ import org.jspecify.annotations.Nullable;
 record CachedMethod(
         String region,
         KeyExpression key,
+        Optional<MistakenKey> mistake,
         PutOptions options,
         List<KeyExpression> tags,
         List<KeyExpression> dependsOn,
@@ -85,6 +87,7 @@ record CachedMethod(
                 annotation.key().isEmpty()
                         ? KeyExpression.ofAll(method)
                         : KeyExpression.parse(annotation.key(), method),
+                MistakenKey.of(annotation.key(), method),
                 options,
                 expressions(annotation.tags(), method),
                 expressions(annotation.dependsOn(), method),
@@ -131,7 +134,9 @@ record CachedMethod(
 
     /** Returns the options for caching the result of a call with these arguments. */
     PutOptions options(String application, @Nullable Object[] arguments) {
-        long distinction = key.distinction(application, arguments);
+        long distinction =
+                key.distinction(application, arguments)
+                        + (mistake.isPresent() ? mistake.get().distinction(arguments) : 0);
         Marked marked = latest.get();
         if (marked == null || marked.distinction() != distinction) {
             String call = EntryOrigin.distinguished(origin, distinction);

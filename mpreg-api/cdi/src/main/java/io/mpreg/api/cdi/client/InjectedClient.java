@@ -42,7 +42,11 @@ public final class InjectedClient implements MpregClient, Serializable {
     private final transient @Nullable BeanManager beans;
 
     public InjectedClient(NodeTracker node, ApplicationTransactions transactions) {
-        this(node, new InjectedLocks(node), new Joining(transactions, null), null);
+        this(
+                node,
+                new InjectedLocks(node, transactions::isInTransaction),
+                new Joining(transactions, null),
+                null);
     }
 
     private InjectedClient(

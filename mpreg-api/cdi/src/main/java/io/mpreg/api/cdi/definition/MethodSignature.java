@@ -3,7 +3,9 @@ package io.mpreg.api.cdi.definition;
 import io.mpreg.api.Message;
 import io.mpreg.api.MpregClient;
 import io.mpreg.api.queue.Delivery;
+import io.mpreg.api.queue.MpregConsumer;
 import io.mpreg.api.rpc.RpcContext;
+import io.mpreg.api.topic.MpregSubscribe;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
@@ -178,9 +180,19 @@ public record MethodSignature(Method method, List<PayloadParameter> payloads) {
                             + parameter.getName()
                             + "' cannot be a "
                             + erased(type).getSimpleName()
-                            + " here; remove it"
-                            + (erased(type) == MpregClient.class ? " and inject it instead" : ""));
+                            + " here; "
+                            + remedy(annotation, erased(type)));
         }
+    }
+
+    private static String remedy(Class<? extends Annotation> annotation, Class<?> type) {
+        if (type == MpregClient.class) {
+            return "remove it and inject it instead";
+        }
+        if (annotation == MpregConsumer.class) {
+            return "take a Delivery, or the payload";
+        }
+        return annotation == MpregSubscribe.class ? "take a Message, or the payload" : "remove it";
     }
 
     /** Returns the payload type of a message or delivery type. */

@@ -10,11 +10,15 @@ import io.mpreg.api.lock.LeadershipListener;
 import io.mpreg.api.lock.LockClient;
 import io.mpreg.api.lock.LockInfo;
 import io.mpreg.api.lock.LockSpec;
+import io.mpreg.wire.text.LogText;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
 
 /**
  * The locks of the current node, for one application. A campaign survives the node's replacement,
@@ -24,11 +28,21 @@ import java.util.concurrent.ConcurrentHashMap;
  */
 public final class InjectedLocks implements LockClient {
 
+    private static final System.Logger LOG = System.getLogger(InjectedLocks.class.getName());
+
     private final NodeTracker node;
+    private final BooleanSupplier inTransaction;
+    private final AtomicBoolean warned = new AtomicBoolean();
     private final DirectLocks direct = new DirectLocks();
     private final Set<Registration> campaigns = ConcurrentHashMap.newKeySet();
 
-    public InjectedLocks(NodeTracker node) {
+    /**
+     * Creates the locks of an application.
+     *
+     * @param inTransaction tells whether the calling thread has a JTA transaction
+     */
+    public InjectedLocks(NodeTracker node, BooleanSupplier inTransaction) {
+        this.inTransaction = inTransaction;
         this.node = node;
     }
 
@@ -36,7 +50,41 @@ public final class InjectedLocks implements LockClient {
     public Optional<FencedLock> tryAcquire(LockSpec spec) {
         AttachedNode at = node.attach();
         Optional<FencedLock> lock = at.client().locks().tryAcquire(spec);
-        return at.attachment() == Attachment.SHARED ? lock.map(direct::track) : lock;
+        return (at.attachment() == Attachment.SHARED ? lock.map(direct::track) : lock)
+                .map(this::watched);
+    }
+
+    /* The node's client knows whether it holds the lock itself. */
+    @Override
+    public FencedLock acquire(String lock, Duration wait) {
+        AttachedNode at = node.attach();
+        FencedLock held = at.client().locks().acquire(lock, wait);
+        return watched(at.attachment() == Attachment.SHARED ? direct.track(held) : held);
+    }
+
+    /** Makes a lock that was taken in a transaction warn if it is closed before that has ended. */
+    private FencedLock watched(FencedLock held) {
+        if (warned.get() || !inTransaction.getAsBoolean()) {
+            return held;
+        }
+        return new ForwardingLock(held) {
+            @Override
+            boolean hasEnded() {
+                return false;
+            }
+
+            @Override
+            public void close() {
+                if (inTransaction.getAsBoolean() && !warned.getAndSet(true)) {
+                    LOG.log(
+                            System.Logger.Level.WARNING,
+                            "application ''{0}'' releases lock ''{1}'' before its JTA transaction has committed, so the next holder can read the old rows and overwrite the update. An EJB method has a transaction by default. Take the lock in a caller without one, around the transactional method",
+                            node.application().name(),
+                            LogText.of(name()));
+                }
+                lock.close();
+            }
+        };
     }
 
     @Override

@@ -31,23 +31,18 @@ record ConsumerCalls(
         CallsInFlight running,
         NodeTracker node,
         FailedDeliveries failed,
-        Duration maxRunTime) {
+        Duration maxRunTime)
+        implements ConsumerDispatch.Method {
 
-    /**
-     * Waits until the method may take a connection for the inbox. That is no part of its run time.
-     */
-    InboxShare.Place awaitDatabase() {
+    @Override
+    public InboxShare.Place awaitDatabase() {
         return method.transaction()
                 .awaitPlace(method.annotation().concurrency(), running::isStopping);
     }
 
-    /**
-     * Calls the method and settles the delivery. A delivery that arrives while the application
-     * stops returns to its queue.
-     *
-     * @param ended runs when the call has ended
-     */
-    void process(Delivery<Object> delivery, Runnable ended) {
+    /* A delivery that arrives while the application stops returns to its queue. */
+    @Override
+    public void process(Delivery<Object> delivery, Runnable ended) {
         if (!running.enter()) {
             ended.run();
             FailedDeliveries.logFailure(delivery.nack(Refusal.release()));

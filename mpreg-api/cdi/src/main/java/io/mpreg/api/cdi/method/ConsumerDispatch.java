@@ -2,6 +2,7 @@ package io.mpreg.api.cdi.method;
 
 import io.mpreg.api.Correlation;
 import io.mpreg.api.Ulid;
+import io.mpreg.api.cdi.bean.CallsInFlight;
 import io.mpreg.api.cdi.node.NodeTracker;
 import io.mpreg.api.cdi.transaction.InboxShare;
 import io.mpreg.api.queue.Consumer;
@@ -49,7 +50,7 @@ final class ConsumerDispatch implements DeliveryListener<Object> {
     private final NodeTracker node;
     private final ClientThreads threads;
     private final DeliveryLeases leases;
-    private final ConsumerCalls method;
+    private final Method method;
 
     // Guarded by this.
     private final Prefetch prefetch;
@@ -62,6 +63,26 @@ final class ConsumerDispatch implements DeliveryListener<Object> {
      * before that may have been on its way already, and would overtake them.
      */
     private final Set<Ulid> givenBack = new HashSet<>();
+
+    /** The consumer method. */
+    interface Method {
+        /**
+         * Waits until the method may take a connection for the inbox. That is no part of its run
+         * time.
+         */
+        InboxShare.Place awaitDatabase();
+
+        /**
+         * Calls the method and settles the delivery.
+         *
+         * @param ended runs when the call has ended
+         */
+        void process(Delivery<Object> delivery, Runnable ended);
+
+        CallsInFlight running();
+
+        FailedDeliveries failed();
+    }
 
     private final class Call {
         final Delivery<Object> delivery;
@@ -96,9 +117,9 @@ final class ConsumerDispatch implements DeliveryListener<Object> {
         }
     }
 
-    ConsumerDispatch(int concurrency, DeliveryLeases leases, ConsumerCalls method) {
+    ConsumerDispatch(int concurrency, NodeTracker node, DeliveryLeases leases, Method method) {
         this.concurrency = concurrency;
-        this.node = method.node();
+        this.node = node;
         this.threads = node.application().threads();
         this.leases = leases;
         this.method = method;

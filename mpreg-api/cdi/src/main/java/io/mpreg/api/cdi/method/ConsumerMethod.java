@@ -32,6 +32,7 @@ import java.lang.reflect.Method;
 import java.lang.reflect.Type;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -50,6 +51,8 @@ record ConsumerMethod(
         ObservedCalls observed,
         Input input)
         implements ServedMethod {
+
+    private static final int MAX_ID_NAME = 80;
 
     /**
      * The part of a delivery that a method takes.
@@ -183,9 +186,21 @@ record ConsumerMethod(
                 (client, id) ->
                         consume(
                                 client.queues(),
-                                id.map(spec::id).orElse(spec),
+                                spec.id(id.orElseGet(() -> newId(node))),
                                 input.type(),
                                 listener(invoker, running, node, receiver)));
+    }
+
+    /*
+     * The id names the method for operators. With the parentheses, a broadcast does not wait for the
+     * consumer once it is gone; over a connection it does, because the client comes back.
+     */
+    private String newId(NodeTracker node) {
+        Method method = signature.method();
+        String name = method.getDeclaringClass().getSimpleName() + "." + method.getName();
+        return name.substring(Math.max(0, name.length() - MAX_ID_NAME))
+                + (node.isDirect() ? "()-" : "-")
+                + UUID.randomUUID();
     }
 
     /** Starts a consumer, and creates the queue if it is missing. */
@@ -212,6 +227,6 @@ record ConsumerMethod(
                         application.threads());
         FailedDeliveries failed = new FailedDeliveries(receiver, running, application.threads());
         ConsumerCalls calls = new ConsumerCalls(this, invoker, running, node, failed, maxRunTime);
-        return new ConsumerDispatch(annotation.concurrency(), leases, calls);
+        return new ConsumerDispatch(annotation.concurrency(), node, leases, calls);
     }
 }

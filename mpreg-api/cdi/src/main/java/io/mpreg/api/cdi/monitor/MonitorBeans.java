@@ -5,7 +5,7 @@ import io.mpreg.api.cdi.bean.RequestScope;
 import io.mpreg.api.cdi.node.NodeTracker;
 import io.mpreg.api.monitor.ApplicationMonitor;
 import io.mpreg.api.monitor.MonitorReading;
-import io.mpreg.client.report.MonitorLoop;
+import io.mpreg.client.MonitorLoop;
 import jakarta.enterprise.inject.spi.Bean;
 import jakarta.enterprise.inject.spi.BeanManager;
 import java.lang.reflect.Method;

@@ -2,6 +2,7 @@ package io.mpreg.api.cdi.node;
 
 import io.mpreg.api.cdi.config.ApplicationSettings;
 import io.mpreg.api.cdi.config.Configuration;
+import io.mpreg.api.cdi.config.MisplacedKeys;
 import io.mpreg.api.codec.ApplicationCodec;
 import io.mpreg.api.codec.Codecs;
 import io.mpreg.client.ClientThreads;
@@ -68,6 +69,8 @@ public record Application(
         ApplicationSettings.KEYS
                 .unknown(configuration.names())
                 .forEach(key -> LOG.log(System.Logger.Level.WARNING, "{0}", key));
+        MisplacedKeys.warnings(configuration, loader)
+                .forEach(text -> LOG.log(System.Logger.Level.WARNING, "{0}", text));
         String name = lookUpName();
         Executor context = ApplicationContext.capture(name, loader);
         ClientThreads own =

@@ -1,5 +1,6 @@
 package io.mpreg.api.cdi.node;
 
+import io.mpreg.api.spi.ServerRuntime;
 import jakarta.enterprise.concurrent.ContextService;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.UndeclaredThrowableException;
@@ -26,17 +27,14 @@ final class ApplicationContext {
                 | LinkageError
                 | RuntimeException e) {
             LOG.log(
-                    isInServer() ? System.Logger.Level.WARNING : System.Logger.Level.DEBUG,
+                    ServerRuntime.isPresent()
+                            ? System.Logger.Level.WARNING
+                            : System.Logger.Level.DEBUG,
                     "the methods of application ''{0}'' run without its JNDI names and without transactions, because the server gives no context: {1}. On Open Liberty, turn on the features concurrent-3.0 and jndi-1.0; on WildFly, keep the default context service",
                     application,
                     e.toString());
             return task -> within(loader, task);
         }
-    }
-
-    private static boolean isInServer() {
-        return System.getProperty("wlp.install.dir") != null
-                || System.getProperty("jboss.home.dir") != null;
     }
 
     private static Executor ofServer(ClassLoader loader)

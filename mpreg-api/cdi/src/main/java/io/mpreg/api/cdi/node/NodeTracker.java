@@ -10,10 +10,11 @@ import io.mpreg.api.cdi.security.Callers;
 import io.mpreg.api.spi.Bridge;
 import io.mpreg.api.spi.Identity;
 import io.mpreg.api.spi.NodeRegistry;
+import io.mpreg.api.spi.ServerRuntime;
 import io.mpreg.client.ConnectionState;
+import io.mpreg.client.MonitorLoop;
 import io.mpreg.client.Receivers;
 import io.mpreg.client.RemoteMpregClient;
-import io.mpreg.client.report.MonitorLoop;
 import io.mpreg.wire.Millis;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -324,6 +325,9 @@ public final class NodeTracker implements AutoCloseable {
                 }
                 if (closed) {
                     throw stopping();
+                }
+                if (ServerRuntime.isStopping()) {
+                    throw ServerRuntime.stopping();
                 }
                 if (left <= 0) {
                     throw noNodeFound(patience);

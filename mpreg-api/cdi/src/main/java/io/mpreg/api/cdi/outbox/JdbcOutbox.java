@@ -13,7 +13,7 @@ import io.mpreg.api.spi.Identity;
 import io.mpreg.api.transaction.DeferredOperation;
 import io.mpreg.api.transaction.TransactionClient;
 import io.mpreg.client.ClientThreads;
-import io.mpreg.client.report.MonitorLoop;
+import io.mpreg.client.MonitorLoop;
 import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.List;

@@ -2,7 +2,7 @@ package io.mpreg.api.cdi.outbox;
 
 import io.mpreg.api.Ulid;
 import io.mpreg.api.monitor.MonitorReading;
-import io.mpreg.client.report.MonitorLoop;
+import io.mpreg.client.MonitorLoop;
 import io.mpreg.wire.monitor.MonitorReport.Retry;
 import io.mpreg.wire.monitor.OutboxState;
 import io.mpreg.wire.monitor.OutboxState.Origin;

@@ -31,6 +31,9 @@ public record MethodGuard(String name, boolean annotated, Optional<List<String>>
     /** The guard of a method without annotations. */
     public static final MethodGuard NONE = new MethodGuard("", false, Optional.empty());
 
+    private static final String WITHOUT_USER =
+            "; a sending application passes its user on with mpreg.client.act-as=caller, or has its own with mpreg.client.identity";
+
     /** The role of every authenticated user in Jakarta EE. */
     private static final String ANY_USER = "**";
 
@@ -88,7 +91,9 @@ public record MethodGuard(String name, boolean annotated, Optional<List<String>>
                         + name
                         + (roles.isEmpty()
                                 ? ": it is denied to all"
-                                : ": it needs one of the roles " + roles));
+                                : ": it needs one of the roles "
+                                        + roles
+                                        + (caller.isNone() ? WITHOUT_USER : "")));
     }
 
     /** Runs the method for an admitted caller. */

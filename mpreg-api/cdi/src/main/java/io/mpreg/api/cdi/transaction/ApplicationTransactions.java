@@ -176,6 +176,14 @@ public final class ApplicationTransactions {
         return isActive(chosen);
     }
 
+    /** Returns whether the calling thread has a JTA transaction, whatever the mode. */
+    public boolean isInTransaction() {
+        // The first use looks the service up.
+        parts();
+        Jta service = jta;
+        return service != null && service.inTransaction();
+    }
+
     /** Works like {@link #joins}, but never warns. */
     public boolean isActive(@Nullable TransactionMode chosen) {
         if ((chosen != null ? chosen : mode().orElse(null)) != TransactionMode.JOIN) {

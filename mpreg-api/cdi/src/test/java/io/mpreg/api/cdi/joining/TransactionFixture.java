@@ -48,7 +48,7 @@ abstract class TransactionFixture {
     SeContainer container;
     MpregClient mpreg;
 
-    private final Logger logger = Logger.getLogger("io.mpreg.api.cdi");
+    private final Logger logger = Logger.getLogger("io.mpreg");
     private final Handler handler =
             new StreamHandler() {
                 @Override

@@ -7,7 +7,7 @@ import io.mpreg.api.MpregException;
 import io.mpreg.api.monitor.HealthStatus;
 import io.mpreg.api.monitor.MonitorReading;
 import io.mpreg.client.ClientThreads;
-import io.mpreg.client.report.MonitorLoop;
+import io.mpreg.client.MonitorLoop;
 import io.mpreg.wire.monitor.MonitorReport;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -2,6 +2,7 @@ package io.mpreg.api.codec.jsonb;
 
 import io.mpreg.api.codec.ApplicationCodec;
 import io.mpreg.api.codec.JsonCodec;
+import io.mpreg.api.codec.mapping.ForeignObjects;
 import io.mpreg.api.codec.mapping.GenericTypes;
 import io.mpreg.api.codec.mapping.TreeReader;
 import io.mpreg.api.codec.mapping.TreeWriter;
@@ -38,6 +39,7 @@ public final class JsonbCodec extends JsonCodec implements ApplicationCodec {
     private final Shapes shapes;
     private final ProviderReader provider;
     private final TreeReader reader;
+    private final ForeignObjects foreign;
 
     /** The shape of each type that the provider reads, and empty for the other types. */
     private final Map<Type, Optional<JsonShape>> provided = new ConcurrentHashMap<>();
@@ -65,6 +67,7 @@ public final class JsonbCodec extends JsonCodec implements ApplicationCodec {
         this.shapes = new Shapes(rules);
         this.provider = new ProviderReader(jsonb);
         this.reader = new TreeReader(rules);
+        this.foreign = new ForeignObjects(rules);
     }
 
     @Override
@@ -84,6 +87,12 @@ public final class JsonbCodec extends JsonCodec implements ApplicationCodec {
 
     @Override
     protected @Nullable Object read(byte[] utf8, Type type) {
+        Object value = convert(utf8, type);
+        foreign.check(utf8, type);
+        return value;
+    }
+
+    private @Nullable Object convert(byte[] utf8, Type type) {
         Optional<JsonShape> shape =
                 provided.computeIfAbsent(
                         GenericTypes.canonical(type),

@@ -2,7 +2,6 @@ package io.mpreg.engine.journal.disk;
 
 import java.io.EOFException;
 import java.io.IOException;
-import java.io.InterruptedIOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.AsynchronousFileChannel;
 import java.nio.file.Files;
@@ -122,17 +121,29 @@ final class ChannelFile implements DiskFile {
         return Files.readAttributes(path, BasicFileAttributes.class).fileKey();
     }
 
-    /** Returns the result of an operation that has already finished. */
-    private static int result(Future<Integer> operation) throws IOException {
+    /**
+     * Returns the result of an operation. On Windows it ends on another thread, and an interrupt of
+     * the sender's must not fail the journal for everybody.
+     */
+    static int result(Future<Integer> operation) throws IOException {
+        boolean interrupted = false;
         try {
-            return operation.get();
-        } catch (InterruptedException e) {
-            throw new InterruptedIOException("interrupted although there was nothing to wait for");
+            while (true) {
+                try {
+                    return operation.get();
+                } catch (InterruptedException e) {
+                    interrupted = true;
+                }
+            }
         } catch (ExecutionException e) {
             if (e.getCause() instanceof IOException cause) {
                 throw cause;
             }
             throw new IOException(e.getCause());
+        } finally {
+            if (interrupted) {
+                Thread.currentThread().interrupt();
+            }
         }
     }
 }

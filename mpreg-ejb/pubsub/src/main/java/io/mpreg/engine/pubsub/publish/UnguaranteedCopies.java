@@ -41,6 +41,7 @@ public final class UnguaranteedCopies {
 
     private final ExchangeContext shared;
     private final Optional<QueueClient> queues;
+    private final BypassedQueues bypassed;
     private final LongAdder missed = new LongAdder();
 
     /** Guarded by this. */
@@ -54,10 +55,12 @@ public final class UnguaranteedCopies {
     public UnguaranteedCopies(ExchangeContext shared, Optional<QueueClient> queues) {
         this.shared = shared;
         this.queues = queues;
+        this.bypassed = new BypassedQueues(shared);
     }
 
     /** Sends the copies of a message as soon as the caller has released the sequencer lock. */
     void send(Permissions publisher, Publication given, UnifiedMessage message) {
+        bypassed.published(message);
         if (shared.router.hasBindingsForAll()) {
             shared.sequencer.defer(() -> sendNow(publisher, given, message));
         }

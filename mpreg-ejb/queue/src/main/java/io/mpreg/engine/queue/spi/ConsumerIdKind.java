@@ -1,5 +1,6 @@
 package io.mpreg.engine.queue.spi;
 
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** The origin of a consumer id, which decides whether the consumer can come back. */
@@ -19,8 +20,15 @@ public enum ConsumerIdKind {
                     "(.*-)?([0-9a-fA-F]{8}(-[0-9a-fA-F]{4}){3}-[0-9a-fA-F]{12}"
                             + "|[0-7][0-9A-HJKMNP-TV-Z]{25})");
 
+    /** The id of an annotated method in the node's server, which only tells operators its name. */
+    private static final String LABEL = "()-";
+
     /** Classifies an id. An id that ends in a UUID or ULID counts as generated. */
     public static ConsumerIdKind of(String id) {
-        return MADE.matcher(id).matches() ? CLIENT : NAME;
+        Matcher made = MADE.matcher(id);
+        if (!made.matches()) {
+            return NAME;
+        }
+        return String.valueOf(made.group(1)).endsWith(LABEL) ? NONE : CLIENT;
     }
 }

@@ -1,5 +1,6 @@
 package io.mpreg.engine.rpc.provider;
 
+import io.mpreg.api.MpregRequestException;
 import io.mpreg.api.NodeInfo;
 import io.mpreg.api.Priority;
 import io.mpreg.api.rpc.RpcPlan;
@@ -8,6 +9,7 @@ import io.mpreg.engine.route.MessageKind;
 import io.mpreg.engine.route.Router;
 import io.mpreg.engine.route.Target;
 import io.mpreg.engine.rpc.graph.CommandPlan;
+import io.mpreg.engine.topic.TopicName;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -43,6 +45,16 @@ public final class ProviderSelector {
         this.here = here;
         this.providers = providers;
         this.random = random;
+    }
+
+    /** Returns whether any node provides a function. */
+    public boolean isProvided(String function) {
+        try {
+            return router.matching(TopicName.of(function)).stream()
+                    .anyMatch(Provider.class::isInstance);
+        } catch (MpregRequestException noName) {
+            return false;
+        }
     }
 
     /** Returns the best untried provider, if any. */

@@ -64,6 +64,15 @@ final class FunctionMeter {
                 : OptionalDouble.of(typicalMs);
     }
 
+    /** Returns the number of calls that have ended. */
+    long calls() {
+        return succeeded.count() + failed.count() + refused.count();
+    }
+
+    boolean isIdle() {
+        return inFlight.get() == 0;
+    }
+
     void started() {
         inFlight.incrementAndGet();
     }

@@ -63,7 +63,8 @@ public final class OpenRequests {
                 new RequestServices(
                         host,
                         selector,
-                        new FunctionMeters(host.router()),
+                        new FunctionMeters(
+                                host.router(), selector::isProvided, host.platform().clock()),
                         waits,
                         new RecentProgress(),
                         resultCache,

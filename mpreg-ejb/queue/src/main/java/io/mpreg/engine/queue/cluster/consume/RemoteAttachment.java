@@ -148,7 +148,10 @@ final class RemoteAttachment implements OwnerAttachment, CooperativeTask {
     /* It travels as a negative credit: an owner of 0.3.0 refuses that, but could not skip a new entry. */
     @Override
     public CompletionStage<Boolean> readAhead(int deliveries) {
-        return link.ask(ConsumerChannel.CREDIT, number, out -> out.number(~deliveries));
+        return link.ask(
+                ConsumerChannel.CREDIT,
+                number,
+                out -> out.number(Integer.toUnsignedLong(~deliveries)));
     }
 
     @Override

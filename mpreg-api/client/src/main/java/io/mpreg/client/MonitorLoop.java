@@ -1,10 +1,9 @@
-package io.mpreg.client.report;
+package io.mpreg.client;
 
 import io.mpreg.api.MpregClient;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.monitor.ApplicationMonitor;
 import io.mpreg.api.monitor.MonitorReading;
-import io.mpreg.client.ClientThreads;
 import io.mpreg.wire.monitor.MonitorReport;
 import io.mpreg.wire.monitor.OutboxState;
 import io.mpreg.wire.monitor.ReceiverReport;
@@ -29,6 +28,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p><b>Threads.</b> Thread-safe. Readings and reports run on threads of their own, because slow
  * methods may occupy the application's whole pool.
+ *
+ * @since 0.4
  */
 public final class MonitorLoop {
 

@@ -1,0 +1,35 @@
+package io.mpreg.bench.server;
+
+import io.mpreg.api.MpregClient;
+import io.mpreg.api.queue.QueueBinding;
+import io.mpreg.api.queue.QueueClient;
+import io.mpreg.api.queue.QueueSpec;
+import jakarta.annotation.PostConstruct;
+import jakarta.ejb.Singleton;
+import jakarta.ejb.Startup;
+import jakarta.inject.Inject;
+
+/** Creates, binds, consumes and sends while its server starts, before a cluster can form. */
+@Singleton
+@Startup
+public class StartupDeclarer {
+
+    @Inject MpregClient mpreg;
+
+    @PostConstruct
+    void started() {
+        String own = "early." + mpreg.node().node();
+        QueueClient queues = mpreg.queues();
+        queues.create(QueueSpec.named(own));
+        queues.bind(QueueBinding.of(own, own));
+        queues.consume(
+                own,
+                String.class,
+                delivery -> {
+                    queues.send("heard", delivery.body());
+                    var unused = delivery.ack();
+                });
+        queues.sendVia(own, own + " routed");
+        queues.send(own, own + " sent");
+    }
+}

@@ -1,0 +1,48 @@
+package io.mpreg.api.spi;
+
+import io.mpreg.api.ErrorCode;
+import io.mpreg.api.MpregException;
+
+/**
+ * The application server in this JVM, as far as no standard API shows it.
+ *
+ * <p><b>Threads.</b> Thread-safe.
+ *
+ * @since 0.4
+ */
+public final class ServerRuntime {
+
+    private ServerRuntime() {}
+
+    /** Returns whether this JVM is Open Liberty or WildFly. */
+    public static boolean isPresent() {
+        return System.getProperty("wlp.install.dir") != null
+                || System.getProperty("jboss.home.dir") != null;
+    }
+
+    /** Returns whether Open Liberty shuts down, so that a node that has stopped will not return. */
+    public static boolean isStopping() {
+        ClassLoader own = ServerRuntime.class.getClassLoader();
+        if (own == null || System.getProperty("wlp.install.dir") == null) {
+            return false;
+        }
+        try {
+            // The server's class loaders belong to a bundle that sees its kernel.
+            return (Boolean)
+                    Class.forName(
+                                    "com.ibm.wsspi.kernel.service.utils.FrameworkState",
+                                    false,
+                                    own.getClass().getClassLoader())
+                            .getMethod("isStopping")
+                            .invoke(null);
+        } catch (ReflectiveOperationException | LinkageError e) {
+            return false;
+        }
+    }
+
+    /** Returns the refusal of an operation that finds no node, because the server shuts down. */
+    public static MpregException stopping() {
+        return MpregException.of(
+                ErrorCode.UNAVAILABLE, "the server shuts down, and its node has stopped already");
+    }
+}
