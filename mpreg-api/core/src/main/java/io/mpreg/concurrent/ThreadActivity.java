@@ -3,6 +3,8 @@ package io.mpreg.concurrent;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadInfo;
 import java.lang.management.ThreadMXBean;
+import java.util.List;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,9 +18,13 @@ final class ThreadActivity {
     /** The processor time between two checks below which a thread in native code waits there. */
     private static final long IDLE_NANOS = 500_000;
 
+    /** The checks that pass while each processor serves one computing thread. */
+    private static final int CHECKS_PER_TURN = 4;
+
     final Thread thread;
 
     private long lastWaiting = -1;
+    private int waits;
     private long processorTime;
 
     ThreadActivity(Thread thread) {
@@ -26,24 +32,35 @@ final class ThreadActivity {
     }
 
     /**
-     * Returns whether the thread waits now, and did so at the check before. A single look would
-     * also count threads that only pass through a lock or a system call.
+     * Returns the number of threads that are blocked. A thread must be seen waiting several times
+     * in a row, or one that only passes through a lock or a system call would count. The more
+     * threads compute, the longer that passage takes, because it or the lock's owner waits for a
+     * processor.
      *
      * @param check the number of this check, from 1
      */
-    boolean isBlocked(long check) {
-        boolean waitedBefore = lastWaiting == check - 1;
-        if (thread.getState() != Thread.State.RUNNABLE) {
-            lastWaiting = check;
-            return waitedBefore;
+    static int countBlocked(List<ThreadActivity> threads, long check) {
+        int[] waits = threads.stream().mapToInt(thread -> thread.look(check)).toArray();
+        long computing = IntStream.of(waits).filter(checks -> checks == 0).count();
+        long needed =
+                2 + CHECKS_PER_TURN * (computing / Runtime.getRuntime().availableProcessors());
+        return (int) IntStream.of(waits).filter(checks -> checks >= needed).count();
+    }
+
+    /** Returns the number of checks in a row at which the thread has waited; 0 if it computes. */
+    private int look(long check) {
+        int before = lastWaiting == check - 1 ? waits : 0;
+        if (thread.getState() == Thread.State.RUNNABLE) {
+            if (!Jvm.isInNative(thread)) {
+                return 0;
+            }
+            long earlier = processorTime;
+            processorTime = Jvm.processorTime(thread);
+            before = processorTime - earlier < IDLE_NANOS ? before : 0;
         }
-        if (!Jvm.isInNative(thread)) {
-            return false;
-        }
-        long before = processorTime;
-        processorTime = Jvm.processorTime(thread);
         lastWaiting = check;
-        return waitedBefore && processorTime - before < IDLE_NANOS;
+        waits = Math.min(before, Integer.MAX_VALUE - 1) + 1;
+        return waits;
     }
 
     /** The JVM's view of its threads, which is loaded when a pool is first short of them. */

@@ -267,8 +267,7 @@ public final class WorkerPool implements Executor, AutoCloseable {
         } finally {
             lock.unlock();
         }
-        long check = ++checks;
-        wanted += (int) busy.stream().filter(thread -> thread.isBlocked(check)).count();
+        wanted += ThreadActivity.countBlocked(busy, ++checks);
         for (int i = 0; i < wanted; i++) {
             Worker worker = addIfNeeded();
             if (worker == null) {
