@@ -32,3 +32,29 @@ test("a monitor shows its reading, and the retry of a refused row reaches the ap
   await see("a retry is under way");
   assert.deepEqual((await report({ monitor: "outbox", reading, outbox })).retry.rows, [ID]);
 });
+
+test("a receiver shows its class, method and state", async (context) => {
+  const monitor = "mpreg.receivers";
+  const receivers = [{ kind: "consumer", name: "shop.Labels.print(Order)", state: "PAUSED", reason: MARKUP, troubleMs: 1000 }];
+  await visit("locks");
+  context.after(() => report({ monitor }));
+  await report({ monitor, reading: { status: "HEALTHY", message: "", values: {} }, receivers });
+  await visit("applications");
+  await page.getByPlaceholder("Part of a class").fill("Labels.print");
+  await see("paused", row("Labels.print(Order)"));
+  await see(MARKUP, row("Labels.print(Order)"));
+});
+
+test("old dead letters are a problem, and problems beyond three are folded away", async (context) => {
+  const answer = (path, json) => page.route(`**/api/v1/${path}`, (route) => route.fulfill({ json }));
+  await visit("locks");
+  context.after(() => page.unrouteAll({ behavior: "ignoreErrors" }));
+  await answer("health", { status: "HEALTHY", reasons: [] });
+  await answer("alerts?*", { items: [], total: 0, unanswered: [] });
+  await answer("queues?dead=*", { items: ["a", "b", "c", "d"].map((queue) => ({ queue, dead: 81 })), total: 4, unanswered: [] });
+  await visit("overview");
+  await see("4 problems");
+  assert.equal(await page.getByText("has 81 dead letters").filter({ visible: true }).count(), 3);
+  await page.getByText("1 more").click();
+  await see("Queue 'd' has 81 dead letters");
+});

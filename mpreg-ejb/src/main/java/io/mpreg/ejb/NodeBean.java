@@ -52,7 +52,7 @@ public class NodeBean {
                                         queues.system(),
                                         topics.system(),
                                         calls.system()));
-        node.onApplicationStopped(services::renewThreads);
+        node.onApplicationStopped(services.threadRenewal());
         definitions = services.configuration().definitions().map(this::beginImport);
     }
 

@@ -149,9 +149,12 @@ public class ServicesBean {
         return opened.source();
     }
 
-    /** Discards what a stopped application has left in the node's threads. */
-    public void renewThreads() {
-        opened.server().renewThreads();
+    /**
+     * Returns the action that discards what a stopped application has left in the node's threads.
+     * It also works while this bean stops.
+     */
+    public Runnable threadRenewal() {
+        return opened.server()::renewThreads;
     }
 
     /** Returns the links to the other members; empty for a node that is alone. */

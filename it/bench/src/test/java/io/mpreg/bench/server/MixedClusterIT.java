@@ -24,6 +24,7 @@ import java.net.http.WebSocket;
 import java.net.http.WebSocketHandshakeException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -32,6 +33,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -66,6 +68,8 @@ class MixedClusterIT {
                         9740,
                         Map.of(NodeSpec.SECURED, "true"),
                         Set.of(Application.MPREG));
+        // The first node takes early declarations by itself, and the second has to defer them.
+        specs = List.of(specs.get(0), withoutProvisionalChanges(specs.get(1)));
         for (NodeSpec spec : specs) {
             servers.install(
                     spec,
@@ -102,6 +106,20 @@ class MixedClusterIT {
         }
     }
 
+    private static NodeSpec withoutProvisionalChanges(NodeSpec spec) {
+        Map<String, String> keys = new HashMap<>(spec.settings());
+        keys.put("mpreg.cluster.without-majority", "refuse");
+        return new NodeSpec(
+                spec.product(),
+                spec.node(),
+                spec.cluster(),
+                spec.port(),
+                spec.folder(),
+                spec.data(),
+                keys,
+                spec.applications());
+    }
+
     private static void receiveStartupMessages(NodeSpec node) throws Exception {
         try (RemoteMpregClient client = connect(node)) {
             QueueClient queues = client.queues();
@@ -116,14 +134,17 @@ class MixedClusterIT {
                     .containsExactlyInAnyOrder("plain", "committed", "plain", "committed");
             await(
                     "both servers' consumers have run",
-                    () -> queues.list().contains("heard") && queues.browse("heard", 9).size() >= 4);
+                    () -> queues.list().contains("heard") && queues.browse("heard", 9).size() >= 6);
             assertThat(queues.browse("heard", 9))
                     .map(one -> Codecs.plain().<String>decode(one.payload(), String.class))
-                    .containsExactlyInAnyOrder(
-                            "early.mixed1 routed",
-                            "early.mixed1 sent",
-                            "early.mixed2 routed",
-                            "early.mixed2 sent");
+                    .containsExactlyInAnyOrderElementsOf(
+                            Stream.of("routed", "published", "sent")
+                                    .flatMap(
+                                            way ->
+                                                    Stream.of(
+                                                            "early.mixed1 " + way,
+                                                            "early.mixed2 " + way))
+                                    .toList());
         }
     }
 

@@ -1,9 +1,11 @@
 package io.mpreg.bench.server;
 
+import io.mpreg.api.Guarantee;
 import io.mpreg.api.MpregClient;
 import io.mpreg.api.queue.QueueBinding;
 import io.mpreg.api.queue.QueueClient;
 import io.mpreg.api.queue.QueueSpec;
+import io.mpreg.api.topic.Publication;
 import jakarta.annotation.PostConstruct;
 import jakarta.ejb.Singleton;
 import jakarta.ejb.Startup;
@@ -30,6 +32,11 @@ public class StartupDeclarer {
                     var unused = delivery.ack();
                 });
         queues.sendVia(own, own + " routed");
+        mpreg.topics()
+                .publish(
+                        Publication.on(own)
+                                .payload(own + " published")
+                                .guarantee(Guarantee.AT_LEAST_ONCE));
         queues.send(own, own + " sent");
     }
 }

@@ -12,6 +12,7 @@ import io.mpreg.api.queue.QueueBinding;
 import io.mpreg.api.queue.QueueMessage;
 import io.mpreg.api.queue.QueueSpec;
 import io.mpreg.api.queue.QueueType;
+import io.mpreg.api.queue.SendStrategy;
 import io.mpreg.api.topic.Publication;
 import io.mpreg.api.transaction.BranchClient;
 import io.mpreg.api.transaction.BranchId;
@@ -129,6 +130,27 @@ class EarlyCommitsTest {
         assertWaiting("small", "1");
         assertThat(lab.waiting("a", "audit")).hasSize(3);
         assertThat(lab.at("a").monitor().metrics()).containsEntry("queue.cluster.parked", 2L);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aSendByTopicFindsItsQueuesAfterTheJoin(boolean crashes) {
+        for (String topic : List.of("shop.opened", "unbound", "shop.closed")) {
+            commit(
+                    early(
+                            operations.sendVia(
+                                    topic, QueueMessage.of(topic), SendStrategy.FANOUT_ALL)));
+        }
+        if (crashes) {
+            lab.crash("a");
+            lab.launch("a");
+        }
+        lab.pass(5_000);
+
+        join();
+
+        assertWaiting("audit", "shop.opened", "shop.closed");
+        assertThat(lab.at("c").queues().list()).doesNotContain("unbound");
     }
 
     @Test

@@ -8,12 +8,20 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.zip.ZipFile;
 
 /** Starts WildFly with the configuration that the project's script makes of its standard one. */
 final class WildFlyLauncher implements Launcher {
 
     private static final int STANDARD_PORT = 8080;
     private static final int MANAGEMENT_PORT = 9990;
+
+    private static final String GLOBAL_API =
+            """
+        embed-server --server-config=standalone-mpreg.xml --std-out=discard
+        /subsystem=ee:list-add(name=global-modules,value={name=mpreg.api,meta-inf=true})
+        stop-embedded-server
+        """;
 
     private final BuildTree tree;
 
@@ -69,8 +77,28 @@ final class WildFlyLauncher implements Launcher {
         for (Deployment application : applications) {
             scripts.add(Files.readString(folder.resolve(application.name() + "-jms.cli")));
         }
+        for (Deployment application : applications) {
+            if (lacksApi(application)) {
+                scripts.add(GLOBAL_API);
+                break;
+            }
+        }
         // One JVM runs all scripts, because loading the embedded server takes most of their time.
         configure(spec, Files.write(folder.resolve("all.cli"), scripts));
+    }
+
+    /* The connector of channels names the module itself. */
+    private static boolean lacksApi(Deployment application) throws IOException {
+        try (ZipFile archive = new ZipFile(application.file().toFile())) {
+            return application.needsApi()
+                    && !application.hasChannels()
+                    && archive.stream()
+                            .noneMatch(
+                                    entry ->
+                                            entry.getName()
+                                                    .matches(
+                                                            ".*/(jboss-deployment-structure\\.xml|mpreg-api[^/]*\\.jar)"));
+        }
     }
 
     @Override

@@ -22,9 +22,12 @@ import io.mpreg.api.cdi.transaction.ApplicationTransactions;
 import io.mpreg.api.cdi.transaction.RetriedCalls;
 import io.mpreg.api.jta.MpregTransactions;
 import io.mpreg.api.jta.TransactionMode;
+import io.mpreg.api.lock.MpregElected;
 import io.mpreg.api.queue.MpregConsumer;
+import io.mpreg.api.rpc.MpregFunction;
 import io.mpreg.api.schedule.MpregSchedule;
 import io.mpreg.api.spi.ServerRuntime;
+import io.mpreg.api.topic.MpregSubscribe;
 import io.mpreg.client.ApplicationRuntime;
 import io.mpreg.client.ClientThreads;
 import io.mpreg.client.Receivers;
@@ -150,11 +153,21 @@ public class MpregExtension implements Extension {
         AnnotationDeclarations.observeRetries(type);
     }
 
-    void type(@Observes ProcessAnnotatedType<?> type) {
+    void type(
+            @Observes
+                    @WithAnnotations({
+                        MpregConsumer.class,
+                        MpregSubscribe.class,
+                        MpregFunction.class,
+                        MpregSchedule.class,
+                        MpregElected.class
+                    })
+                    ProcessAnnotatedType<?> type) {
         unseen.discovered(type.getAnnotatedType().getJavaClass());
     }
 
     void bean(@Observes ProcessManagedBean<?> bean) {
+        unseen.discovered(bean.getAnnotatedBeanClass().getJavaClass());
         UnseenAnnotations.inInterfaces(bean.getAnnotatedBeanClass()).forEach(MpregExtension::warn);
         methods.inspect(bean.getBean(), bean.getAnnotatedBeanClass());
         monitors.inspect(bean.getBean());

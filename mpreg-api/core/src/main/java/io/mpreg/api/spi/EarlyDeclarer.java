@@ -8,8 +8,16 @@ package io.mpreg.api.spi;
  */
 public interface EarlyDeclarer {
 
-    /** Returns whether the node has been current with its cluster since its start. */
+    /**
+     * Returns whether the node has been current with its cluster since its start, or serves alone.
+     */
     boolean hasJoined();
+
+    /**
+     * Returns whether it has not known all bindings since its start, so that it cannot route by
+     * topic.
+     */
+    boolean lacksBindings();
 
     /**
      * Keeps the node from delivering {@linkplain io.mpreg.api.transaction.EarlyOperations early}

@@ -37,8 +37,8 @@ public final class EarlyOperations {
     private EarlyOperations() {}
 
     /**
-     * Marks a send or a publication. Other operations and sends to temporary queues stay as they
-     * are.
+     * Marks a send, also by topic, or a publication. Other operations and sends to temporary queues
+     * stay as they are.
      *
      * @param created the type of the send's queue if it is missing; empty for the node's default
      */
@@ -85,6 +85,9 @@ public final class EarlyOperations {
         if (operation instanceof DeferredOperation.Publish publish) {
             return publish.publication().headers();
         }
+        if (operation instanceof DeferredOperation.SendVia routed) {
+            return routed.message().headers();
+        }
         return operation instanceof DeferredOperation.Send send
                         && !TemporaryQueue.isTemporary(send.queue())
                 ? send.message().headers()
@@ -97,6 +100,14 @@ public final class EarlyOperations {
         if (operation instanceof DeferredOperation.Publish publish) {
             return new DeferredOperation.Publish(
                     publish.id(), publish.publication().headers(headers));
+        }
+        if (operation instanceof DeferredOperation.SendVia routed) {
+            return new DeferredOperation.SendVia(
+                    routed.id(),
+                    routed.topic(),
+                    routed.message().headers(headers),
+                    routed.strategy(),
+                    routed.strategySet());
         }
         return operation instanceof DeferredOperation.Send send
                         && !TemporaryQueue.isTemporary(send.queue())

@@ -285,6 +285,11 @@ public final class ClusterRegistry implements SharedRegistry, AutoCloseable {
         return currency.hasBeenCurrent() || currency.actsAlone();
     }
 
+    @Override
+    public boolean hasBeenCurrent() {
+        return currency.hasBeenCurrent();
+    }
+
     /** Returns the registry as this node knows it by itself. */
     public RegistryStatus status() {
         return status(Optional.empty());

@@ -375,9 +375,7 @@ final class ClientSends {
     /** Makes the checks of a send on the message's topic, and returns the chosen queues. */
     List<String> checkSendVia(QueueMessage message, SendStrategy strategy) {
         String topic = message.topic().orElseThrow();
-        permissions.authorize(Action.SEND, topic);
-        SendTerms.of(message, shared);
-        MessageContent content = content(message.topic(), message);
+        MessageContent content = checkRouted(message);
         topicSending.awaitBindings();
         Ulid id = id(message);
         Supplier<List<String>> here =
@@ -393,6 +391,13 @@ final class ClientSends {
     }
 
     /* Only the node sends a series, so that no client can raise its highest id. */
+    /** Makes the checks of a send by topic that do not depend on the bindings. */
+    MessageContent checkRouted(QueueMessage message) {
+        permissions.authorize(Action.SEND, message.topic().orElseThrow());
+        SendTerms.of(message, shared);
+        return content(message.topic(), message);
+    }
+
     private DeliveryTerms terms(QueueMessage message) {
         DeliveryTerms terms = SendTerms.of(message, shared);
         return context.caller().origin() == Caller.Origin.NODE ? terms.inSeries() : terms;

@@ -264,6 +264,11 @@ final class ClusterPlacement implements QueuePlacement {
     }
 
     @Override
+    public boolean lacksBindings() {
+        return !cluster.context.registry().hasBeenCurrent() && !knowsAll();
+    }
+
+    @Override
     public boolean knowsAll() {
         return cluster.gate.isOpen();
     }

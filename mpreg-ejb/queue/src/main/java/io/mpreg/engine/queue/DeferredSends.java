@@ -140,6 +140,11 @@ public final class DeferredSends {
         sends(context).checkMessage(queue, message);
     }
 
+    /** Makes the checks of a send on the message's topic that do not depend on the bindings. */
+    public void checkEarly(ClientContext context, QueueMessage message) {
+        sends(context).checkRouted(message);
+    }
+
     /** Creates a missing queue of a type for a client that may send to it. */
     public void create(ClientContext context, String queue, QueueType type) {
         if (!placement.exists(queue)) {
@@ -151,6 +156,11 @@ public final class DeferredSends {
     /** Returns whether this node has joined its cluster since its start, or serves without it. */
     public boolean hasJoined() {
         return placement.hasJoined();
+    }
+
+    /** Returns whether this node has not known all bindings since its start. */
+    public boolean lacksBindings() {
+        return placement.lacksBindings();
     }
 
     /** Returns whether this node knows all queues and bindings now. */

@@ -195,6 +195,11 @@ record LonePlacement(ServedQueues served) implements QueuePlacement {
     }
 
     @Override
+    public boolean lacksBindings() {
+        return false;
+    }
+
+    @Override
     public boolean hasJoined() {
         return true;
     }

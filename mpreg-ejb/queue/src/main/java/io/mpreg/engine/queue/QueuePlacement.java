@@ -94,6 +94,12 @@ interface QueuePlacement
     /** Returns whether this node has joined its cluster since its start, or serves without it. */
     boolean hasJoined();
 
+    /**
+     * Returns whether this node has not known all bindings since its start, as one of a pair that
+     * serves alone.
+     */
+    boolean lacksBindings();
+
     /** Returns whether this node knows all queues and bindings, and holds no earlier message. */
     boolean knowsAll();
 

@@ -1,5 +1,6 @@
 package io.mpreg.engine.transaction;
 
+import io.mpreg.api.transaction.DeferredOperation;
 import io.mpreg.api.transaction.EarlyOperations;
 import io.mpreg.engine.queue.DeferredSends;
 import java.lang.System.Logger;
@@ -33,6 +34,15 @@ final class EarlyCommits {
     /** Returns whether a marked operation has to wait, for the cluster or for earlier ones. */
     boolean isJoining() {
         return !mayForward() || !waiting.isEmpty();
+    }
+
+    /** Returns whether a marked operation has to wait, also if only its receivers are unknown. */
+    boolean delays(DeferredOperation marked) {
+        return isJoining() || (!(marked instanceof DeferredOperation.Send) && lacksBindings());
+    }
+
+    boolean lacksBindings() {
+        return queues.lacksBindings();
     }
 
     private boolean mayForward() {

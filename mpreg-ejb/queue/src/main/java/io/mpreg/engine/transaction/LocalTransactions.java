@@ -72,6 +72,11 @@ public final class LocalTransactions implements TransactionClient, EarlyDeclarer
     }
 
     @Override
+    public boolean lacksBindings() {
+        return table.early().lacksBindings();
+    }
+
+    @Override
     public Runnable holdEarlyMessages() {
         return table.early().hold();
     }

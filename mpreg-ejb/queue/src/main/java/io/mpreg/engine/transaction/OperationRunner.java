@@ -141,6 +141,8 @@ final class OperationRunner {
         EarlyOperations.created(operation);
         if (operation instanceof DeferredOperation.Send send) {
             queues.checkEarly(context, send.queue(), send.message());
+        } else if (operation instanceof DeferredOperation.SendVia routed) {
+            queues.checkEarly(context, routed.message());
         } else {
             targets.checkEarly(context, ((DeferredOperation.Publish) operation).publication());
         }
@@ -161,26 +163,38 @@ final class OperationRunner {
     /**
      * Chooses the queues of an early operation that has committed, and takes their capacity even
      * beyond the limits. Returns empty if the node cannot tell them yet.
+     *
+     * @param refused receives a send by topic that can never succeed
      */
-    Optional<AdmittedOperation> route(Caller sender, DeferredOperation marked) {
-        if (isDispatched(marked) && !queues.knowsAll()) {
+    Optional<AdmittedOperation> route(
+            Caller sender,
+            DeferredOperation marked,
+            BiConsumer<DeferredOperation, MpregException> refused) {
+        boolean namesItsQueue = marked instanceof DeferredOperation.Send;
+        if (!namesItsQueue && !queues.knowsAll()) {
             return Optional.empty();
         }
         List<String> names;
         try {
             names = destinations(contexts.apply(sender), unmarked(sender, marked));
         } catch (MpregException e) {
-            boolean tooManyQueues = isSend(marked) && e.code() == ErrorCode.LIMIT_REACHED;
+            boolean tooManyQueues = namesItsQueue && e.code() == ErrorCode.LIMIT_REACHED;
             if (TransientRefusals.includes(e) && !tooManyQueues) {
                 return Optional.empty();
             }
             // A message for a missing queue is parked, and the second phase reports a publication.
-            names = isSend(marked) ? List.of(marked.target()) : List.of();
+            names = namesItsQueue ? List.of(marked.target()) : List.of();
+            if (marked instanceof DeferredOperation.SendVia) {
+                refused.accept(marked, e);
+            }
         }
         return Optional.of(restore(EarlyOperations.unmarked(marked), names));
     }
 
     private List<String> destinations(ClientContext context, DeferredOperation operation) {
+        if (operation instanceof DeferredOperation.SendVia routed) {
+            return queues.route(context, routed.message(), strategy(routed));
+        }
         return operation instanceof DeferredOperation.Send send
                 ? List.of(queues.destination(context, send.queue(), send.message()))
                 : List.copyOf(

@@ -127,7 +127,7 @@ final class PreparedOperations {
         if (!EarlyOperations.isMarked(operation)) {
             return runner.admit(sender, operation);
         }
-        return services.early().isJoining()
+        return services.early().delays(operation)
                 ? runner.admitEarly(sender, operation)
                 : runner.admit(sender, runner.unmarked(sender, operation));
     }
@@ -147,7 +147,8 @@ final class PreparedOperations {
         for (int i = 0; i < operations.size(); i++) {
             DeferredOperation operation = operations.get(i).operation();
             if (EarlyOperations.isMarked(operation)) {
-                Optional<AdmittedOperation> routed = services.runner().route(sender, operation);
+                Optional<AdmittedOperation> routed =
+                        services.runner().route(sender, operation, this::drop);
                 if (routed.isEmpty()) {
                     return false;
                 }

@@ -3,6 +3,7 @@ package io.mpreg.api.cdi.client;
 import io.mpreg.api.Ulid;
 import io.mpreg.api.cdi.node.NodeTracker;
 import io.mpreg.api.cdi.node.TrackedRegistration;
+import io.mpreg.api.jta.TransactionMode;
 import io.mpreg.api.queue.Consumer;
 import io.mpreg.api.queue.ConsumerSpec;
 import io.mpreg.api.queue.DeadLetter;
@@ -28,10 +29,13 @@ import io.mpreg.api.stream.StreamPage;
 import io.mpreg.api.stream.StreamPosition;
 import io.mpreg.api.stream.StreamStart;
 import io.mpreg.api.transaction.DeferredOperation;
+import io.mpreg.api.transaction.DeferredOperations;
 import java.lang.reflect.Type;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** The queues of the current node. Consumers survive its replacement. */
@@ -162,25 +166,33 @@ final class InjectedQueues implements QueueClient {
 
     @Override
     public RoutedReceipt sendVia(String topic, @Nullable Object payload) {
-        return joining.joins(Optional.empty())
-                ? joining.defer(
-                                operations ->
-                                        operations
-                                                .sendVia(
-                                                        topic,
-                                                        QueueMessage.of(payload),
-                                                        SendStrategy.FANOUT_ALL)
-                                                .byDefaultStrategy())
-                        .receipt()
-                : bound().sendVia(topic, payload);
+        return sendVia(
+                Optional.empty(),
+                operations ->
+                        operations
+                                .sendVia(topic, QueueMessage.of(payload), SendStrategy.FANOUT_ALL)
+                                .byDefaultStrategy(),
+                () -> bound().sendVia(topic, payload));
     }
 
     @Override
     public RoutedReceipt sendVia(String topic, QueueMessage message, SendStrategy strategy) {
-        return joining.joins(message.transactions())
-                ? joining.defer(operations -> operations.sendVia(topic, message, strategy))
-                        .receipt()
-                : bound().sendVia(topic, message, strategy);
+        return sendVia(
+                message.transactions(),
+                operations -> operations.sendVia(topic, message, strategy),
+                () -> bound().sendVia(topic, message, strategy));
+    }
+
+    private RoutedReceipt sendVia(
+            Optional<TransactionMode> mode,
+            Function<DeferredOperations, DeferredOperation.SendVia> later,
+            Supplier<RoutedReceipt> now) {
+        return joining.joins(mode)
+                ? joining.defer(later).receipt()
+                : node.early()
+                        .route(
+                                now,
+                                () -> joining.early(later).map(DeferredOperation.SendVia::receipt));
     }
 
     @Override
@@ -188,7 +200,9 @@ final class InjectedQueues implements QueueClient {
             String topic, QueueMessage message, SendStrategy strategy) {
         return joining.joins(message.transactions())
                 ? joining.completed(() -> sendVia(topic, message, strategy))
-                : bound().sendViaAsync(topic, message, strategy);
+                : joining.async(
+                        () -> sendVia(topic, message, strategy),
+                        () -> bound().sendViaAsync(topic, message, strategy));
     }
 
     @Override

@@ -51,7 +51,7 @@ public final class InjectedTopics implements TopicClient {
             return topics().publish(publication);
         }
         return node.early()
-                .run(
+                .route(
                         () -> topics(publication).publish(publication),
                         () ->
                                 joining.early(operations -> operations.publish(publication))

@@ -50,6 +50,9 @@ public final class EarlyStart {
     /** Whether an operation has waited in vain, and the declarations are not made yet. */
     private volatile boolean deferring;
 
+    /** Whether a message has waited in vain for the bindings of a node that serves alone. */
+    private volatile boolean unrouted;
+
     // Guarded by this.
     private final Deque<Declaration> declarations = new ArrayDeque<>();
     private final List<TrackedRegistration<?>> registrations = new ArrayList<>();
@@ -77,7 +80,20 @@ public final class EarlyStart {
 
     /** Runs an operation, or its replacement if the node has not joined. */
     public <T> T run(Supplier<T> operation, Supplier<Optional<T>> replacement) {
-        Optional<T> deferred = deferring ? replacement.get() : Optional.empty();
+        return run(false, operation, replacement);
+    }
+
+    /**
+     * Works like {@link #run} for a message to a topic. One node of a pair soon takes declarations
+     * and sends by itself, but cannot route until it has met the other.
+     */
+    public <T> T route(Supplier<T> operation, Supplier<Optional<T>> replacement) {
+        return run(true, operation, replacement);
+    }
+
+    private <T> T run(boolean byTopic, Supplier<T> operation, Supplier<Optional<T>> replacement) {
+        Optional<T> deferred =
+                deferring || (byTopic && isStillUnrouted()) ? replacement.get() : Optional.empty();
         if (deferred.isPresent()) {
             return deferred.get();
         }
@@ -85,10 +101,25 @@ public final class EarlyStart {
             return operation.get();
         } catch (MpregUnavailableException e) {
             if (!beginToDefer()) {
-                throw e;
+                if (!byTopic || !lacksBindings()) {
+                    throw e;
+                }
+                unrouted = true;
             }
             return replacement.get().orElseThrow(() -> e);
         }
+    }
+
+    private boolean isStillUnrouted() {
+        if (unrouted && !lacksBindings()) {
+            deliverMessages();
+            unrouted = false;
+        }
+        return unrouted;
+    }
+
+    private boolean lacksBindings() {
+        return declarer().filter(EarlyDeclarer::lacksBindings).isPresent();
     }
 
     /** Makes a declaration now and returns its result, or later and returns the assumed one. */
@@ -141,7 +172,10 @@ public final class EarlyStart {
                     client.check(one);
                     return one;
                 };
-        return run(() -> check.apply(operation), () -> marked(operation).map(check));
+        boolean byTopic =
+                operation instanceof DeferredOperation.SendVia
+                        || operation instanceof DeferredOperation.Publish;
+        return run(byTopic, () -> check.apply(operation), () -> marked(operation).map(check));
     }
 
     /** Stores a message on the node's disk; returns false if it cannot go that way. */
@@ -265,9 +299,13 @@ public final class EarlyStart {
         }
         if (hold != null) {
             hold.run();
-            // The question delivers them, so that no later message overtakes them.
-            node.tryAttach().ifPresent(own -> own.client().transactions().isJoining());
+            deliverMessages();
         }
+    }
+
+    /* The question delivers them, so that no later message overtakes them. */
+    private void deliverMessages() {
+        node.tryAttach().ifPresent(own -> own.client().transactions().isJoining());
     }
 
     /** Drops what has not been made, because the application stops. */

@@ -22,6 +22,9 @@ public interface SharedRegistry extends Registry {
      */
     boolean isReady();
 
+    /** Returns whether the node has been current since its start. */
+    boolean hasBeenCurrent();
+
     /** Returns whether a change would now be agreed on by the cluster. */
     boolean isWritable();
 

@@ -149,14 +149,21 @@ public final class QueueKeeper {
                 definitions.at(context.here()).stream()
                         .filter(name -> context.host().own().find(name) == null)
                         .toList();
-        if (!counted.getAndSet(true) && !missing.isEmpty()) {
+        // A provisional queue was defined on this folder, so it is new and not lost.
+        List<String> lost = missing.stream().filter(name -> !isProvisional(name)).toList();
+        if (!counted.getAndSet(true) && !lost.isEmpty()) {
             LOG.log(
                     Logger.Level.WARNING,
                     "this node''s data folder lacks {0} queues that it owns, such as ''{1}''. They start empty, with their settings, groups and bindings",
-                    missing.size(),
-                    missing.get(0));
+                    lost.size(),
+                    lost.get(0));
         }
         return missing;
+    }
+
+    private boolean isProvisional(String name) {
+        KnownQueue known = definitions.find(name);
+        return known != null && known.provisional();
     }
 
     private void checkAll() {
