@@ -30,7 +30,6 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.LockSupport;
-import java.util.function.BiConsumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -38,11 +37,7 @@ import org.junit.jupiter.api.Test;
 class WorkerPoolTest {
 
     private final ScheduledExecutorService clock = Executors.newSingleThreadScheduledExecutor();
-    private final BiConsumer<Duration, Runnable> timers =
-            (delay, action) -> {
-                var unused = clock.schedule(action, delay.toNanos(), TimeUnit.NANOSECONDS);
-            };
-    private final WorkerPool pool = new WorkerPool(2, 8, 4, Thread::new, timers);
+    private final WorkerPool pool = new WorkerPool(2, 8, 4, Thread::new, this::later);
 
     @AfterEach
     void close() {
@@ -66,7 +61,7 @@ class WorkerPoolTest {
         int waiting = 20;
         List<Socket> accepted = new ArrayList<>();
         try (ServerSocket server = new ServerSocket(0, waiting, InetAddress.getLoopbackAddress());
-                WorkerPool sockets = new WorkerPool(2, 64, 1000, Thread::new, timers)) {
+                WorkerPool sockets = new WorkerPool(2, 64, 1000, Thread::new, this::later)) {
             server.setSoTimeout(15_000);
             for (int i = 0; i < waiting; i++) {
                 sockets.execute(() -> read(server));
@@ -125,7 +120,7 @@ class WorkerPoolTest {
     @Test
     void aShutdownLetsTheAcceptedTasksRunUndisturbed() throws Exception {
         CountDownLatch gate = new CountDownLatch(1);
-        try (WorkerPool one = new WorkerPool(1, 1, 4, Thread::new, timers)) {
+        try (WorkerPool one = new WorkerPool(1, 1, 4, Thread::new, this::later)) {
             one.execute(() -> pass(gate));
             CompletableFuture<Boolean> interrupted =
                     CompletableFuture.supplyAsync(Thread::interrupted, one);
@@ -225,7 +220,8 @@ class WorkerPoolTest {
     void losesNoTaskWhileThreadsAreRenewedAndFail() throws Exception {
         int tasks = 20_000;
         CountDownLatch done = new CountDownLatch(2 * tasks);
-        try (WorkerPool busy = new WorkerPool(3, 6, 2 * tasks, WorkerPoolTest::quiet, timers)) {
+        try (WorkerPool busy =
+                new WorkerPool(3, 6, 2 * tasks, WorkerPoolTest::quiet, this::later)) {
             for (int i = 0; i < tasks; i++) {
                 boolean fails = i % 1000 == 1;
                 busy.execute(
@@ -271,7 +267,7 @@ class WorkerPoolTest {
 
     @Test
     void anInterruptDoesNotReachTheNextTask() throws Exception {
-        try (WorkerPool one = new WorkerPool(1, 1, 4, Thread::new, timers)) {
+        try (WorkerPool one = new WorkerPool(1, 1, 4, Thread::new, this::later)) {
             one.execute(() -> Thread.currentThread().interrupt());
             assertThat(
                             CompletableFuture.supplyAsync(Thread::interrupted, one)
@@ -300,7 +296,7 @@ class WorkerPoolTest {
     void itsEndRunsTheWaitingTasksInterrupted() {
         CountDownLatch running = new CountDownLatch(1);
         List<Boolean> interrupted = new CopyOnWriteArrayList<>();
-        try (WorkerPool one = new WorkerPool(1, 1, 4, Thread::new, timers)) {
+        try (WorkerPool one = new WorkerPool(1, 1, 4, Thread::new, this::later)) {
             one.execute(
                     () -> {
                         running.countDown();
@@ -335,5 +331,9 @@ class WorkerPoolTest {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
+    }
+
+    private void later(Duration delay, Runnable action) {
+        var unused = clock.schedule(action, delay.toNanos(), TimeUnit.NANOSECONDS);
     }
 }

@@ -195,6 +195,7 @@ final class ConsumerDispatch implements DeliveryListener<Object> {
     }
 
     /** Runs a call, and returns the one that has got its place. */
+    @SuppressWarnings("try") // the place only needs closing
     private @Nullable Call run(Call call) {
         boolean called = false;
         Object before = Correlation.enter(call.correlation);

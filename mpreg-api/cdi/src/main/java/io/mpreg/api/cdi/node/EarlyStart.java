@@ -22,7 +22,6 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
-import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -43,7 +42,8 @@ public final class EarlyStart {
     private static final Duration POLL = Duration.ofMillis(100);
     private static final int MAX_DECLARATIONS = 10_000;
 
-    private record Declaration(String description, Identity actor, Consumer<MpregClient> action) {}
+    private record Declaration(
+            String description, Identity actor, Function<MpregClient, ?> action) {}
 
     private final NodeTracker node;
 
@@ -127,7 +127,7 @@ public final class EarlyStart {
         return run(
                 () -> action.apply(node.client()),
                 () ->
-                        defer(new Declaration(description, node.actor(), action::apply))
+                        defer(new Declaration(description, node.actor(), action))
                                 ? Optional.of(assumed)
                                 : Optional.empty());
     }
@@ -277,7 +277,7 @@ public final class EarlyStart {
 
     private void make(Declaration declaration) {
         try {
-            declaration.action().accept(node.clientOf(declaration.actor()));
+            var unused = declaration.action().apply(node.clientOf(declaration.actor()));
         } catch (MpregUnavailableException | MpregTimeoutException later) {
             throw later;
         } catch (RuntimeException refusal) {
