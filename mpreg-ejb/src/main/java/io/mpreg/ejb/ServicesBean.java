@@ -16,6 +16,7 @@ import io.mpreg.engine.system.NodeServices;
 import io.mpreg.engine.system.OpenParts;
 import io.mpreg.engine.time.Platform;
 import io.mpreg.executor.ServerPlatform;
+import io.mpreg.jmx.MissingLibraries;
 import io.mpreg.jmx.ShutdownLog;
 import io.mpreg.network.fabric.Fabric;
 import io.mpreg.network.fabric.FabricSettings;
@@ -97,6 +98,7 @@ public class ServicesBean {
         parts.onClose(ShutdownLog.keepOpen(LogManager.getLogManager()));
         ServerPlatform server = parts.add(new ServerPlatform(configuration.workers(), threads));
         parts.add(new ChangedKeys(() -> Configuration.of(config), server.platform()));
+        MissingLibraries.watch(server.platform().workers()).ifPresent(parts::add);
         // TransportBean opens the ports. They close here, after the systems have said goodbye.
         parts.onClose(tcp::shut);
         Optional<Fabric> fabric = fabric(configuration, server.platform()).map(parts::add);
