@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -69,6 +70,40 @@ class EndpointWatchTest {
             }
         }
         assertThat(client.closeCode).isEqualTo(1001);
+    }
+
+    /** Stands for the container's class that pauses one message-driven bean. */
+    private static final class MessageEndpointFactory {
+        static void deactivate(Runnable meanwhile) {
+            meanwhile.run();
+        }
+    }
+
+    @Test
+    void thePauseOfOneBeanHoldsThatLockTooAndClosesNothing() {
+        Object controller = new Object();
+        AtomicReference<Thread> reader = new AtomicReference<>(Thread.currentThread());
+        BooleanSupplier read =
+                () -> {
+                    reader.set(Thread.currentThread());
+                    synchronized (controller) {
+                        return false;
+                    }
+                };
+        try (EndpointWatch watch =
+                new EndpointWatch(node.time, new ThreadTimers(Thread::new), read, closing())) {
+            synchronized (controller) {
+                MessageEndpointFactory.deactivate(
+                        () -> {
+                            node.time.advance(EndpointWatch.INTERVAL);
+                            while (reader.get().getState() != Thread.State.BLOCKED) {
+                                Thread.onSpinWait();
+                            }
+                            node.time.advance(EndpointWatch.INTERVAL.multipliedBy(20));
+                        });
+            }
+        }
+        assertThat(client.closeCode).isZero();
     }
 
     @Test
