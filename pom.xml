@@ -584,6 +584,8 @@
               <artifactId>maven-compiler-plugin</artifactId>
               <configuration>
                 <failOnWarning>true</failOnWarning>
+                <!-- The other API ignores -XDprocloader. -->
+                <forceLegacyJavacApi>true</forceLegacyJavacApi>
                 <annotationProcessorPaths>
                   <path>
                     <groupId>com.google.errorprone</groupId>
@@ -599,6 +601,7 @@
                 <compilerArgs>
                   <arg>-XDcompilePolicy=simple</arg>
                   <arg>--should-stop=ifError=FLOW</arg>
+                  <arg>-XDprocloader=io.mpreg.it.lint.SharedPluginLoader</arg>
                 </compilerArgs>
               </configuration>
               <executions>
