@@ -3,7 +3,6 @@ package example;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.mpreg.api.MpregException;
 import io.mpreg.api.MpregTimeoutException;
 import io.mpreg.api.cache.MpregCached;
 import io.mpreg.api.lock.FencedLock;
@@ -82,6 +81,11 @@ class MistakesTest {
             return customer;
         }
 
+        @MpregCached(region = "joined", key = "#customer + '-' + #article")
+        public String joined(String customer, int article) {
+            return customer + article;
+        }
+
         @MpregCached(region = "constant", key = "today")
         public String constant(String customer) {
             return customer;
@@ -98,6 +102,8 @@ class MistakesTest {
             assertThat(bean.runs).isEqualTo(2);
             assertThat(Stream.of("ann", "bob").map(bean::withoutBraces))
                     .containsExactly("ann", "bob");
+            assertThat(List.of(bean.joined("ann", 1), bean.joined("ann", 2), bean.joined("bob", 2)))
+                    .containsExactly("ann1", "ann2", "bob2");
             assertThat(Stream.of("ann", "bob").map(bean::constant)).containsExactly("ann", "ann");
         }
         assertOneWarning("key \"#customer\" is a constant", "write \"{customer}\"");
@@ -135,14 +141,9 @@ class MistakesTest {
     void aQueueMessageAsThePayloadOfAPublicationIsNamed() {
         try (TestNode node = TestNode.start()) {
             for (int i = 0; i < 2; i++) {
-                try {
-                    node.client().topics().publish("orders.placed", QueueMessage.of(1));
-                } catch (MpregException unwritable) {
-                    warnings.add("THROWN " + unwritable);
-                }
+                node.client().topics().publish("orders.placed", QueueMessage.of(1));
             }
         }
-        assertThat(warnings).noneMatch(line -> line.startsWith("THROWN"));
         assertOneWarning("a QueueMessage is sent as a payload", "Publication.on(topic)");
     }
 

@@ -20,16 +20,18 @@ record MistakenKey(String meant, KeyExpression expression) {
 
     private static final Pattern FOREIGN = Pattern.compile("(#(?:[pa](?=\\d))?)?([\\p{L}\\d_$.]+)");
 
+    /** A variable within a longer expression, such as {@code #customer + '-' + #article}. */
+    private static final Pattern VARIABLE = Pattern.compile("(?<![\\p{L}\\d])#[\\p{L}_]");
+
     /** Returns the mistake in a key of a method, if it has one. */
     static Optional<MistakenKey> of(String key, Method method) {
         Matcher parts = FOREIGN.matcher(key.strip());
         // Digits alone are a constant, but #p0 is a position.
-        if (!parts.matches()
-                || (parts.group(1) == null && Character.isDigit(parts.group(2).charAt(0)))) {
-            return Optional.empty();
-        }
-        Optional<MistakenKey> named = parse("{" + parts.group(2) + "}", method);
-        if (named.isPresent() || parts.group(1) == null) {
+        Optional<MistakenKey> named =
+                parts.matches() && !Character.isDigit(parts.group().charAt(0))
+                        ? parse("{" + parts.group(2) + "}", method)
+                        : Optional.empty();
+        if (named.isPresent() || key.contains("{") || !VARIABLE.matcher(key).find()) {
             return named;
         }
         return parse(
