@@ -6,6 +6,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class RetriedCalls {
 
+    private static final String FALLBACK = "org.eclipse.microprofile.faulttolerance.Fallback";
     private static final String KEY = RetriedCalls.class.getName();
 
     @SuppressWarnings("ThreadLocalUsage") // each application has its own transactions
@@ -28,6 +30,9 @@ public final class RetriedCalls {
 
         final Thread thread = Thread.currentThread();
         volatile @Nullable Throwable failure;
+
+        /** Whether an interrupt has come while it ran. */
+        boolean interrupted;
 
         /* The transaction of an asynchronous try is not the caller's. */
         void withdraw() {
@@ -63,10 +68,20 @@ public final class RetriedCalls {
         }
         Try last = latest.get();
         if (last != null && last.thread == Thread.currentThread()) {
+            if (last.interrupted && !last.thread.isInterrupted() && hasFallback(call)) {
+                // Fault Tolerance has taken back the interrupt of its @Timeout, so the result is
+                // the fallback's.
+                last.withdraw();
+            }
             // This call may be a part of another's try.
             last.withdrawals.forEach(this::note);
         }
         return result;
+    }
+
+    private static boolean hasFallback(InvocationContext call) {
+        return Stream.of(call.getMethod().getAnnotations())
+                .anyMatch(any -> any.annotationType().getName().equals(FALLBACK));
     }
 
     /** Intercepts one try, inside Fault Tolerance. */
@@ -81,6 +96,7 @@ public final class RetriedCalls {
         }
         Try outer = current.get();
         current.set(own);
+        boolean wasInterrupted = own.thread.isInterrupted();
         try {
             return call.proceed();
         } catch (Exception | Error e) {
@@ -88,6 +104,7 @@ public final class RetriedCalls {
             own.withdraw();
             throw e;
         } finally {
+            own.interrupted = !wasInterrupted && own.thread.isInterrupted();
             current.set(outer);
         }
     }

@@ -11,6 +11,7 @@ import jakarta.interceptor.AroundInvoke;
 import jakarta.interceptor.Interceptor;
 import jakarta.interceptor.InvocationContext;
 import java.util.List;
+import org.eclipse.microprofile.faulttolerance.Fallback;
 import org.eclipse.microprofile.faulttolerance.Retry;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -18,7 +19,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The sends of a method with {@code @Retry}, all of whose tries share one transaction. */
 class RetriedSendsTest extends TransactionFixture {
 
-    /** Fault Tolerance's interceptor at its standard priority, with three tries. */
+    /**
+     * Fault Tolerance's interceptor at its standard priority, with three tries. An interrupt stands
+     * for its time-out.
+     */
     @Interceptor
     @Retry
     @Priority(4010)
@@ -27,7 +31,8 @@ class RetriedSendsTest extends TransactionFixture {
         Object around(InvocationContext call) throws Exception {
             for (int tries = 1; ; tries++) {
                 try {
-                    return call.proceed();
+                    Object result = call.proceed();
+                    return Thread.interrupted() ? "fallback" : result;
                 } catch (IllegalStateException e) {
                     if (tries == 3) {
                         throw e;
@@ -41,6 +46,14 @@ class RetriedSendsTest extends TransactionFixture {
     static class Shipping {
         @Inject MpregClient mpreg;
         private int tries;
+
+        @Retry
+        @Fallback
+        public String shipTooLate() {
+            mpreg.queues().send("labels", "late");
+            Thread.currentThread().interrupt();
+            return "shipped";
+        }
 
         @Retry
         public void ship(int failures) {
@@ -85,5 +98,13 @@ class RetriedSendsTest extends TransactionFixture {
                 });
 
         assertThat(atNode.awaitDelivery()).isEqualTo("labels \"by hand\"");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aLastTryThatHasTimedOutSendsNothingBesideItsFallback(boolean outbox) throws Exception {
+        Shipping shipping = shipping(outbox);
+        committed(() -> mpreg.queues().send("labels", shipping.shipTooLate()));
+        assertThat(atNode.awaitDelivery()).isEqualTo("labels \"fallback\"");
     }
 }
