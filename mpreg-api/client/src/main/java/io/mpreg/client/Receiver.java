@@ -2,13 +2,16 @@ package io.mpreg.client;
 
 import io.mpreg.api.Ulid;
 import io.mpreg.api.spi.Outage;
+import io.mpreg.api.spi.RootCause;
 import io.mpreg.wire.monitor.ReceiverReport;
 import io.mpreg.wire.monitor.ReceiverReport.State;
 import io.mpreg.wire.text.LogText;
 import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
+import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
@@ -52,7 +55,7 @@ public final class Receiver {
         FUNCTION,
         SCHEDULE,
         LEADER,
-        /** A listener that was registered before the node had joined its cluster. */
+        /** Code that was registered through the injected client. */
         LISTENER,
         INCOMING_CHANNEL,
         OUTGOING_CHANNEL,
@@ -79,6 +82,12 @@ public final class Receiver {
     private long failedAt;
     private long nextWarning = Long.MIN_VALUE;
     private boolean warned;
+    private Duration maxRunTime = ChronoUnit.FOREVER.getDuration();
+    private long returnsAtLastReport;
+    private long progressAt;
+
+    private final LongAdder calls = new LongAdder();
+    private final LongAdder returns = new LongAdder();
 
     /** The excused failures since the last call that has reached its end. */
     private volatile long failures;
@@ -93,6 +102,7 @@ public final class Receiver {
 
     synchronized void restartClock() {
         unregisteredSince = millis.getAsLong();
+        progressAt = unregisteredSince;
     }
 
     /** Returns its class and method. */
@@ -126,6 +136,30 @@ public final class Receiver {
     /** Takes it off the list, because its application has closed it. */
     public void remove() {
         removal.accept(this);
+    }
+
+    /** Sets the time after which it counts as paused if a call runs and none returns. */
+    public synchronized void maxRunTime(Duration time) {
+        maxRunTime = time;
+    }
+
+    /** Notes that a thread enters the application's code. {@link #callReturned} must follow. */
+    public void callBegins() {
+        calls.increment();
+    }
+
+    /** Notes that the thread is back, with or without a failure. */
+    public void callReturned() {
+        returns.increment();
+    }
+
+    /** Notes a failed call that is not repeated. Only an outage changes the state. */
+    public void failed(Throwable cause) {
+        if (Outage.of(cause) == Outage.NONE) {
+            worked();
+        } else {
+            failing(RootCause.describe(cause));
+        }
     }
 
     /** Returns whether a failure costs the message no attempt. */
@@ -207,8 +241,32 @@ public final class Receiver {
             return new ReceiverReport(
                     kind.label(), name, registration, registrationProblem, now - unregisteredSince);
         }
+        Duration overdue = withoutProgress(now).minus(maxRunTime);
+        if (!overdue.isNegative()) {
+            return new ReceiverReport(
+                    kind.label(),
+                    name,
+                    State.PAUSED,
+                    "a call has not returned within "
+                            + maxRunTime
+                            + "; take a thread dump, or raise its maxRunTime or mpreg.client.max-run-time",
+                    overdue.toMillis());
+        }
+        // Only failures show that the trouble lasts: a receiver that is no longer called raises no
+        // alert.
         return isPaused(now)
-                ? new ReceiverReport(kind.label(), name, State.PAUSED, failure, now - failingSince)
+                ? new ReceiverReport(
+                        kind.label(), name, State.PAUSED, failure, failedAt - failingSince)
                 : new ReceiverReport(kind.label(), name, State.RUNNING, "", 0);
+    }
+
+    /* The reports compare the counts, so that no call has to read the clock. */
+    private Duration withoutProgress(long now) {
+        long returned = returns.sum();
+        if (returned != returnsAtLastReport || returned == calls.sum()) {
+            returnsAtLastReport = returned;
+            progressAt = now;
+        }
+        return Duration.ofMillis(now - progressAt);
     }
 }

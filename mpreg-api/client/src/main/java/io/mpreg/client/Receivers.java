@@ -8,9 +8,12 @@ import io.mpreg.wire.monitor.MonitorReport;
 import io.mpreg.wire.monitor.ReceiverReport;
 import java.time.Duration;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -30,7 +33,13 @@ public final class Receivers implements AutoCloseable {
     /** The pause after a rule has denied a report, each of which the node records. */
     private static final Duration AFTER_DENIAL = Duration.ofMinutes(10);
 
-    private final List<Receiver> all = new CopyOnWriteArrayList<>();
+    private static final Comparator<ReceiverReport> WORST_FIRST =
+            Comparator.comparing(ReceiverReport::state)
+                    .thenComparingLong(ReceiverReport::troubleMs)
+                    .reversed()
+                    .thenComparing(ReceiverReport::name);
+
+    private final Set<Receiver> all = ConcurrentHashMap.newKeySet();
 
     private volatile @Nullable ClientThreads clock;
     private volatile long silentUntil = Long.MIN_VALUE;
@@ -54,6 +63,12 @@ public final class Receivers implements AutoCloseable {
         return added;
     }
 
+    /** Measures the times of the receivers from now on, also if they are never reported. */
+    public void useClock(ClientThreads threads) {
+        clock = threads;
+        all.forEach(Receiver::restartClock);
+    }
+
     /**
      * Reports the receivers from now on, as soon as there is one.
      *
@@ -64,8 +79,7 @@ public final class Receivers implements AutoCloseable {
         if (loop != null) {
             return;
         }
-        clock = threads;
-        all.forEach(Receiver::restartClock);
+        useClock(threads);
         MonitorReport.Receiver node = MonitorLoop.to(connected);
         loop =
                 new MonitorLoop(
@@ -76,6 +90,19 @@ public final class Receivers implements AutoCloseable {
                         Runnable::run,
                         report -> send(report, node));
         reportIfDue();
+    }
+
+    /**
+     * Returns the states, those in trouble first. Of the listeners that one method has registered,
+     * only the worst is listed.
+     */
+    public List<ReceiverReport> reports() {
+        Map<List<String>, ReceiverReport> worst = new LinkedHashMap<>();
+        all.stream()
+                .map(Receiver::report)
+                .sorted(WORST_FIRST)
+                .forEach(one -> worst.putIfAbsent(List.of(one.kind(), one.name()), one));
+        return worst.values().stream().limit(MonitorReport.MAX_RECEIVERS).toList();
     }
 
     private void reportIfDue() {
@@ -120,13 +147,7 @@ public final class Receivers implements AutoCloseable {
 
         @Override
         public MonitorReading read() {
-            // If there are too many, those in trouble come first.
-            latest =
-                    all.stream()
-                            .map(Receiver::report)
-                            .sorted(Comparator.comparing(ReceiverReport::state).reversed())
-                            .limit(MonitorReport.MAX_RECEIVERS)
-                            .toList();
+            latest = reports();
             return latest.stream()
                     .filter(one -> one.state() == ReceiverReport.State.ENDED)
                     .findFirst()

@@ -124,6 +124,7 @@ final class ChannelSubscription implements Subscription {
     }
 
     private void deliver(Subscriber<? super Message<?>> target) {
+        receiver.maxRunTime(channels.threads().runtime().maxRunTime());
         for (int left = settings.prefetch(); demand.get() > 0 && isOpen(); left--) {
             if (left == 0) {
                 loop.signal();
@@ -134,6 +135,7 @@ final class ChannelSubscription implements Subscription {
                 break;
             }
             demand.decrementAndGet();
+            receiver.callBegins();
             try {
                 target.onNext(message);
             } catch (RuntimeException | Error e) {
@@ -145,6 +147,8 @@ final class ChannelSubscription implements Subscription {
                 receiver.ended("its subscriber has thrown " + IncomingMessage.describe(e));
                 thrown = true;
                 message.reject(e);
+            } finally {
+                receiver.callReturned();
             }
         }
         if (isOpen()) {

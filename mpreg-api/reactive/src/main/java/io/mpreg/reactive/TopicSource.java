@@ -311,7 +311,7 @@ final class TopicSource implements MessageSource {
             if (!closed && Outage.of(reason) == Outage.CALL_REFUSED) {
                 repeatLater(message, describe(reason));
             } else {
-                receiver.worked();
+                receiver.failed(reason);
                 skipped(message, reason);
             }
         }

@@ -5,6 +5,7 @@ import io.mpreg.api.codec.ValueCodec;
 import io.mpreg.api.queue.DeadLetter;
 import io.mpreg.api.queue.DeliveryListener;
 import io.mpreg.api.spi.ApplicationDeclarer;
+import io.mpreg.api.spi.EarlyDeclarer;
 import io.mpreg.api.spi.MpregNode;
 import io.mpreg.api.topic.MessageListener;
 import java.lang.reflect.InvocationHandler;
@@ -17,6 +18,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,9 +29,9 @@ record WatchedClient(Object target, HandlerWatch watch) implements InvocationHan
 
     static <T> T proxy(Class<T> type, Object target, HandlerWatch watch) {
         Class<?>[] types =
-                target instanceof ApplicationDeclarer
-                        ? new Class<?>[] {type, ApplicationDeclarer.class}
-                        : new Class<?>[] {type};
+                Stream.<Class<?>>of(type, ApplicationDeclarer.class, EarlyDeclarer.class)
+                        .filter(one -> one.isInstance(target))
+                        .toArray(Class<?>[]::new);
         return type.cast(
                 Proxy.newProxyInstance(
                         type.getClassLoader(), types, new WatchedClient(target, watch)));

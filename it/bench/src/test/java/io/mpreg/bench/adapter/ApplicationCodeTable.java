@@ -1,6 +1,5 @@
 package io.mpreg.bench.adapter;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
@@ -14,8 +13,6 @@ import io.mpreg.api.schedule.MpregSchedule;
 import io.mpreg.bench.server.TestUsers;
 import io.mpreg.client.Receiver;
 import io.mpreg.client.RemoteMpregClient;
-import io.mpreg.wire.Fields;
-import io.mpreg.wire.json.Json;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.EnumSet;
@@ -23,6 +20,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
@@ -180,7 +178,8 @@ abstract class ApplicationCodeTable {
     @Order(5)
     Stream<DynamicTest> hasRolesAllowed() {
         return column(
-                EnumSet.of(Row.CONSUMER, Row.SUBSCRIBER, Row.OBSERVER, Row.FUNCTION),
+                EnumSet.of(
+                        Row.CONSUMER, Row.SUBSCRIBER, Row.PERSISTENT, Row.OBSERVER, Row.FUNCTION),
                 cell -> {
                     try (RemoteMpregClient stranger = cell.server.connect("client")) {
                         cell.cause(stranger, "denied")
@@ -269,11 +268,11 @@ abstract class ApplicationCodeTable {
         }
     }
 
-    /* The other rows get no message again, or have no transaction. */
+    /* A listener, a generator and the crowd have no transaction. */
     @TestFactory
     @Order(7)
     Stream<DynamicTest> losesItsDatabase() throws Exception {
-        Set<Row> rows = EnumSet.of(Row.CONSUMER, Row.SCHEDULE, Row.INCOMING, Row.DRIVEN);
+        Set<Row> rows = without(Row.LISTENER, Row.OUTGOING, Row.CROWD);
         Map<List<Object>, Integer> before = new ConcurrentHashMap<>();
         column(
                 rows,
@@ -287,66 +286,40 @@ abstract class ApplicationCodeTable {
         return column(
                 rows,
                 cell -> {
-                    var unused = cell.cause();
-                    // Their queues give two attempts. The inbox keeps the calls of the annotated
-                    // methods from beginning.
                     try {
-                        for (int i = 0;
-                                i < 3 && (cell.row == Row.INCOMING || cell.row == Row.DRIVEN);
-                                i++) {
+                        var unused = cell.cause();
+                        for (int i = 0; i < cell.row.callsWithoutDatabase(); i++) {
                             cell.answer("commit");
                         }
                     } finally {
                         restart.await();
                     }
                     int earlier = before.get(List.of(cell.server, cell.name));
-                    cell.answerUntil(
-                            "commit", () -> cell.server.written(cell.name).size() > earlier);
+                    Callable<Boolean> hasWritten =
+                            () -> cell.server.written(cell.name).size() > earlier;
+                    if (!cell.row.isRepeated() && cell.row != Row.PERSISTENT) {
+                        cell.causeUntil("commit", hasWritten);
+                        return;
+                    }
+                    cell.answerUntil("commit", hasWritten);
                     assertThat(cell.server.written(cell.name)).hasSize(earlier + 1);
                 });
     }
 
-    /* A listener is listed only if it had to wait for the cluster. */
     @TestFactory
     @Order(8)
     Stream<DynamicTest> isListedAsRunning() {
         return column(
-                without(Row.LISTENER),
+                EnumSet.allOf(Row.class),
                 cell ->
                         await().atMost(Cell.PATIENCE)
                                 .pollInterval(Duration.ofSeconds(1))
                                 .untilAsserted(
-                                        () -> {
-                                            String filter =
-                                                    "/mpreg/api/v1/receivers?filter="
-                                                            + cell.row.method(cell.name);
-                                            assertThat(
-                                                            Fields.of(
-                                                                            Json.parse(
-                                                                                    cell.server
-                                                                                            .get(
-                                                                                                    filter)
-                                                                                            .getBytes(
-                                                                                                    UTF_8)))
-                                                                    .objects("items"))
-                                                    .filteredOn(
-                                                            item ->
-                                                                    item.text("application")
-                                                                            .equals(
-                                                                                    "table-"
-                                                                                            + cell
-                                                                                                    .name
-                                                                                                    .substring(
-                                                                                                            0,
-                                                                                                            3)))
-                                                    .map(
-                                                            item ->
-                                                                    item.text("kind")
-                                                                            + " "
-                                                                            + item.text("state"))
-                                                    .containsExactly(
-                                                            cell.row.kind.label() + " RUNNING");
-                                        }));
+                                        () ->
+                                                assertThat(cell.listed())
+                                                        .containsExactly(
+                                                                cell.row.kind.label()
+                                                                        + " RUNNING")));
     }
 
     @TestFactory

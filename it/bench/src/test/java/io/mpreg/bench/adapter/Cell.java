@@ -1,11 +1,16 @@
 package io.mpreg.bench.adapter;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.mpreg.api.Guarantee;
 import io.mpreg.api.MpregClient;
 import io.mpreg.api.queue.QueueMessage;
 import io.mpreg.api.topic.Publication;
+import io.mpreg.wire.Fields;
+import io.mpreg.wire.json.Json;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -47,7 +52,15 @@ final class Cell implements AutoCloseable {
     CompletionStage<?> cause(MpregClient client, String payload) {
         return switch (row.way) {
             case QUEUE -> client.queues().sendAsync(name, QueueMessage.of(payload));
-            case TOPIC -> client.topics().publishAsync(Publication.on(name).payload(payload));
+            case TOPIC ->
+                    client.topics()
+                            .publishAsync(
+                                    Publication.on(name)
+                                            .payload(payload)
+                                            .guarantee(
+                                                    row == Row.PERSISTENT
+                                                            ? Guarantee.AT_LEAST_ONCE
+                                                            : Guarantee.FIRE_AND_FORGET));
             case CALL -> client.rpc().callAsync(name, payload);
             case SCHEDULE -> {
                 // The run before may not have been acknowledged yet.
@@ -88,6 +101,21 @@ final class Cell implements AutoCloseable {
     }
 
     /**
+     * Causes calls with an order until a condition holds, because the first ones may get broken
+     * connections.
+     */
+    void causeUntil(String order, Callable<Boolean> condition) {
+        await().atMost(PATIENCE)
+                .pollInterval(Duration.ofMillis(500))
+                .until(
+                        () -> {
+                            var unused = cause();
+                            answer(order);
+                            return condition.call();
+                        });
+    }
+
+    /**
      * Causes calls until one arrives, because a publication or call may come before its receiver.
      */
     void causeUntilCalled() {
@@ -110,6 +138,15 @@ final class Cell implements AutoCloseable {
         assertThat(sent()).containsExactly("\"commit\"");
         await().atMost(PATIENCE)
                 .untilAsserted(() -> assertThat(server.written(name)).isEqualTo(rows));
+    }
+
+    /** Returns the kind and state with which the node lists the method. */
+    List<String> listed() throws IOException {
+        String page = server.get("/mpreg/api/v1/receivers?filter=" + row.method(name));
+        return Fields.of(Json.parse(page.getBytes(UTF_8))).objects("items").stream()
+                .filter(item -> item.text("application").equals("table-" + name.substring(0, 3)))
+                .map(item -> item.text("kind") + " " + item.text("state"))
+                .toList();
     }
 
     private List<String> sent() {

@@ -11,6 +11,7 @@ enum Row {
     CROWD(Receiver.Kind.CONSUMER, Way.QUEUE, 50, "cdi"),
     LISTENER(Receiver.Kind.LISTENER, Way.QUEUE, 1, "cdi"),
     SUBSCRIBER(Receiver.Kind.SUBSCRIBER, Way.TOPIC, 1, "cdi", "ejb"),
+    PERSISTENT(Receiver.Kind.SUBSCRIBER, Way.TOPIC, 1, "cdi", "ejb"),
     OBSERVER(Receiver.Kind.OBSERVER, Way.TOPIC, 1, "cdi", "ejb"),
     FUNCTION(Receiver.Kind.FUNCTION, Way.CALL, 12, "cdi", "ejb"),
     SCHEDULE(Receiver.Kind.SCHEDULE, Way.SCHEDULE, 1, "cdi", "ejb"),
@@ -53,6 +54,7 @@ enum Row {
         String[] parts = name.split("\\.", -1);
         return switch (this) {
             case CROWD -> "Crowds.withoutTransaction";
+            case LISTENER -> "Setup.run";
             case LEADER -> "Leader.elected";
             case CACHED -> "Callers." + parts[1];
             case INCOMING, OUTGOING -> "Channels." + parts[2];
@@ -64,5 +66,16 @@ enum Row {
     /** Returns whether a call that has failed is repeated. */
     boolean isRepeated() {
         return way == Way.QUEUE || way == Way.SCHEDULE || this == LEADER;
+    }
+
+    /** Returns the calls for one message that the test lets fail while the database is away. */
+    int callsWithoutDatabase() {
+        return switch (this) {
+            // The inbox keeps their calls from beginning.
+            case CONSUMER, RETRYING, SCHEDULE -> 0;
+            // More than the two attempts that the queues give.
+            case INCOMING, DRIVEN, PERSISTENT -> 3;
+            default -> 1;
+        };
     }
 }

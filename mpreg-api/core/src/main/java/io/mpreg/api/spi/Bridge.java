@@ -2,6 +2,7 @@ package io.mpreg.api.spi;
 
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -33,28 +34,32 @@ public final class Bridge {
 
     /** Returns a description of the class loader of the published node's API classes. */
     public static Optional<String> classLoader() {
-        try {
-            return Optional.of(
-                    String.valueOf(
-                            BridgePublication.server()
-                                    .getAttribute(BridgePublication.name(), "ClassLoader")));
-        } catch (JMException e) {
-            LOG.log(System.Logger.Level.DEBUG, "no bridge", e);
-            return Optional.empty();
-        }
+        return attribute("ClassLoader").map(String::valueOf);
     }
 
     /** Returns whether a published node has yet to join its cluster after its start. */
     public static boolean isJoining() {
+        return attribute(BridgePublication.JOINING).filter(Boolean.TRUE::equals).isPresent();
+    }
+
+    /**
+     * Returns the published node's support for startup code; empty without a node, or for one of an
+     * earlier release.
+     *
+     * @since 0.4
+     */
+    public static Optional<EarlyDeclarer> earlyDeclarer() {
+        return attribute(BridgePublication.EARLY_DECLARER)
+                .map(functions -> new BridgedDeclarer((List<?>) functions));
+    }
+
+    private static Optional<Object> attribute(String name) {
         try {
-            return BridgePublication.server()
-                                    .getAttribute(
-                                            BridgePublication.name(), BridgePublication.JOINING)
-                            instanceof Boolean joining
-                    && joining;
+            return Optional.of(
+                    BridgePublication.server().getAttribute(BridgePublication.name(), name));
         } catch (JMException e) {
             LOG.log(System.Logger.Level.DEBUG, "no bridge, or that of an earlier release", e);
-            return false;
+            return Optional.empty();
         }
     }
 

@@ -36,6 +36,11 @@ final class BridgeBean implements DynamicMBean {
         if (attribute.equals(BridgePublication.JOINING)) {
             return node.client("bridge", Codecs.plain()).transactions().isJoining();
         }
+        if (attribute.equals(BridgePublication.EARLY_DECLARER)
+                && node.client("bridge", Codecs.plain()).transactions()
+                        instanceof EarlyDeclarer own) {
+            return BridgedDeclarer.export(own);
+        }
         String value = attributes().get(attribute);
         if (value == null) {
             throw new AttributeNotFoundException(attribute);

@@ -33,6 +33,9 @@ public final class BridgePublication implements AutoCloseable {
     /** An attribute for clients, which the description of the bean does not list. */
     static final String JOINING = "Joining";
 
+    /** Another such attribute, with the functions of a {@link BridgedDeclarer}. */
+    static final String EARLY_DECLARER = "EarlyDeclarer";
+
     private static final System.Logger LOG = System.getLogger(BridgePublication.class.getName());
 
     private final AtomicBoolean published = new AtomicBoolean();

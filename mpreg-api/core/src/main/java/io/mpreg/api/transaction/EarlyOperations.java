@@ -1,10 +1,13 @@
 package io.mpreg.api.transaction;
 
+import io.mpreg.api.Guarantee;
 import io.mpreg.api.Headers;
 import io.mpreg.api.MpregRequestException;
 import io.mpreg.api.queue.QueueType;
 import io.mpreg.api.queue.temporary.TemporaryQueue;
 import java.util.Arrays;
+import java.util.Collection;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 
@@ -34,6 +37,11 @@ public final class EarlyOperations {
 
     private static final String ANY_TYPE = "true";
 
+    private static final String BOUND = "bound ";
+
+    /** The length of the patterns in a mark beyond which one for all topics takes their place. */
+    private static final int MAX_PATTERNS_LENGTH = 1000;
+
     private EarlyOperations() {}
 
     /**
@@ -45,6 +53,41 @@ public final class EarlyOperations {
     public static DeferredOperation mark(DeferredOperation operation, Optional<QueueType> created) {
         String value = created.map(QueueType::name).orElse(ANY_TYPE);
         return withHeaders(operation, headers -> headers.with(HEADER, value));
+    }
+
+    /**
+     * Marks an operation whose application has yet to make some bindings. It may stop before that.
+     * So a guaranteed publication that matches one of their patterns, but finds no bound queue,
+     * becomes a dead letter.
+     *
+     * @since 0.4
+     */
+    public static DeferredOperation markBeforeBindings(
+            DeferredOperation operation, Collection<String> patterns) {
+        if (patterns.isEmpty()
+                || !(operation instanceof DeferredOperation.Publish publish)
+                || publish.publication().guarantee() == Guarantee.FIRE_AND_FORGET) {
+            return mark(operation, Optional.empty());
+        }
+        String all = String.join(" ", patterns);
+        return withHeaders(
+                operation,
+                headers ->
+                        headers.with(
+                                HEADER, BOUND + (all.length() > MAX_PATTERNS_LENGTH ? "#" : all)));
+    }
+
+    /**
+     * Returns the patterns that were given to {@link #markBeforeBindings}.
+     *
+     * @since 0.4
+     */
+    public static List<String> boundPatterns(DeferredOperation operation) {
+        return headers(operation)
+                .get(HEADER)
+                .filter(value -> value.startsWith(BOUND))
+                .map(value -> List.of(value.substring(BOUND.length()).split(" ")))
+                .orElse(List.of());
     }
 
     /** Returns whether an operation has the mark. */
@@ -67,7 +110,7 @@ public final class EarlyOperations {
     public static Optional<QueueType> created(DeferredOperation operation) {
         return headers(operation)
                 .get(HEADER)
-                .filter(value -> !value.equals(ANY_TYPE))
+                .filter(value -> !value.equals(ANY_TYPE) && !value.startsWith(BOUND))
                 .map(EarlyOperations::type);
     }
 

@@ -19,7 +19,7 @@ public record ReceiverReport(String kind, String name, State state, String reaso
         RUNNING,
         /** The node has not taken its registration yet. */
         WAITING,
-        /** Something that it needs is away, so its work waits. */
+        /** Something that it needs is away, or a call does not return. */
         PAUSED,
         /** It gets no more work until its application starts again. */
         ENDED

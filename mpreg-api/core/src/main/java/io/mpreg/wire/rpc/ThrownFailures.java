@@ -2,6 +2,7 @@ package io.mpreg.wire.rpc;
 
 import io.mpreg.api.MpregException;
 import io.mpreg.api.MpregRefusalException;
+import io.mpreg.api.spi.Outage;
 import io.mpreg.wire.rpc.FunctionFailure.Kind;
 import java.lang.annotation.Annotation;
 import java.util.ArrayList;
@@ -13,6 +14,12 @@ import java.util.Set;
  * matched by name, because they may be absent.
  */
 public final class ThrownFailures {
+
+    /**
+     * One of the {@code supertypes} of a failure that an open circuit breaker or a full bulkhead
+     * has caused. A workflow waits for its end without using an attempt.
+     */
+    public static final String CALL_REFUSED = "mpreg.CallRefused";
 
     private static final String APPLICATION_EXCEPTION = "jakarta.ejb.ApplicationException";
     private static final int MAX_WRAPPERS = 16;
@@ -48,6 +55,9 @@ public final class ThrownFailures {
             if (UnreadableArguments.is(typed)) {
                 types.add(UnreadableArguments.TYPE);
             }
+        }
+        if (Outage.of(thrown) == Outage.CALL_REFUSED) {
+            types.add(CALL_REFUSED);
         }
         for (Class<?> type = cause.getClass().getSuperclass();
                 type != Object.class;

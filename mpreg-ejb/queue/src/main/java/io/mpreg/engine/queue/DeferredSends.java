@@ -49,7 +49,7 @@ public final class DeferredSends {
     public static final long NO_NOTE = 0;
 
     /** The queue name of a message that matches no binding and becomes a dead letter. */
-    static final String NO_QUEUE = "";
+    public static final String NO_QUEUE = "";
 
     private static final Logger LOG = System.getLogger(DeferredSends.class.getName());
     private final QueuePlacement placement;

@@ -18,6 +18,8 @@ import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.gate.Permissions;
 import io.mpreg.engine.gate.PrincipalHeader;
 import io.mpreg.engine.queue.DeferredSends;
+import io.mpreg.engine.topic.SegmentMatcher;
+import io.mpreg.wire.name.TopicGrammar;
 import io.mpreg.wire.transaction.DeferredCall;
 import io.mpreg.wire.transaction.TransientRefusals;
 import java.util.ArrayList;
@@ -139,6 +141,7 @@ final class OperationRunner {
         ClientContext context = contexts.apply(sender);
         DeferredOperation operation = stamped(sender, marked);
         EarlyOperations.created(operation);
+        EarlyOperations.boundPatterns(operation).forEach(TopicGrammar::checkPattern);
         if (operation instanceof DeferredOperation.Send send) {
             queues.checkEarly(context, send.queue(), send.message());
         } else if (operation instanceof DeferredOperation.SendVia routed) {
@@ -177,6 +180,9 @@ final class OperationRunner {
         List<String> names;
         try {
             names = destinations(contexts.apply(sender), unmarked(sender, marked));
+            if (names.isEmpty() && expectsBinding(marked)) {
+                names = List.of(DeferredSends.NO_QUEUE);
+            }
         } catch (MpregException e) {
             boolean tooManyQueues = namesItsQueue && e.code() == ErrorCode.LIMIT_REACHED;
             if (TransientRefusals.includes(e) && !tooManyQueues) {
@@ -189,6 +195,11 @@ final class OperationRunner {
             }
         }
         return Optional.of(restore(EarlyOperations.unmarked(marked), names));
+    }
+
+    private static boolean expectsBinding(DeferredOperation marked) {
+        return EarlyOperations.boundPatterns(marked).stream()
+                .anyMatch(pattern -> SegmentMatcher.matches(pattern, marked.target()));
     }
 
     private List<String> destinations(ClientContext context, DeferredOperation operation) {

@@ -6,6 +6,7 @@ import io.mpreg.api.rpc.MpregFunction;
 import io.mpreg.api.schedule.MpregSchedule;
 import io.mpreg.api.topic.MpregSubscribe;
 import io.mpreg.api.topic.OnTopic;
+import io.mpreg.api.topic.SubscriptionOptions;
 import jakarta.annotation.security.RolesAllowed;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.event.Observes;
@@ -44,6 +45,14 @@ public class CdiReceivers {
     @Transactional
     public void observer(@Observes @OnTopic("xxx.cdi.observer") String payload) {
         work.run("xxx.cdi.observer", payload);
+    }
+
+    @MpregSubscribe("xxx.cdi.persistent")
+    @SubscriptionOptions(durable = "xxx-cdi", persistent = true)
+    @CircuitBreaker(requestVolumeThreshold = 1, delay = 1500, failOn = Work.Unreachable.class)
+    @Transactional
+    public void persistent(String payload) {
+        work.run("xxx.cdi.persistent", payload);
     }
 
     @MpregFunction("xxx.cdi.function")

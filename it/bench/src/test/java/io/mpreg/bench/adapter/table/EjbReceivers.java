@@ -6,6 +6,7 @@ import io.mpreg.api.rpc.MpregFunction;
 import io.mpreg.api.schedule.MpregSchedule;
 import io.mpreg.api.topic.MpregSubscribe;
 import io.mpreg.api.topic.OnTopic;
+import io.mpreg.api.topic.SubscriptionOptions;
 import jakarta.annotation.security.RolesAllowed;
 import jakarta.ejb.Stateless;
 import jakarta.enterprise.event.Observes;
@@ -41,6 +42,13 @@ public class EjbReceivers {
     @CircuitBreaker(requestVolumeThreshold = 1, delay = 1500, failOn = Work.Unreachable.class)
     public void observer(@Observes @OnTopic("xxx.ejb.observer") String payload) {
         work.run("xxx.ejb.observer", payload);
+    }
+
+    @MpregSubscribe("xxx.ejb.persistent")
+    @SubscriptionOptions(durable = "xxx-ejb", persistent = true)
+    @CircuitBreaker(requestVolumeThreshold = 1, delay = 1500, failOn = Work.Unreachable.class)
+    public void persistent(String payload) {
+        work.run("xxx.ejb.persistent", payload);
     }
 
     @MpregFunction("xxx.ejb.function")

@@ -36,7 +36,10 @@ public final class CallsInFlight {
     /** The actions that fail the open stages. */
     private final Set<Runnable> stages = ConcurrentHashMap.newKeySet();
 
-    private final CountDownLatch stop = new CountDownLatch(1);
+    /** The waits that the stop ends. */
+    private final Set<CountDownLatch> waits = ConcurrentHashMap.newKeySet();
+
+    private volatile boolean waitsEnded;
     private volatile boolean stopping;
     private volatile boolean abandoned;
 
@@ -65,12 +68,26 @@ public final class CallsInFlight {
     /** Refuses all further calls. */
     public void stop() {
         stopping = true;
-        stop.countDown();
+        endWaits();
     }
 
-    /** Waits for a time, or until the application stops; returns whether it does. */
-    public boolean awaitStop(Duration time) throws InterruptedException {
-        return stop.await(time.toNanos(), TimeUnit.NANOSECONDS);
+    /** Ends all waits in {@link #awaitEvent}, also later ones, but still allows calls. */
+    public void endWaits() {
+        waitsEnded = true;
+        waits.forEach(CountDownLatch::countDown);
+    }
+
+    /** Waits for an event; returns false if the stop or {@link #endWaits} has come. */
+    public boolean awaitEvent(CountDownLatch event) throws InterruptedException {
+        waits.add(event);
+        try {
+            if (!waitsEnded) {
+                event.await();
+            }
+        } finally {
+            waits.remove(event);
+        }
+        return !waitsEnded;
     }
 
     public boolean isIdle() {

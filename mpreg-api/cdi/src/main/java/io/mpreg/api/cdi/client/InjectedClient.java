@@ -7,6 +7,7 @@ import io.mpreg.api.NodeInfo;
 import io.mpreg.api.cache.CacheClient;
 import io.mpreg.api.cdi.lock.InjectedLocks;
 import io.mpreg.api.cdi.node.NodeTracker;
+import io.mpreg.api.cdi.receiver.Listeners;
 import io.mpreg.api.cdi.transaction.ApplicationTransactions;
 import io.mpreg.api.counter.CounterClient;
 import io.mpreg.api.federation.FederationClient;
@@ -35,6 +36,7 @@ public final class InjectedClient implements MpregClient, Serializable {
 
     private final transient NodeTracker node;
     private final transient Joining joining;
+    private final transient Listeners listeners;
     private final transient InjectedRpc rpc;
     private final transient InjectedTopics topics;
     private final transient InjectedQueues queues;
@@ -42,22 +44,33 @@ public final class InjectedClient implements MpregClient, Serializable {
     private final transient @Nullable BeanManager beans;
 
     public InjectedClient(NodeTracker node, ApplicationTransactions transactions) {
+        this(node, new Listeners(node), transactions);
+    }
+
+    private InjectedClient(
+            NodeTracker node, Listeners listeners, ApplicationTransactions transactions) {
         this(
                 node,
-                new InjectedLocks(node, transactions::isInTransaction),
+                listeners,
+                new InjectedLocks(node, listeners, transactions::isInTransaction),
                 new Joining(transactions, null),
                 null);
     }
 
     private InjectedClient(
-            NodeTracker node, InjectedLocks locks, Joining joining, @Nullable BeanManager beans) {
+            NodeTracker node,
+            Listeners listeners,
+            InjectedLocks locks,
+            Joining joining,
+            @Nullable BeanManager beans) {
+        this.listeners = listeners;
         this.locks = locks;
         this.beans = beans;
         this.joining = joining;
         this.node = node;
-        this.rpc = new InjectedRpc(node, joining);
-        this.topics = new InjectedTopics(node, joining);
-        this.queues = new InjectedQueues(node, joining);
+        this.rpc = new InjectedRpc(node, joining, listeners);
+        this.topics = new InjectedTopics(node, joining, listeners);
+        this.queues = new InjectedQueues(node, joining, listeners);
     }
 
     @Override
@@ -161,7 +174,8 @@ public final class InjectedClient implements MpregClient, Serializable {
     }
 
     private InjectedClient with(@Nullable TransactionMode mode, @Nullable BeanManager manager) {
-        return new InjectedClient(node, locks, new Joining(joining.transactions(), mode), manager);
+        return new InjectedClient(
+                node, listeners, locks, new Joining(joining.transactions(), mode), manager);
     }
 
     private Object writeReplace() throws NotSerializableException {

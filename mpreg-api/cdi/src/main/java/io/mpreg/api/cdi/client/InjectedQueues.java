@@ -3,6 +3,7 @@ package io.mpreg.api.cdi.client;
 import io.mpreg.api.Ulid;
 import io.mpreg.api.cdi.node.NodeTracker;
 import io.mpreg.api.cdi.node.TrackedRegistration;
+import io.mpreg.api.cdi.receiver.Listeners;
 import io.mpreg.api.jta.TransactionMode;
 import io.mpreg.api.queue.Consumer;
 import io.mpreg.api.queue.ConsumerSpec;
@@ -43,10 +44,12 @@ final class InjectedQueues implements QueueClient {
 
     private final NodeTracker node;
     private final Joining joining;
+    private final Listeners listeners;
 
-    InjectedQueues(NodeTracker node, Joining joining) {
+    InjectedQueues(NodeTracker node, Joining joining, Listeners listeners) {
         this.node = node;
         this.joining = joining;
+        this.listeners = listeners;
     }
 
     private QueueClient queues() {
@@ -122,14 +125,7 @@ final class InjectedQueues implements QueueClient {
             ofApplication().bind(binding);
             return;
         }
-        node.early()
-                .declare(
-                        "the binding of queue " + binding.queue(),
-                        client -> {
-                            client.queues().bind(binding);
-                            return true;
-                        },
-                        true);
+        node.early().bind(binding);
     }
 
     @Override
@@ -155,7 +151,9 @@ final class InjectedQueues implements QueueClient {
         return joining.joins(message.transactions())
                 ? joining.completed(() -> send(queue, message))
                 : joining.async(
-                        () -> send(queue, message), () -> queues().sendAsync(queue, message));
+                        false,
+                        () -> send(queue, message),
+                        () -> queues().sendAsync(queue, message));
     }
 
     /** Returns the queues once they have the application's declared bindings. */
@@ -201,6 +199,7 @@ final class InjectedQueues implements QueueClient {
         return joining.joins(message.transactions())
                 ? joining.completed(() -> sendVia(topic, message, strategy))
                 : joining.async(
+                        true,
                         () -> sendVia(topic, message, strategy),
                         () -> bound().sendViaAsync(topic, message, strategy));
     }
@@ -209,26 +208,18 @@ final class InjectedQueues implements QueueClient {
     public <T> Consumer consume(ConsumerSpec spec, Type type, DeliveryListener<T> listener) {
         return new ConsumerHandle(
                 node,
-                node.early().register(tracked(spec, type, listener), spec.id()),
+                node.early().register(listeners.consumer(spec, type, listener), spec.id()),
                 spec.queue());
     }
 
     @Override
     public <T> PullConsumer<T> openPull(ConsumerSpec spec, Type type) {
         TrackedRegistration<PullConsumer<T>> tracked =
-                new TrackedRegistration<>(
+                listeners.other(
                         "the pull consumer of queue " + spec.queue(),
                         (client, id) ->
                                 client.queues().openPull(id.map(spec::id).orElse(spec), type));
         return new PullHandle<>(node, node.early().register(tracked, spec.id()), spec.queue());
-    }
-
-    static <T> TrackedRegistration<Consumer> tracked(
-            ConsumerSpec spec, Type type, DeliveryListener<T> listener) {
-        return new TrackedRegistration<>(
-                "the consumer of queue " + spec.queue(),
-                (client, id) ->
-                        client.queues().consume(id.map(spec::id).orElse(spec), type, listener));
     }
 
     @Override

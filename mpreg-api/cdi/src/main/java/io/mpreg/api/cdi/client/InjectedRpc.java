@@ -3,7 +3,7 @@ package io.mpreg.api.cdi.client;
 import io.mpreg.api.Registration;
 import io.mpreg.api.Value;
 import io.mpreg.api.cdi.node.NodeTracker;
-import io.mpreg.api.cdi.node.TrackedRegistration;
+import io.mpreg.api.cdi.receiver.Listeners;
 import io.mpreg.api.rpc.CommandProgress;
 import io.mpreg.api.rpc.FunctionHandler;
 import io.mpreg.api.rpc.FunctionInfo;
@@ -26,10 +26,12 @@ final class InjectedRpc implements RpcClient {
 
     private final NodeTracker node;
     private final Joining joining;
+    private final Listeners listeners;
 
-    InjectedRpc(NodeTracker node, Joining joining) {
+    InjectedRpc(NodeTracker node, Joining joining, Listeners listeners) {
         this.node = node;
         this.joining = joining;
+        this.listeners = listeners;
     }
 
     private RpcClient rpc() {
@@ -105,7 +107,7 @@ final class InjectedRpc implements RpcClient {
         return new RegistrationHandle<>(
                 node,
                 node.register(
-                        new TrackedRegistration<>(
+                        listeners.other(
                                 "function " + spec.name(),
                                 (client, id) -> client.rpc().register(spec, handler))));
     }

@@ -5,6 +5,7 @@ import io.mpreg.api.Message;
 import io.mpreg.api.Payload;
 import io.mpreg.api.cdi.node.NodeTracker;
 import io.mpreg.api.cdi.node.TrackedRegistration;
+import io.mpreg.api.cdi.receiver.Listeners;
 import io.mpreg.api.topic.MessageListener;
 import io.mpreg.api.topic.Publication;
 import io.mpreg.api.topic.PublishReceipt;
@@ -21,10 +22,12 @@ public final class InjectedTopics implements TopicClient {
 
     private final NodeTracker node;
     private final Joining joining;
+    private final Listeners listeners;
 
-    InjectedTopics(NodeTracker node, Joining joining) {
+    InjectedTopics(NodeTracker node, Joining joining, Listeners listeners) {
         this.node = node;
         this.joining = joining;
+        this.listeners = listeners;
     }
 
     private TopicClient topics() {
@@ -63,6 +66,7 @@ public final class InjectedTopics implements TopicClient {
         return joining.joins(publication.transactions())
                 ? joining.completed(() -> publish(publication))
                 : joining.async(
+                        true,
                         () -> publish(publication),
                         () -> topics(publication).publishAsync(publication));
     }
@@ -79,20 +83,12 @@ public final class InjectedTopics implements TopicClient {
     @Override
     public <T> Subscription subscribe(
             SubscriptionSpec spec, Type type, MessageListener<T> listener) {
-        TrackedRegistration<Subscription> tracked = tracked(spec, type, listener);
+        TrackedRegistration<Subscription> tracked = listeners.subscription(spec, type, listener);
         return new SubscriptionHandle(
                 node,
                 spec.persistent()
                         ? node.early().register(tracked, spec.id())
                         : node.register(tracked));
-    }
-
-    private static <T> TrackedRegistration<Subscription> tracked(
-            SubscriptionSpec spec, Type type, MessageListener<T> listener) {
-        return new TrackedRegistration<>(
-                "the subscription to " + String.join(", ", spec.patterns()),
-                (client, id) ->
-                        client.topics().subscribe(id.map(spec::id).orElse(spec), type, listener));
     }
 
     @Override

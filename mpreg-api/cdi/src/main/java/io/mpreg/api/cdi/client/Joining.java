@@ -43,11 +43,12 @@ record Joining(ApplicationTransactions transactions, @Nullable TransactionMode m
     }
 
     /**
-     * Runs an asynchronous operation, but in its blocking form while earlier ones wait for the
-     * join.
+     * Runs an asynchronous operation, but in its blocking form while it or earlier ones may have to
+     * wait for the join.
      */
-    <T> CompletionStage<T> async(Supplier<T> blocking, Supplier<CompletionStage<T>> operation) {
-        if (!transactions.isBeforeJoin()) {
+    <T> CompletionStage<T> async(
+            boolean byTopic, Supplier<T> blocking, Supplier<CompletionStage<T>> operation) {
+        if (!transactions.isBeforeJoin(byTopic)) {
             return operation.get();
         }
         try {

@@ -5,6 +5,7 @@ import io.mpreg.api.Registration;
 import io.mpreg.api.cdi.node.AttachedNode;
 import io.mpreg.api.cdi.node.NodeTracker;
 import io.mpreg.api.cdi.node.TrackedRegistration;
+import io.mpreg.api.cdi.receiver.Listeners;
 import io.mpreg.api.lock.FencedLock;
 import io.mpreg.api.lock.LeadershipListener;
 import io.mpreg.api.lock.LockClient;
@@ -31,6 +32,7 @@ public final class InjectedLocks implements LockClient {
     private static final System.Logger LOG = System.getLogger(InjectedLocks.class.getName());
 
     private final NodeTracker node;
+    private final Listeners listeners;
     private final BooleanSupplier inTransaction;
     private final AtomicBoolean warned = new AtomicBoolean();
     private final DirectLocks direct = new DirectLocks();
@@ -41,7 +43,8 @@ public final class InjectedLocks implements LockClient {
      *
      * @param inTransaction tells whether the calling thread has a JTA transaction
      */
-    public InjectedLocks(NodeTracker node, BooleanSupplier inTransaction) {
+    public InjectedLocks(NodeTracker node, Listeners listeners, BooleanSupplier inTransaction) {
+        this.listeners = listeners;
         this.inTransaction = inTransaction;
         this.node = node;
     }
@@ -100,7 +103,7 @@ public final class InjectedLocks implements LockClient {
     public Registration lead(LockSpec spec, LeadershipListener listener) {
         TrackedRegistration<Registration> tracked =
                 node.register(
-                        new TrackedRegistration<>(
+                        listeners.other(
                                 "the campaign for lock '" + spec.name() + "'",
                                 (client, id) -> client.locks().lead(spec, listener)));
         Registration campaign =

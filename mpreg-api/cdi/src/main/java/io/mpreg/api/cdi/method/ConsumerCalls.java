@@ -5,11 +5,13 @@ import io.mpreg.api.MpregException;
 import io.mpreg.api.cdi.bean.BeanInvoker;
 import io.mpreg.api.cdi.bean.CallsInFlight;
 import io.mpreg.api.cdi.node.NodeTracker;
+import io.mpreg.api.cdi.receiver.FailedDeliveries;
 import io.mpreg.api.cdi.security.Callers;
 import io.mpreg.api.cdi.transaction.InboxShare;
 import io.mpreg.api.queue.Delivery;
 import io.mpreg.api.queue.Refusal;
 import io.mpreg.api.spi.Identity;
+import io.mpreg.client.Receiver;
 import io.mpreg.concurrent.Futures;
 import io.mpreg.wire.Millis;
 import java.time.Duration;
@@ -30,6 +32,7 @@ record ConsumerCalls(
         BeanInvoker invoker,
         CallsInFlight running,
         NodeTracker node,
+        Receiver receiver,
         FailedDeliveries failed,
         Duration maxRunTime)
         implements ConsumerDispatch.Method {
@@ -103,12 +106,17 @@ record ConsumerCalls(
 
     /** Calls the method, and waits for a future that it returns unless that is a stage. */
     private @Nullable Object call(@Nullable Object[] arguments) throws Exception {
-        Object result = invoker.call(arguments);
-        if (result instanceof Future<?> future && !(result instanceof CompletionStage)) {
-            running.valueOf(future);
-            return null;
+        receiver.callBegins();
+        try {
+            Object result = invoker.call(arguments);
+            if (result instanceof Future<?> future && !(result instanceof CompletionStage)) {
+                running.valueOf(future);
+                return null;
+            }
+            return result;
+        } finally {
+            receiver.callReturned();
         }
-        return result;
     }
 
     /** Calls the method outside MPREG's transaction; returns a stage if its work goes on. */

@@ -4,6 +4,7 @@ import io.mpreg.api.Correlation;
 import io.mpreg.api.Ulid;
 import io.mpreg.api.cdi.bean.CallsInFlight;
 import io.mpreg.api.cdi.node.NodeTracker;
+import io.mpreg.api.cdi.receiver.FailedDeliveries;
 import io.mpreg.api.cdi.transaction.InboxShare;
 import io.mpreg.api.queue.Consumer;
 import io.mpreg.api.queue.Delivery;

@@ -9,6 +9,7 @@ import io.mpreg.api.cdi.definition.MethodSignature;
 import io.mpreg.api.cdi.node.Application;
 import io.mpreg.api.cdi.node.NodeTracker;
 import io.mpreg.api.cdi.node.TrackedRegistration;
+import io.mpreg.api.cdi.receiver.FailedDeliveries;
 import io.mpreg.api.cdi.security.MethodGuard;
 import io.mpreg.api.cdi.transaction.ApplicationTransactions;
 import io.mpreg.api.cdi.transaction.ConsumerTransaction;
@@ -226,7 +227,9 @@ record ConsumerMethod(
                         "its maxRunTime or " + ApplicationSettings.MAX_RUN_TIME,
                         application.threads());
         FailedDeliveries failed = new FailedDeliveries(receiver, running, application.threads());
-        ConsumerCalls calls = new ConsumerCalls(this, invoker, running, node, failed, maxRunTime);
+        receiver.maxRunTime(maxRunTime);
+        ConsumerCalls calls =
+                new ConsumerCalls(this, invoker, running, node, receiver, failed, maxRunTime);
         return new ConsumerDispatch(annotation.concurrency(), node, leases, calls);
     }
 }

@@ -13,6 +13,7 @@ import jakarta.enterprise.inject.spi.Annotated;
 import jakarta.enterprise.inject.spi.AnnotatedMethod;
 import jakarta.enterprise.inject.spi.AnnotatedType;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -89,6 +90,10 @@ final class DeclaredBindings {
                         Arrays.stream(annotation.guarantee()).findAny(),
                         annotation.all()),
                 source);
+    }
+
+    Collection<QueueBinding> all() {
+        return declared.all();
     }
 
     boolean isEmpty() {

@@ -225,11 +225,11 @@ record FunctionMethod(
             Throwable failure, CallsInFlight running, Receiver receiver) {
         boolean stopping = running.isStopping() && !CallDenial.is(failure);
         Outage outage = Outage.of(failure);
-        if (!stopping && outage == Outage.NONE) {
-            receiver.worked();
+        receiver.failed(Futures.unwrap(failure));
+        // A caller may catch the exception of Fault Tolerance by its type.
+        if (!stopping && (outage == Outage.NONE || outage == Outage.CALL_REFUSED)) {
             return null;
         }
-        receiver.failing(RootCause.describe(Futures.unwrap(failure)));
         return MpregException.of(
                 ErrorCode.PROVIDER_UNREACHABLE,
                 "the application that provides "

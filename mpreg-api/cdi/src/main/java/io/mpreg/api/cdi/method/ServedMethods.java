@@ -116,6 +116,7 @@ public final class ServedMethods {
     public void declareBindings(NodeTracker node) {
         bound.addAll(bindings.tracked());
         node.prerequisites().add(bound);
+        bindings.all().forEach(node.early()::expect);
     }
 
     /** Returns the transactions of the consumer methods. */
@@ -155,8 +156,7 @@ public final class ServedMethods {
         RequestScope requests = new RequestScope(manager);
         for (TopicObserver observer : observers) {
             Receiver shown = node.receivers().add(Receiver.Kind.OBSERVER, observer.name());
-            receivers.add(
-                    observer.tracked(requests, running, node.callers(), shown).shownAs(shown));
+            receivers.add(observer.tracked(requests, running, node, shown).shownAs(shown));
         }
         List<TrackedRegistration<?>> persistent = new ArrayList<>();
         for (ServedMethod served : found) {

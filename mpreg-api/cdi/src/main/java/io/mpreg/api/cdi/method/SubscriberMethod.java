@@ -8,10 +8,10 @@ import io.mpreg.api.cdi.definition.DefinitionErrors;
 import io.mpreg.api.cdi.definition.MethodSignature;
 import io.mpreg.api.cdi.node.NodeTracker;
 import io.mpreg.api.cdi.node.TrackedRegistration;
+import io.mpreg.api.cdi.receiver.SubscriberCalls;
 import io.mpreg.api.cdi.security.Callers;
 import io.mpreg.api.cdi.security.MethodGuard;
 import io.mpreg.api.spi.Identity;
-import io.mpreg.api.spi.Outage;
 import io.mpreg.api.topic.GroupChoice;
 import io.mpreg.api.topic.MpregSubscribe;
 import io.mpreg.api.topic.SharedSubscription;
@@ -21,7 +21,6 @@ import io.mpreg.api.topic.SubscriptionOptions;
 import io.mpreg.api.topic.SubscriptionSpec;
 import io.mpreg.client.Receiver;
 import io.mpreg.wire.name.TopicGrammar;
-import io.mpreg.wire.topic.ListenerStop;
 import jakarta.enterprise.inject.spi.Bean;
 import java.lang.reflect.Method;
 import java.util.Optional;
@@ -110,10 +109,9 @@ record SubscriberMethod(
     @Override
     public TrackedRegistration<Subscription> tracked(
             BeanInvoker invoker, CallsInFlight running, NodeTracker node, Receiver receiver) {
-        RefusedCalls refused =
-                new RefusedCalls(receiver, running, String.join(", ", annotation.value()));
         SubscriptionSpec spec =
                 DeclaredSubscription.of(annotation, options).shared(shared).selector(selector);
+        SubscriberCalls calls = new SubscriberCalls(spec, receiver, running, node);
         MethodSignature.PayloadParameter payload = signature.payloads().get(0);
         return new TrackedRegistration<>(
                 "subscriber "
@@ -126,51 +124,34 @@ record SubscriberMethod(
                                         id.map(spec::id).orElse(spec),
                                         payload.type(),
                                         message ->
-                                                deliver(message, payload, invoker, refused, node)));
+                                                calls.deliver(
+                                                        message.id(),
+                                                        () ->
+                                                                call(
+                                                                        message, payload, invoker,
+                                                                        node))));
     }
 
     boolean isPersistent() {
         return DeclaredSubscription.of(annotation, options).persistent();
     }
 
-    private void deliver(
+    private @Nullable Object call(
             Message<Object> message,
             MethodSignature.PayloadParameter payload,
             BeanInvoker invoker,
-            RefusedCalls refused,
             NodeTracker node)
             throws Exception {
-        CallsInFlight running = refused.running();
-        if (!running.enter()) {
-            if (isPersistent()) {
-                throw new ListenerStop();
-            }
-            return;
+        Callers callers = node.callers();
+        Identity sender = guard.admit(message.headers(), callers);
+        Object result =
+                guard.call(
+                        sender,
+                        callers,
+                        () -> invoker.call(payload.whole() ? message : message.body()));
+        if (result instanceof CompletionStage<?> stage) {
+            node.host().subscriberReturned(signature.method(), stage);
         }
-        try {
-            Callers callers = node.callers();
-            Identity sender = guard.admit(message.headers(), callers);
-            Object result =
-                    refused.repeat(
-                            () ->
-                                    guard.call(
-                                            sender,
-                                            callers,
-                                            () ->
-                                                    invoker.call(
-                                                            payload.whole()
-                                                                    ? message
-                                                                    : message.body())));
-            if (result instanceof CompletionStage<?> stage) {
-                node.host().subscriberReturned(signature.method(), stage);
-            }
-        } catch (Exception e) {
-            if (running.isStopping() && isPersistent() && Outage.of(e) == Outage.CALL_REFUSED) {
-                throw new ListenerStop();
-            }
-            throw e;
-        } finally {
-            running.leave();
-        }
+        return result;
     }
 }

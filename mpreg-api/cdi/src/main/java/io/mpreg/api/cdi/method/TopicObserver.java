@@ -4,7 +4,9 @@ import io.mpreg.api.Message;
 import io.mpreg.api.cdi.bean.CallsInFlight;
 import io.mpreg.api.cdi.bean.RequestScope;
 import io.mpreg.api.cdi.definition.MethodSignature;
+import io.mpreg.api.cdi.node.NodeTracker;
 import io.mpreg.api.cdi.node.TrackedRegistration;
+import io.mpreg.api.cdi.receiver.SubscriberCalls;
 import io.mpreg.api.cdi.security.Callers;
 import io.mpreg.api.cdi.security.MethodGuard;
 import io.mpreg.api.spi.Identity;
@@ -64,31 +66,27 @@ record TopicObserver(
     }
 
     TrackedRegistration<Subscription> tracked(
-            RequestScope requests, CallsInFlight running, Callers callers, Receiver receiver) {
-        RefusedCalls refused = new RefusedCalls(receiver, running, annotation.value());
-        MessageListener<Object> listener =
-                message -> {
-                    if (!running.enter()) {
-                        return;
-                    }
-                    try {
-                        Identity sender = guard.admit(message.headers(), callers);
-                        Callable<?> notify =
-                                () -> {
-                                    observer.notify(new TopicEvent(event(message), this));
-                                    return null;
-                                };
-                        refused.repeat(
-                                () -> guard.call(sender, callers, () -> requests.call(notify)));
-                    } finally {
-                        running.leave();
-                    }
-                };
+            RequestScope requests, CallsInFlight running, NodeTracker node, Receiver receiver) {
         SubscriptionSpec spec = SubscriptionSpec.of(annotation.value());
+        SubscriberCalls calls = new SubscriberCalls(spec, receiver, running, node);
+        MessageListener<Object> listener =
+                message ->
+                        calls.deliver(message.id(), () -> call(message, requests, node.callers()));
         return new TrackedRegistration<>(
                 "observer " + StartLine.shortName(name) + " of " + annotation.value(),
                 (client, id) ->
                         client.topics().subscribe(id.map(spec::id).orElse(spec), type, listener));
+    }
+
+    private @Nullable Object call(Message<Object> message, RequestScope requests, Callers callers)
+            throws Exception {
+        Identity sender = guard.admit(message.headers(), callers);
+        Callable<?> notify =
+                () -> {
+                    observer.notify(new TopicEvent(event(message), this));
+                    return null;
+                };
+        return guard.call(sender, callers, () -> requests.call(notify));
     }
 
     private @Nullable Object event(Message<Object> message) {

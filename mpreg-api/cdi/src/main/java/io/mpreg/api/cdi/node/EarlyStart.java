@@ -1,26 +1,28 @@
 package io.mpreg.api.cdi.node;
 
-import io.mpreg.api.Attachment;
+import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregClient;
+import io.mpreg.api.MpregException;
 import io.mpreg.api.MpregLimitException;
 import io.mpreg.api.MpregTimeoutException;
 import io.mpreg.api.MpregUnavailableException;
 import io.mpreg.api.Registration;
 import io.mpreg.api.Ulid;
-import io.mpreg.api.spi.Bridge;
-import io.mpreg.api.spi.EarlyDeclarer;
+import io.mpreg.api.queue.QueueBinding;
 import io.mpreg.api.spi.Identity;
 import io.mpreg.api.transaction.DeferredOperation;
 import io.mpreg.api.transaction.EarlyOperations;
 import io.mpreg.api.transaction.TransactionClient;
 import io.mpreg.api.transaction.TransactionWork;
 import io.mpreg.client.Receiver;
+import io.mpreg.wire.name.TopicGrammar;
 import java.time.Duration;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Deque;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -30,9 +32,10 @@ import org.jspecify.annotations.Nullable;
  * The operations of a starting application that need the cluster, while the node in its server has
  * not joined. WildFly opens the cluster's port only after its applications have started.
  *
- * <p>The first such operation waits for the join as usual, in case it comes. After that none waits:
- * declarations are made in order once the node has joined, then consumers start, and messages go to
- * the node's disk as {@linkplain EarlyOperations early operations}.
+ * <p>The first such operation waits for the join as usual, in case it comes. After that none waits.
+ * Messages go to the node's disk as {@linkplain EarlyOperations early operations}. Once the node
+ * has joined, the queues, bindings and consumers are made in order, and then the node delivers the
+ * messages.
  *
  * <p><b>Threads.</b> Thread-safe.
  */
@@ -42,35 +45,55 @@ public final class EarlyStart {
     private static final Duration POLL = Duration.ofMillis(100);
     private static final int MAX_DECLARATIONS = 10_000;
 
-    private record Declaration(
-            String description, Identity actor, Function<MpregClient, ?> action) {}
+    /**
+     * The time after the join for which a declaration that has to wait, as for more nodes, holds
+     * back the early messages of all applications.
+     */
+    private static final Duration MAX_HOLD = Duration.ofSeconds(30);
+
+    private enum Phase {
+        /** Operations go straight to the node. */
+        DIRECT,
+        /** Declarations wait here, and the node holds the messages back. */
+        HOLDING,
+        /** Declarations still wait, but the messages had to be let go. */
+        OVERDUE,
+        /** The declarations are made, and the node is delivering the messages. */
+        DELIVERING
+    }
+
+    /**
+     * A queue, binding or consumer to be made. The first action throws if it has to wait, and the
+     * second gives it up.
+     */
+    private record Declaration(String description, Runnable make, Runnable drop) {}
 
     private final NodeTracker node;
-
-    /** Whether an operation has waited in vain, and the declarations are not made yet. */
-    private volatile boolean deferring;
+    private final NodeJoin join;
+    private volatile Phase phase = Phase.DIRECT;
 
     /** Whether a message has waited in vain for the bindings of a node that serves alone. */
     private volatile boolean unrouted;
 
     // Guarded by this.
     private final Deque<Declaration> declarations = new ArrayDeque<>();
-    private final List<TrackedRegistration<?>> registrations = new ArrayList<>();
-    private @Nullable Runnable releaseMessages;
+    private final Set<String> boundPatterns = new LinkedHashSet<>();
+    private Runnable releaseMessages = () -> {};
     private boolean closed;
 
     EarlyStart(NodeTracker node) {
         this.node = node;
+        this.join = new NodeJoin(node);
     }
 
-    /** Returns whether operations take the early way now. */
-    public boolean isDeferring() {
-        return deferring;
+    /** Returns whether a message may have to take the early way now. */
+    public boolean mayDefer(boolean byTopic) {
+        return phase != Phase.DIRECT || (byTopic && unrouted) || join.isFirstJoin(byTopic);
     }
 
-    /** Returns whether queues or bindings are yet to be made. */
+    /** Returns whether queues, bindings or consumers are yet to be made. */
     public boolean hasDeclarations() {
-        if (!deferring) {
+        if (phase == Phase.DIRECT) {
             return false;
         }
         synchronized (this) {
@@ -92,8 +115,13 @@ public final class EarlyStart {
     }
 
     private <T> T run(boolean byTopic, Supplier<T> operation, Supplier<Optional<T>> replacement) {
+        if (byTopic && phase == Phase.OVERDUE) {
+            refuseToOvertake();
+        }
         Optional<T> deferred =
-                deferring || (byTopic && isStillUnrouted()) ? replacement.get() : Optional.empty();
+                phase != Phase.DIRECT || (byTopic && isStillUnrouted())
+                        ? replacement.get()
+                        : Optional.empty();
         if (deferred.isPresent()) {
             return deferred.get();
         }
@@ -101,7 +129,7 @@ public final class EarlyStart {
             return operation.get();
         } catch (MpregUnavailableException e) {
             if (!beginToDefer()) {
-                if (!byTopic || !lacksBindings()) {
+                if (!byTopic || !join.lacksBindings()) {
                     throw e;
                 }
                 unrouted = true;
@@ -110,57 +138,135 @@ public final class EarlyStart {
         }
     }
 
+    private synchronized void refuseToOvertake() {
+        if (!declarations.isEmpty()) {
+            throw MpregException.of(
+                    ErrorCode.UNAVAILABLE,
+                    "the message could miss its receivers, because "
+                            + declarations.element().description()
+                            + " still waits for the cluster; see mpreg receiver ls");
+        }
+    }
+
     private boolean isStillUnrouted() {
-        if (unrouted && !lacksBindings()) {
-            deliverMessages();
+        if (unrouted && !join.lacksBindings()) {
+            join.deliverMessages();
             unrouted = false;
         }
         return unrouted;
-    }
-
-    private boolean lacksBindings() {
-        return declarer().filter(EarlyDeclarer::lacksBindings).isPresent();
     }
 
     /** Makes a declaration now and returns its result, or later and returns the assumed one. */
     public <T> T declare(String description, Function<MpregClient, T> action, T assumed) {
         return run(
                 () -> action.apply(node.client()),
-                () ->
-                        defer(new Declaration(description, node.actor(), action))
-                                ? Optional.of(assumed)
-                                : Optional.empty());
+                () -> defer(description, action) ? Optional.of(assumed) : Optional.empty());
     }
 
-    private synchronized boolean defer(Declaration declaration) {
-        if (deferring && declarations.size() >= MAX_DECLARATIONS) {
-            throw MpregLimitException.of(
-                    "too many queues and bindings wait for the node to join its cluster",
-                    MAX_DECLARATIONS);
+    /** Makes a binding now, or later. */
+    public void bind(QueueBinding binding) {
+        Function<MpregClient, Boolean> action =
+                client -> {
+                    client.queues().bind(binding);
+                    return true;
+                };
+        run(
+                () -> action.apply(node.client()),
+                () -> {
+                    binding.patterns().forEach(TopicGrammar::checkPattern);
+                    expect(binding);
+                    return defer("the binding of queue " + binding.queue(), action)
+                            ? Optional.of(true)
+                            : Optional.empty();
+                });
+    }
+
+    /** Notes a binding that early publications must find. */
+    public synchronized void expect(QueueBinding binding) {
+        if (binding.enabled() && binding.selector().isEmpty()) {
+            boundPatterns.addAll(binding.patterns());
         }
-        return deferring && declarations.add(declaration);
+    }
+
+    private synchronized boolean defer(String description, Function<MpregClient, ?> action) {
+        if (!takesDeclarations()) {
+            return false;
+        }
+        Identity actor = node.actor();
+        Receiver shown = node.receivers().add(Receiver.Kind.LISTENER, description);
+        return declarations.add(
+                new Declaration(description, () -> make(action, actor, shown), shown::remove));
+    }
+
+    private void make(Function<MpregClient, ?> action, Identity actor, Receiver shown) {
+        try {
+            var unused = action.apply(node.clientOf(actor));
+            shown.remove();
+        } catch (MpregUnavailableException | MpregTimeoutException later) {
+            shown.waiting(TrackedRegistrations.describe(later));
+            throw later;
+        } catch (RuntimeException refusal) {
+            String reason = TrackedRegistrations.describe(refusal);
+            LOG.log(
+                    System.Logger.Level.ERROR,
+                    "{0} is refused by the node: {1}",
+                    shown.name(),
+                    reason);
+            shown.ended(reason);
+        }
     }
 
     /**
-     * Registers a consumer or a persistent subscriber now, or after the declarations.
+     * Registers a consumer or a persistent subscriber now, or after the earlier declarations.
      *
      * @param id the id that the application has chosen, if any
      */
     public <R extends Registration> TrackedRegistration<R> register(
             TrackedRegistration<R> tracked, Optional<String> id) {
-        return run(
-                () -> node.register(tracked),
-                () -> defer(tracked, id) ? Optional.of(tracked) : Optional.empty());
+        try {
+            return run(
+                    () -> {
+                        node.keep(tracked);
+                        return tracked;
+                    },
+                    () -> defer(tracked, id) ? Optional.of(tracked) : Optional.empty());
+        } catch (RuntimeException e) {
+            tracked.close();
+            throw e;
+        }
     }
 
     private synchronized boolean defer(TrackedRegistration<?> tracked, Optional<String> id) {
-        if (deferring) {
-            tracked.name(id.orElseGet(() -> UUID.randomUUID().toString()));
-            registrations.add(
-                    tracked.shownAs(
-                            node.receivers().add(Receiver.Kind.LISTENER, tracked.description())));
+        if (!takesDeclarations()) {
+            return false;
         }
-        return deferring;
+        tracked.name(id.orElseGet(() -> UUID.randomUUID().toString()));
+        return declarations.add(
+                new Declaration(tracked.description(), () -> make(tracked), tracked::close));
+    }
+
+    /* A new group or persistent name gets only the messages that come after it. */
+    private void make(TrackedRegistration<?> tracked) {
+        try {
+            node.place(tracked);
+        } catch (RuntimeException e) {
+            if (phase == Phase.HOLDING
+                    && (e instanceof MpregUnavailableException
+                            || e instanceof MpregTimeoutException)) {
+                throw e;
+            }
+            LOG.log(System.Logger.Level.DEBUG, "the next attempt reports its failure", e);
+        }
+        node.registerLater(List.of(tracked));
+    }
+
+    private boolean takesDeclarations() {
+        if (declarations.size() >= MAX_DECLARATIONS) {
+            throw MpregLimitException.of(
+                    "too many queues, bindings and consumers wait for the node to join its cluster",
+                    MAX_DECLARATIONS);
+        }
+        return phase == Phase.HOLDING || phase == Phase.OVERDUE;
     }
 
     /**
@@ -190,133 +296,90 @@ public final class EarlyStart {
         return early.isPresent();
     }
 
-    /* A bridged client cannot keep its messages behind its declarations. */
     private synchronized Optional<DeferredOperation> marked(DeferredOperation operation) {
-        return Optional.of(EarlyOperations.mark(operation, Optional.empty()))
-                .filter(EarlyOperations::isMarked)
-                .filter(any -> releaseMessages != null || declarations.isEmpty());
+        return Optional.of(EarlyOperations.markBeforeBindings(operation, boundPatterns))
+                .filter(EarlyOperations::isMarked);
     }
 
     private synchronized boolean beginToDefer() {
-        if (!deferring && !closed && isJoining()) {
-            deferring = true;
-            releaseMessages = declarer().map(EarlyDeclarer::holdEarlyMessages).orElse(null);
+        if (phase == Phase.DIRECT && !closed && join.isJoining()) {
+            enter(Phase.HOLDING);
             LOG.log(
                     System.Logger.Level.INFO,
                     "application ''{0}'' goes on before its node has joined the cluster; its queues, bindings, consumers and messages follow then",
                     node.application().name());
-            node.executeLater(POLL, this::catchUp);
+            node.executeLater(POLL, this::awaitJoin);
         }
-        return deferring;
+        return phase != Phase.DIRECT;
     }
 
-    private Optional<EarlyDeclarer> declarer() {
-        return node.tryAttach()
-                .map(own -> own.client().transactions())
-                .filter(EarlyDeclarer.class::isInstance)
-                .map(EarlyDeclarer.class::cast);
+    /* The new hold comes before the old one ends. */
+    private synchronized void enter(Phase next) {
+        Runnable before = releaseMessages;
+        phase = closed ? Phase.DIRECT : next;
+        releaseMessages = phase == Phase.HOLDING ? join.holdMessages() : () -> {};
+        before.run();
     }
 
-    private boolean isJoining() {
-        return declarer()
-                .map(own -> !own.hasJoined())
-                .orElseGet(
-                        () ->
-                                node.tryAttach()
-                                                .filter(
-                                                        own ->
-                                                                own.attachment()
-                                                                        == Attachment.BRIDGED)
-                                                .isPresent()
-                                        && Bridge.isJoining());
-    }
-
-    private void catchUp() {
-        boolean done = false;
-        if (node.tryAttach().isPresent() && !isJoining()) {
-            done = declareAll();
-            // A declaration that still has to wait, as for more nodes, must not stop the messages
-            // of all applications.
-            release();
-            done = done && finish();
-        }
-        if (!done) {
-            node.executeLater(POLL, this::catchUp);
+    private void awaitJoin() {
+        // The node may have been replaced, and its successor has found the messages on the disk.
+        enter(Phase.HOLDING);
+        if (node.tryAttach().isEmpty() || join.isJoining()) {
+            node.executeLater(POLL, this::awaitJoin);
+        } else {
+            catchUp(node.application().threads().millis());
         }
     }
 
-    private boolean declareAll() {
+    private void catchUp(long joinedAt) {
         try {
             node.prerequisites().meet();
             for (Declaration next = next(); next != null; next = next()) {
-                make(next);
+                next.make().run();
                 synchronized (this) {
                     declarations.poll();
                 }
             }
-            return true;
-        } catch (MpregUnavailableException | MpregTimeoutException later) {
+            join.deliverMessages();
+            enter(Phase.DIRECT);
+        } catch (RuntimeException later) {
             LOG.log(System.Logger.Level.DEBUG, "a declaration has to wait", later);
-            return false;
+            if (node.application().threads().millis() - joinedAt >= MAX_HOLD.toMillis()) {
+                enter(Phase.OVERDUE);
+            }
+            node.executeLater(POLL, () -> catchUp(joinedAt));
         }
     }
 
+    /**
+     * Returns the next declaration. Without one, it stops taking them in the same step, or a late
+     * one would be overtaken.
+     */
     private synchronized @Nullable Declaration next() {
+        if (declarations.isEmpty()) {
+            boundPatterns.clear();
+            enter(Phase.DELIVERING);
+        }
         return declarations.peek();
-    }
-
-    /** Ends the deferring, unless a further declaration has come. */
-    private synchronized boolean finish() {
-        if (declarations.isEmpty() && deferring) {
-            deferring = false;
-            node.registerLater(List.copyOf(registrations));
-            registrations.clear();
-        }
-        return !deferring;
-    }
-
-    private void make(Declaration declaration) {
-        try {
-            var unused = declaration.action().apply(node.clientOf(declaration.actor()));
-        } catch (MpregUnavailableException | MpregTimeoutException later) {
-            throw later;
-        } catch (RuntimeException refusal) {
-            String reason = TrackedRegistrations.describe(refusal);
-            LOG.log(
-                    System.Logger.Level.ERROR,
-                    "{0} is refused by the node: {1}",
-                    declaration.description(),
-                    reason);
-            node.receivers().add(Receiver.Kind.LISTENER, declaration.description()).ended(reason);
-        }
-    }
-
-    private void release() {
-        Runnable hold;
-        synchronized (this) {
-            hold = releaseMessages;
-            releaseMessages = null;
-        }
-        if (hold != null) {
-            hold.run();
-            deliverMessages();
-        }
-    }
-
-    /* The question delivers them, so that no later message overtakes them. */
-    private void deliverMessages() {
-        node.tryAttach().ifPresent(own -> own.client().transactions().isJoining());
     }
 
     /** Drops what has not been made, because the application stops. */
     public void close() {
+        List<Declaration> dropped;
         synchronized (this) {
             closed = true;
-            deferring = false;
+            dropped = List.copyOf(declarations);
             declarations.clear();
-            registrations.forEach(TrackedRegistration::close);
-            registrations.clear();
+            enter(Phase.DIRECT);
         }
-        release();
+        dropped.forEach(one -> one.drop().run());
+        if (!dropped.isEmpty()) {
+            LOG.log(
+                    System.Logger.Level.WARNING,
+                    "application ''{0}'' stops before its node has taken {1} and {2} further declarations; its next start makes them",
+                    node.application().name(),
+                    dropped.get(0).description(),
+                    dropped.size() - 1);
+        }
     }
 }

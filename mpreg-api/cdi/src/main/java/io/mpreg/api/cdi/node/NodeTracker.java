@@ -178,6 +178,19 @@ public final class NodeTracker implements AutoCloseable {
     /** Registers with the current node now, and with every node that replaces it. */
     public <R extends Registration> TrackedRegistration<R> register(
             TrackedRegistration<R> tracked) {
+        try {
+            keep(tracked);
+        } catch (RuntimeException e) {
+            tracked.close();
+            throw e;
+        }
+        return tracked;
+    }
+
+    /**
+     * Works like {@link #register}, but leaves a registration that fails open for another attempt.
+     */
+    void keep(TrackedRegistration<?> tracked) {
         attachOwn();
         registrations.add(tracked);
         try {
@@ -186,7 +199,6 @@ public final class NodeTracker implements AutoCloseable {
             forget(tracked);
             throw e;
         }
-        return tracked;
     }
 
     /** Makes sure that the current node has a registration, waiting a bounded time for a node. */
@@ -238,6 +250,7 @@ public final class NodeTracker implements AutoCloseable {
             Application here = capture.get();
             locator = new NodeLocator(here, host);
             callerClients = new CallerClients(here);
+            receivers.useClock(here.threads());
             observers.add(NodeRegistry.onChange(this::nodeChanged));
             observers.add(Bridge.onPublished(this::nodeChanged));
             application = here;

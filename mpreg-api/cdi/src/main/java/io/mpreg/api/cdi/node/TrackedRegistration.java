@@ -39,6 +39,7 @@ public final class TrackedRegistration<R extends Registration> {
     private volatile boolean abandoned;
     private volatile Optional<String> firstId = Optional.empty();
     private volatile @Nullable Runnable retry;
+    private volatile Runnable beforeEnd = () -> {};
     private volatile Optional<Receiver> receiver = Optional.empty();
 
     /** The last registration that has lost its right. */
@@ -90,6 +91,14 @@ public final class TrackedRegistration<R extends Registration> {
     public TrackedRegistration<R> shownAs(Receiver shown) {
         receiver = Optional.of(shown);
         return this;
+    }
+
+    /**
+     * Sets an action that frees a waiting listener, because the node waits for it when the
+     * application closes the registration.
+     */
+    public void beforeEnd(Runnable action) {
+        beforeEnd = action;
     }
 
     /** Notes why a node lacks it. */
@@ -231,10 +240,11 @@ public final class TrackedRegistration<R extends Registration> {
      * @return the result of {@code closing}; false if the registration had ended already
      */
     public boolean end(Predicate<R> closing) {
+        receiver.ifPresent(Receiver::remove);
         if (!open.compareAndSet(true, false)) {
             return false;
         }
-        receiver.ifPresent(Receiver::remove);
+        beforeEnd.run();
         boolean settled = awaitRegistration();
         try {
             Registered<R> now = registered;

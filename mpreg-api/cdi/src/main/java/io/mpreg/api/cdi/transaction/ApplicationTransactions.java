@@ -221,9 +221,9 @@ public final class ApplicationTransactions {
         return operation;
     }
 
-    /** Returns whether operations wait for the node to join its cluster. */
-    public boolean isBeforeJoin() {
-        return node.early().isDeferring();
+    /** Returns whether operations may have to wait for the node to join its cluster. */
+    public boolean isBeforeJoin(boolean byTopic) {
+        return node.early().mayDefer(byTopic);
     }
 
     /**

@@ -1,10 +1,10 @@
 package io.mpreg.api.cdi.transaction;
 
 import io.mpreg.api.cdi.config.TransactionSettings;
+import io.mpreg.api.cdi.definition.CallSite;
 import io.mpreg.api.cdi.definition.DefinitionErrors;
 import java.lang.reflect.Method;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,14 +14,6 @@ import org.jspecify.annotations.Nullable;
 final class UnsetModeWarning {
 
     private static final System.Logger LOG = System.getLogger(UnsetModeWarning.class.getName());
-
-    /**
-     * The classes between the application's code and this one: the client, its interfaces and
-     * proxies.
-     */
-    private static final Pattern PLUMBING =
-            Pattern.compile(
-                    "io\\.mpreg\\.api\\.(cdi\\.(client|transaction)|cache|queue|rpc|topic)\\..*|(java|jdk|org\\.jboss\\.weld)\\..*");
 
     private final AtomicBoolean due = new AtomicBoolean(true);
 
@@ -41,15 +33,6 @@ final class UnsetModeWarning {
     }
 
     private static String caller() {
-        return StackWalker.getInstance()
-                .walk(
-                        frames ->
-                                frames.filter(
-                                                frame ->
-                                                        !PLUMBING.matcher(frame.getClassName())
-                                                                .matches())
-                                        .findFirst())
-                .map(Object::toString)
-                .orElse("an unknown place");
+        return CallSite.find().map(Object::toString).orElse("an unknown place");
     }
 }

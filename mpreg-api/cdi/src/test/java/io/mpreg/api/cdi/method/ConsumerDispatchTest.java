@@ -10,6 +10,7 @@ import io.mpreg.api.cdi.config.ApplicationSettings;
 import io.mpreg.api.cdi.fake.Partial;
 import io.mpreg.api.cdi.node.Application;
 import io.mpreg.api.cdi.node.NodeTracker;
+import io.mpreg.api.cdi.receiver.FailedDeliveries;
 import io.mpreg.api.cdi.transaction.InboxShare;
 import io.mpreg.api.codec.Codecs;
 import io.mpreg.api.queue.Consumer;

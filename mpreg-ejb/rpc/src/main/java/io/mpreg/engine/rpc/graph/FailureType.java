@@ -2,6 +2,7 @@ package io.mpreg.engine.rpc.graph;
 
 import io.mpreg.api.MpregRpcException;
 import io.mpreg.wire.rpc.FunctionFailure;
+import io.mpreg.wire.rpc.ThrownFailures;
 import io.mpreg.wire.rpc.UnreadableArguments;
 import java.util.List;
 
@@ -34,6 +35,14 @@ public record FailureType(List<String> names, boolean refusal) {
     /** Returns whether the function has not run, because the arguments do not fit it. */
     public boolean isUnreadable() {
         return names.contains(UnreadableArguments.TYPE);
+    }
+
+    /**
+     * Returns whether Fault Tolerance has refused the call, and the function has not made an answer
+     * of that.
+     */
+    public boolean isRefusedCall() {
+        return !refusal && names.contains(ThrownFailures.CALL_REFUSED);
     }
 
     /** Returns the most specific type; empty if there is none. */

@@ -107,6 +107,7 @@ public final class Verdicts {
         boolean obstacle =
                 end instanceof CommandEnd.Failed failed
                         ? OBSTACLES.contains(failed.code())
+                                || failed.type().isRefusedCall()
                                 || (failed.type().isUnreadable() && history.isCommand(call))
                         : tried.lost();
         boolean inDoubt = silent || (obstacle && (doubt || tried.lost()));

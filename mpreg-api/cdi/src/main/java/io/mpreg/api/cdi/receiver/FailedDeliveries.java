@@ -1,4 +1,4 @@
-package io.mpreg.api.cdi.method;
+package io.mpreg.api.cdi.receiver;
 
 import io.mpreg.api.cdi.bean.CallsInFlight;
 import io.mpreg.api.cdi.transaction.MethodNotCalledException;
@@ -14,13 +14,13 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.RejectedExecutionException;
 
 /**
- * The settlement of the failed deliveries of one consumer method. A failure that is not the
- * message's fault costs no attempt: the delivery returns to its place in the queue after a pause,
- * during which it keeps the consumer from getting another.
+ * The settlement of the failed deliveries of one consumer. A failure that is not the message's
+ * fault costs no attempt: the delivery returns to its place in the queue after a pause, during
+ * which it keeps the consumer from getting another.
  *
  * <p><b>Threads.</b> Thread-safe.
  */
-final class FailedDeliveries {
+public final class FailedDeliveries {
 
     private static final System.Logger LOG = System.getLogger(FailedDeliveries.class.getName());
 
@@ -30,24 +30,24 @@ final class FailedDeliveries {
     private final CallsInFlight running;
     private final ClientThreads threads;
 
-    FailedDeliveries(Receiver receiver, CallsInFlight running, ClientThreads threads) {
+    public FailedDeliveries(Receiver receiver, CallsInFlight running, ClientThreads threads) {
         this.receiver = receiver;
         this.running = running;
         this.threads = threads;
     }
 
     /** Notes a delivery that the method has processed. */
-    void succeeded() {
+    public void succeeded() {
         receiver.worked();
     }
 
     /** Returns whether deliveries are being given back, because the method cannot work. */
-    boolean isPostponing() {
+    public boolean isPostponing() {
         return receiver.hasFailed();
     }
 
     /** Settles a delivery for which the method has failed. */
-    void settle(Delivery<?> delivery, Throwable failure) {
+    public void settle(Delivery<?> delivery, Throwable failure) {
         if (CallDenial.is(failure)) {
             // The roles of a message never change, so another attempt would be denied too.
             refuse(delivery, Refusal.deadLetter(CallDenial.REASON + failure.getMessage()));
@@ -74,7 +74,7 @@ final class FailedDeliveries {
     }
 
     /** Gives a delivery back after a pause that grows until the method works again. */
-    void postpone(Delivery<?> delivery, String cause) {
+    public void postpone(Delivery<?> delivery, String cause) {
         Duration pause = receiver.pause("the messages of queue '" + delivery.queue() + "'", cause);
         if (!running.enter()) {
             refuse(delivery, Refusal.release());
@@ -100,7 +100,7 @@ final class FailedDeliveries {
         logFailure(delivery.nack(refusal));
     }
 
-    static void logFailure(CompletionStage<Boolean> settling) {
+    public static void logFailure(CompletionStage<Boolean> settling) {
         settling.exceptionally(
                 failure -> {
                     LOG.log(

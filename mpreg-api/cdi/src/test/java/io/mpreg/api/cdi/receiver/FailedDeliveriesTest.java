@@ -1,4 +1,4 @@
-package io.mpreg.api.cdi.method;
+package io.mpreg.api.cdi.receiver;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
