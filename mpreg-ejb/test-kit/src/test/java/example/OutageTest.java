@@ -29,11 +29,13 @@ import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import org.eclipse.microprofile.faulttolerance.exceptions.CircuitBreakerOpenException;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Subscribers, listeners and functions while a service behind them is away. */
+@Tag("slow")
 class OutageTest {
 
     @Singleton

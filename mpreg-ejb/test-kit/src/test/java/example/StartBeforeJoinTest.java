@@ -21,11 +21,13 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * An application that starts on the first node to come back, while the two others are still down.
  */
+@Tag("slow")
 class StartBeforeJoinTest {
 
     @Singleton
