@@ -70,6 +70,7 @@ class ReceiverStatesTest {
 
     @Test
     void aCallThatDoesNotReturnIsNoLongerRunningAfterItsTime() {
+        node.advance(Duration.ofSeconds(5));
         node.client().queues().send("hanging", 1);
         assertThat(states("hang")).containsExactly("RUNNING 0");
         node.advance(Duration.ofSeconds(3));

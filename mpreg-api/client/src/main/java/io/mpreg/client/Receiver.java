@@ -7,7 +7,6 @@ import io.mpreg.wire.monitor.ReceiverReport;
 import io.mpreg.wire.monitor.ReceiverReport.State;
 import io.mpreg.wire.text.LogText;
 import java.time.Duration;
-import java.time.temporal.ChronoUnit;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
@@ -34,6 +33,7 @@ public final class Receiver {
     private static final System.Logger LOG = System.getLogger(Receiver.class.getName());
 
     private static final long FIRST_PAUSE_MS = 125;
+    private static final Duration DEFAULT_MAX_RUN_TIME = Duration.ofMinutes(30);
 
     /** Makes the longest pause 4 s, which a stopping application waits for. */
     private static final int MAX_DOUBLINGS = 5;
@@ -82,8 +82,9 @@ public final class Receiver {
     private long failedAt;
     private long nextWarning = Long.MIN_VALUE;
     private boolean warned;
-    private Duration maxRunTime = ChronoUnit.FOREVER.getDuration();
+    private Duration maxRunTime = DEFAULT_MAX_RUN_TIME;
     private long returnsAtLastReport;
+    private boolean busyAtLastReport;
     private long progressAt;
 
     private final LongAdder calls = new LongAdder();
@@ -102,7 +103,6 @@ public final class Receiver {
 
     synchronized void restartClock() {
         unregisteredSince = millis.getAsLong();
-        progressAt = unregisteredSince;
     }
 
     /** Returns its class and method. */
@@ -249,7 +249,7 @@ public final class Receiver {
                     State.PAUSED,
                     "a call has not returned within "
                             + maxRunTime
-                            + "; take a thread dump, or raise its maxRunTime or mpreg.client.max-run-time",
+                            + "; a thread dump shows what it waits for",
                     overdue.toMillis());
         }
         // Only failures show that the trouble lasts: a receiver that is no longer called raises no
@@ -263,10 +263,11 @@ public final class Receiver {
     /* The reports compare the counts, so that no call has to read the clock. */
     private Duration withoutProgress(long now) {
         long returned = returns.sum();
-        if (returned != returnsAtLastReport || returned == calls.sum()) {
-            returnsAtLastReport = returned;
+        if (returned != returnsAtLastReport || !busyAtLastReport) {
             progressAt = now;
         }
+        returnsAtLastReport = returned;
+        busyAtLastReport = calls.sum() > returned;
         return Duration.ofMillis(now - progressAt);
     }
 }

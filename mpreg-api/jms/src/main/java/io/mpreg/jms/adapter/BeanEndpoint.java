@@ -123,11 +123,14 @@ final class BeanEndpoint implements PooledListener {
             branches.enlistment()
                     .ifPresent(branch -> bean.transaction.remember(bean.login, branch));
         }
+        bean.receiver.callBegins();
         try {
             ((MessageListener) Objects.requireNonNull(endpoint)).onMessage(message);
         } catch (RuntimeException | Error e) {
             failure = e;
             throw e;
+        } finally {
+            bean.receiver.callReturned();
         }
     }
 

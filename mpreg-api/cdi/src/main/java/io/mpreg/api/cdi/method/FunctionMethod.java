@@ -107,6 +107,7 @@ record FunctionMethod(
     @Override
     public TrackedRegistration<Registration> tracked(
             BeanInvoker invoker, CallsInFlight running, NodeTracker node, Receiver receiver) {
+        receiver.maxRunTime(node.application().settings().maxRunTime());
         FunctionSpec spec = spec();
         ArgumentBinder arguments = new ArgumentBinder(annotation.value(), signature);
         return new TrackedRegistration<>(
@@ -173,6 +174,7 @@ record FunctionMethod(
                     "the application that provides " + annotation.value() + " is stopping");
         }
         boolean later = false;
+        receiver.callBegins();
         try {
             Identity caller = guard.admit(context, callers);
             Object result =
@@ -192,6 +194,7 @@ record FunctionMethod(
             }
             throw e;
         } finally {
+            receiver.callReturned();
             if (!later) {
                 running.leave();
             }
