@@ -8,6 +8,7 @@ import io.mpreg.api.queue.ConsumerSpec;
 import io.mpreg.api.queue.QueueBinding;
 import io.mpreg.api.queue.QueueMessage;
 import io.mpreg.api.queue.QueueSpec;
+import io.mpreg.api.spi.EarlyDeclarer;
 import io.mpreg.api.topic.Publication;
 import io.mpreg.api.topic.SubscriptionSpec;
 import io.mpreg.test.ClusterNode;
@@ -106,5 +107,19 @@ class StartBeforeJoinTest {
         assertThat(first.client().queues().deadLetters("unroutable", 9))
                 .map(letter -> letter.payload().text())
                 .containsExactly("\"shop.opened\"");
+    }
+
+    @Test
+    void noSendOvertakesOneThatAnotherApplicationHoldsBack() {
+        Runnable release = ((EarlyDeclarer) first.client().transactions()).holdEarlyMessages();
+        mpreg.queues().send("orders", 1);
+        join();
+        mpreg.queues().send("orders", 2);
+        release.run();
+        mpreg.queues().send("orders", 3);
+        cluster.advance(Duration.ofSeconds(10));
+        assertThat(cluster.client().queues().browse("orders", 9))
+                .map(message -> message.payload().text())
+                .containsExactly("1", "2", "3");
     }
 }

@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -52,14 +53,12 @@ public final class EarlyStart {
     private static final Duration MAX_HOLD = Duration.ofSeconds(30);
 
     private enum Phase {
-        /** Operations go straight to the node. */
+        /** Declarations go straight to the node. */
         DIRECT,
         /** Declarations wait here, and the node holds the messages back. */
         HOLDING,
         /** Declarations still wait, but the messages had to be let go. */
-        OVERDUE,
-        /** The declarations are made, and the node is delivering the messages. */
-        DELIVERING
+        OVERDUE
     }
 
     /**
@@ -72,8 +71,11 @@ public final class EarlyStart {
     private final NodeJoin join;
     private volatile Phase phase = Phase.DIRECT;
 
-    /** Whether a message has waited in vain for the bindings of a node that serves alone. */
-    private volatile boolean unrouted;
+    /** Counts up when a message is marked as early, and again when the node has it. */
+    private final AtomicLong stored = new AtomicLong();
+
+    /** That count when the node last had no early message left. */
+    private volatile long delivered;
 
     // Guarded by this.
     private final Deque<Declaration> declarations = new ArrayDeque<>();
@@ -88,7 +90,7 @@ public final class EarlyStart {
 
     /** Returns whether a message may have to take the early way now. */
     public boolean mayDefer(boolean byTopic) {
-        return phase != Phase.DIRECT || (byTopic && unrouted) || join.isFirstJoin(byTopic);
+        return isDeferring(byTopic) || join.isFirstJoin(byTopic);
     }
 
     /** Returns whether queues, bindings or consumers are yet to be made. */
@@ -118,21 +120,15 @@ public final class EarlyStart {
         if (byTopic && phase == Phase.OVERDUE) {
             refuseToOvertake();
         }
-        Optional<T> deferred =
-                phase != Phase.DIRECT || (byTopic && isStillUnrouted())
-                        ? replacement.get()
-                        : Optional.empty();
+        Optional<T> deferred = isDeferring(byTopic) ? replacement.get() : Optional.empty();
         if (deferred.isPresent()) {
             return deferred.get();
         }
         try {
             return operation.get();
         } catch (MpregUnavailableException e) {
-            if (!beginToDefer()) {
-                if (!byTopic || !join.lacksBindings()) {
-                    throw e;
-                }
-                unrouted = true;
+            if (!beginToDefer() && !(byTopic && join.lacksBindings())) {
+                throw e;
             }
             return replacement.get().orElseThrow(() -> e);
         }
@@ -148,12 +144,26 @@ public final class EarlyStart {
         }
     }
 
-    private boolean isStillUnrouted() {
-        if (unrouted && !join.lacksBindings()) {
-            join.deliverMessages();
-            unrouted = false;
+    /*
+     * A message follows the early ones until the node has delivered them, which another application may delay.
+     * Only on a node that serves alone does a send to a queue pass them, or it would wait for the other node.
+     */
+    private boolean isDeferring(boolean byTopic) {
+        if (phase != Phase.DIRECT) {
+            return true;
         }
-        return unrouted;
+        long count = stored.get();
+        if (count == delivered) {
+            return false;
+        }
+        boolean noneLeft = join.deliverMessages();
+        if (join.lacksBindings()) {
+            return byTopic;
+        }
+        if (noneLeft) {
+            delivered = count;
+        }
+        return !noneLeft;
     }
 
     /** Makes a declaration now and returns its result, or later and returns the assumed one. */
@@ -293,10 +303,17 @@ public final class EarlyStart {
                                 .transactions()
                                 .execute(
                                         transaction, new TransactionWork(List.of(one), List.of())));
+        noteStored();
         return early.isPresent();
     }
 
+    /** Notes that the node has got an early message, which later ones must follow. */
+    public void noteStored() {
+        stored.incrementAndGet();
+    }
+
     private synchronized Optional<DeferredOperation> marked(DeferredOperation operation) {
+        stored.incrementAndGet();
         return Optional.of(EarlyOperations.markBeforeBindings(operation, boundPatterns))
                 .filter(EarlyOperations::isMarked);
     }
@@ -340,15 +357,15 @@ public final class EarlyStart {
                     declarations.poll();
                 }
             }
-            join.deliverMessages();
-            enter(Phase.DIRECT);
         } catch (RuntimeException later) {
             LOG.log(System.Logger.Level.DEBUG, "a declaration has to wait", later);
             if (node.application().threads().millis() - joinedAt >= MAX_HOLD.toMillis()) {
                 enter(Phase.OVERDUE);
             }
             node.executeLater(POLL, () -> catchUp(joinedAt));
+            return;
         }
+        join.deliverMessages();
     }
 
     /**
@@ -358,7 +375,7 @@ public final class EarlyStart {
     private synchronized @Nullable Declaration next() {
         if (declarations.isEmpty()) {
             boundPatterns.clear();
-            enter(Phase.DELIVERING);
+            enter(Phase.DIRECT);
         }
         return declarations.peek();
     }

@@ -45,17 +45,16 @@ final class NodeJoin {
         return declarer().map(EarlyDeclarer::holdEarlyMessages).orElse(() -> {});
     }
 
-    /** Has the node deliver the early messages now, so that no later one overtakes them. */
-    void deliverMessages() {
+    /** Has the node deliver the early messages now, and returns whether none is left. */
+    boolean deliverMessages() {
         // The node tries that before it answers this question.
-        node.tryAttach()
-                .ifPresent(
-                        own -> {
-                            boolean unused =
-                                    own.attachment() == Attachment.BRIDGED
-                                            ? Bridge.isJoining()
-                                            : own.client().transactions().isJoining();
-                        });
+        return node.tryAttach()
+                .filter(
+                        own ->
+                                !(own.attachment() == Attachment.BRIDGED
+                                        ? Bridge.isJoining()
+                                        : own.client().transactions().isJoining()))
+                .isPresent();
     }
 
     private Optional<EarlyDeclarer> declarer() {

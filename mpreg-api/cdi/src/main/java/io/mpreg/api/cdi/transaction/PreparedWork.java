@@ -7,6 +7,7 @@ import io.mpreg.api.Ulid;
 import io.mpreg.api.cdi.node.NodeTracker;
 import io.mpreg.api.spi.Identity;
 import io.mpreg.api.transaction.DeferredOperation;
+import io.mpreg.api.transaction.EarlyOperations;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -34,6 +35,7 @@ final class PreparedWork implements JoinedWork {
     /** The node that got the first operations; null before that. */
     private volatile @Nullable String holder;
 
+    private volatile boolean early;
     private volatile boolean split;
     private volatile boolean ended;
     private volatile boolean rolledBack;
@@ -55,6 +57,9 @@ final class PreparedWork implements JoinedWork {
     public void add(DeferredOperation given) {
         DeferredOperation operation =
                 node.early().checked(given, node.clientOf(caller).transactions());
+        if (EarlyOperations.isMarked(operation)) {
+            early = true;
+        }
         int size = operation.toBytes().length;
         try {
             if (collected.size() == MAX_OPERATIONS || bytes + size > MAX_BYTES) {
@@ -139,6 +144,9 @@ final class PreparedWork implements JoinedWork {
         }
         if (holder != null) {
             reports.report(id, caller, outcome, split);
+        }
+        if (early) {
+            node.early().noteStored();
         }
     }
 
