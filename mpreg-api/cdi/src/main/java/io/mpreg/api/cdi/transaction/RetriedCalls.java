@@ -4,7 +4,8 @@ import io.mpreg.api.spi.Outage;
 import jakarta.interceptor.InvocationContext;
 import java.util.ArrayDeque;
 import java.util.Deque;
-import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -18,6 +19,7 @@ import org.jspecify.annotations.Nullable;
 public final class RetriedCalls {
 
     private static final String FALLBACK = "org.eclipse.microprofile.faulttolerance.Fallback";
+    private static final String BREAKER = "org.eclipse.microprofile.faulttolerance.CircuitBreaker";
     private static final String KEY = RetriedCalls.class.getName();
 
     @SuppressWarnings("ThreadLocalUsage") // each application has its own transactions
@@ -30,6 +32,7 @@ public final class RetriedCalls {
 
         final Thread thread = Thread.currentThread();
         volatile @Nullable Throwable failure;
+        volatile @Nullable Object result;
 
         /** Whether an interrupt has come while it ran. */
         boolean interrupted;
@@ -61,14 +64,13 @@ public final class RetriedCalls {
             Try last = latest.get();
             if (last != null) {
                 last.withdraw();
-                Optional.ofNullable(last.failure)
-                        .ifPresent(cause -> Outage.noteFailedTry(e, cause));
             }
+            noteFailedTry(e, last);
             throw e;
         }
         Try last = latest.get();
         if (last != null && last.thread == Thread.currentThread()) {
-            if (last.interrupted && !last.thread.isInterrupted() && hasFallback(call)) {
+            if (last.interrupted && !last.thread.isInterrupted() && has(call, FALLBACK)) {
                 // Fault Tolerance has taken back the interrupt of its @Timeout, so the result is
                 // the fallback's.
                 last.withdraw();
@@ -76,12 +78,35 @@ public final class RetriedCalls {
             // This call may be a part of another's try.
             last.withdrawals.forEach(this::note);
         }
-        return result;
+        return result instanceof Future && has(call, BREAKER)
+                ? LateFailures.observed(
+                        call.getMethod().getReturnType(),
+                        result,
+                        failure -> noteFailedTry(failure, latest.get()))
+                : result;
     }
 
-    private static boolean hasFallback(InvocationContext call) {
-        return Stream.of(call.getMethod().getAnnotations())
-                .anyMatch(any -> any.annotationType().getName().equals(FALLBACK));
+    /* A call that fails after a try has run shows that the try has failed, even if it threw nothing. */
+    private static void noteFailedTry(Throwable end, @Nullable Try last) {
+        if (last != null) {
+            Throwable thrown =
+                    last.result instanceof CompletableFuture<?> stage
+                            ? stage.toCompletableFuture()
+                                    .handle((value, failure) -> failure)
+                                    .getNow(null)
+                            : last.failure;
+            Outage.noteFailedTry(
+                    end,
+                    thrown != null ? thrown : new IllegalStateException("the try has timed out"));
+        }
+    }
+
+    private static boolean has(InvocationContext call, String annotation) {
+        return Stream.of(
+                        call.getMethod().getAnnotations(),
+                        call.getMethod().getDeclaringClass().getAnnotations())
+                .flatMap(Stream::of)
+                .anyMatch(any -> any.annotationType().getName().equals(annotation));
     }
 
     /** Intercepts one try, inside Fault Tolerance. */
@@ -98,7 +123,9 @@ public final class RetriedCalls {
         current.set(own);
         boolean wasInterrupted = own.thread.isInterrupted();
         try {
-            return call.proceed();
+            Object result = call.proceed();
+            own.result = result;
+            return result;
         } catch (Exception | Error e) {
             own.failure = e;
             own.withdraw();
