@@ -152,7 +152,7 @@ public final class MonitorCommands extends BaseCommand {
                 }
                 Row health = rest().get("health");
                 List<Row> alerts =
-                        rest().list("alerts", Row.of("sort", "severity"), MAX_REASONS)
+                        rest().list("alerts", Row.of("sort", "severity"), MAX_REASONS + 1)
                                 .rows("items");
                 Row totals = rest().get("overview").row("totals");
                 CheckState state =
@@ -186,15 +186,17 @@ public final class MonitorCommands extends BaseCommand {
         }
     }
 
-    private static String reasons(Row health, List<Row> alerts) {
+    static String reasons(Row health, List<Row> alerts) {
         String known = health.text("reasons");
-        return Stream.concat(
-                        health.texts("reasons").stream(),
-                        alerts.stream()
-                                .map(alert -> alert.text("message"))
-                                .filter(message -> !known.contains(message)))
-                .limit(MAX_REASONS)
-                .collect(Collectors.joining("; "));
+        List<String> all =
+                Stream.concat(
+                                health.texts("reasons").stream(),
+                                alerts.stream()
+                                        .map(alert -> alert.text("message"))
+                                        .filter(message -> !known.contains(message)))
+                        .toList();
+        return all.stream().limit(MAX_REASONS).collect(Collectors.joining("; "))
+                + (all.size() > MAX_REASONS ? "; and more, see mpreg alert ls" : "");
     }
 
     private static CheckState state(String status) {
