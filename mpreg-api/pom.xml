@@ -87,6 +87,10 @@
             <configuration>
               <sourcepath>core/src/main/java;client/src/main/java;cdi/src/main/java</sourcepath>
               <excludePackageNames>io.mpreg.wire,io.mpreg.wire.*,io.mpreg.concurrent,io.mpreg.client.*,io.mpreg.api.cdi.*</excludePackageNames>
+              <!-- Internal. Its signatures have types within a record of io.mpreg.wire, on which the Javadoc of JDK 17 crashes. -->
+              <sourceFileExcludes>
+                <exclude>**/MonitorLoop.java</exclude>
+              </sourceFileExcludes>
               <doctitle>MPREG API ${project.version}</doctitle>
               <windowtitle>MPREG API</windowtitle>
               <bottom>MPREG ${project.version}</bottom>
