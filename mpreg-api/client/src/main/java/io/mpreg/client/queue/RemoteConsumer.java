@@ -279,9 +279,11 @@ final class RemoteConsumer<T> implements Consumer, DistantConsumer, Restorable {
     @Override
     public CompletionStage<Boolean> readAhead(int deliveries) {
         return connection.ask(
-                Request.of(ConsumerForms.READ_AHEAD, new ConsumerForms.ReadAhead(id, deliveries))
+                Request.op("credit")
+                        .with("consumer", id)
+                        .with("readAhead", deliveries)
                         .onLink(connection.epoch()),
-                ConsumerForms.READ_AHEAD.reply()::read);
+                reply -> reply.flag("set"));
     }
 
     /** Sends the batched acknowledgements. */

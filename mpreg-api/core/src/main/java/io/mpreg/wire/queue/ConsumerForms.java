@@ -3,11 +3,9 @@ package io.mpreg.wire.queue;
 import static io.mpreg.wire.form.FieldTypes.FLAG;
 import static io.mpreg.wire.form.FieldTypes.TEXT;
 
-import io.mpreg.api.MpregRequestException;
 import io.mpreg.api.queue.ConsumerSpec;
 import io.mpreg.api.queue.Refusal;
 import io.mpreg.api.stream.StreamStart;
-import io.mpreg.wire.form.FieldTypes;
 import io.mpreg.wire.form.Form;
 import io.mpreg.wire.form.Nothing;
 import io.mpreg.wire.form.Operation;
@@ -111,24 +109,6 @@ public final class ConsumerForms {
      */
     public static final Operation<String, Nothing> PASSED =
             Operation.of("queue.passed", TEXT.in("delivery"), Nothing.FORM);
-
-    /** The unsettled deliveries that a consumer may have beyond its prefetch. */
-    public record ReadAhead(String consumer, int deliveries) {
-        public ReadAhead {
-            if (deliveries < 0 || deliveries > ConsumerSpec.MAX_PREFETCH) {
-                throw MpregRequestException.field(
-                        "deliveries",
-                        "it is " + deliveries + ", should be 0 to " + ConsumerSpec.MAX_PREFETCH);
-            }
-        }
-    }
-
-    /**
-     * Sets a consumer's read-ahead. The reply comes from the queue's owner, and says whether that
-     * could.
-     */
-    public static final Operation<ReadAhead, Boolean> READ_AHEAD =
-            Operation.of("queue.readAhead", Form.of(ReadAhead.class), FieldTypes.FLAG.in("set"));
 
     private ConsumerForms() {}
 }

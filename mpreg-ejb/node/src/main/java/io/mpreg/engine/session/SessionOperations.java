@@ -101,6 +101,10 @@ final class SessionOperations {
         if (subscription == fields.has("consumer")) {
             throw fields.invalid("subscription", "specify either a subscription or a consumer");
         }
+        if (fields.has("readAhead")) {
+            handlers.consumers().readAhead(fields, answer);
+            return;
+        }
         int n = fields.integer("n", 1);
         if (subscription) {
             handlers.topics().credit(fields.text("subscription"), n);

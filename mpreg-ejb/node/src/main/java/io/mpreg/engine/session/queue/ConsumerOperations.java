@@ -61,11 +61,6 @@ public final class ConsumerOperations {
         finishing.addVoid(ConsumerForms.CANCEL, CONSUME, WORKER, ConsumerOperations::cancel);
         finishing.addByHand("queue.ack", CONSUME, READER, ConsumerOperations::ack);
         finishing.addVoid(ConsumerForms.PASSED, CONSUME, READER, ConsumerOperations::passed);
-        finishing.addAsync(
-                ConsumerForms.READ_AHEAD,
-                CONSUME,
-                READER,
-                (on, asked) -> on.feed(asked.consumer()).readAhead(asked.deliveries()));
         finishing.addAsync(ConsumerForms.NACK, CONSUME, READER, ConsumerOperations::nack);
         finishing.addAsync(ConsumerForms.EXTEND, CONSUME, READER, ConsumerOperations::extend);
     }
@@ -141,6 +136,25 @@ public final class ConsumerOperations {
 
     public void credit(String id, int n) {
         feed(id).allow(n);
+    }
+
+    /**
+     * Sets the unsettled deliveries that a consumer may have beyond its prefetch. The reply comes
+     * from the queue's owner.
+     */
+    public void readAhead(Fields fields, PendingReply answer) {
+        int deliveries = fields.integer("readAhead");
+        if (deliveries < 0 || deliveries > ConsumerSpec.MAX_PREFETCH) {
+            throw fields.invalid(
+                    "readAhead",
+                    "it is " + deliveries + ", should be 0 to " + ConsumerSpec.MAX_PREFETCH);
+        }
+        if (fields.has("n") || !fields.has("consumer")) {
+            throw fields.invalid("readAhead", "it is for a consumer, and takes the place of n");
+        }
+        answer.okWhenDone(
+                feed(fields.text("consumer")).readAhead(deliveries),
+                set -> new Object[] {"set", set});
     }
 
     private ConsumerFeed feed(String id) {
