@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.mpreg.api.Guarantee;
 import io.mpreg.api.MpregClient;
+import io.mpreg.api.codec.Codecs;
 import io.mpreg.api.queue.ConsumerSpec;
 import io.mpreg.api.queue.QueueBinding;
 import io.mpreg.api.queue.QueueMessage;
@@ -11,10 +12,13 @@ import io.mpreg.api.queue.QueueSpec;
 import io.mpreg.api.spi.EarlyDeclarer;
 import io.mpreg.api.topic.Publication;
 import io.mpreg.api.topic.SubscriptionSpec;
+import io.mpreg.api.transaction.DeferredOperation;
+import io.mpreg.api.transaction.DeferredOperations;
 import io.mpreg.test.ClusterNode;
 import io.mpreg.test.TestCluster;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
+import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -60,6 +64,24 @@ class StartBeforeJoinTest {
         cluster.advance(Duration.ofSeconds(10));
     }
 
+    private void consume(String group) {
+        mpreg.queues()
+                .consume(
+                        ConsumerSpec.of("orders").group(group).autoAck(true),
+                        String.class,
+                        delivery -> heard.add(group));
+    }
+
+    private List<String> waiting(String queue) {
+        return mpreg.queues().browse(queue, 9).stream()
+                .map(message -> message.payload().text())
+                .toList();
+    }
+
+    private String alerts() {
+        return mpreg.monitor().alerts().toString();
+    }
+
     private void publish(String topic) {
         mpreg.topics()
                 .publish(Publication.on(topic).payload(topic).guarantee(Guarantee.AT_LEAST_ONCE));
@@ -69,13 +91,7 @@ class StartBeforeJoinTest {
     void newNamesAndGroupsGetTheMessagesThatFollowedThem() {
         mpreg.queues().create(QueueSpec.named("orders"));
         mpreg.queues().bind(QueueBinding.of("orders", "shop.#"));
-        for (String group : List.of("billing", "archive")) {
-            mpreg.queues()
-                    .consume(
-                            ConsumerSpec.of("orders").group(group).autoAck(true),
-                            String.class,
-                            delivery -> heard.add(group));
-        }
+        List.of("billing", "archive").forEach(this::consume);
         mpreg.topics()
                 .subscribe(
                         SubscriptionSpec.of("shop.#").durable("audit").persistent(true),
@@ -96,17 +112,87 @@ class StartBeforeJoinTest {
     }
 
     @Test
-    void aPublicationWhoseBindingIsNeverMadeBecomesADeadLetter() {
-        mpreg.queues().create(QueueSpec.named("orders"));
-        mpreg.queues().bind(QueueBinding.of("orders", "shop.#"));
+    void declarationsOutliveTheirApplicationAndNode() {
+        SubscriptionSpec audit = SubscriptionSpec.of("shop.#").durable("audit").persistent(true);
+        for (String queue : List.of("orders", "copies")) {
+            mpreg.queues().create(QueueSpec.builder(queue).maxRetries(17).build());
+            mpreg.queues().bind(QueueBinding.of(queue, "shop.#"));
+        }
+        List<String> groups = List.of("billing", "archive");
+        groups.forEach(this::consume);
+        mpreg.topics().subscribe(audit, String.class, message -> {});
+        publish("shop.opened");
+        mpreg.queues().send("copies", "sent");
+
+        first.kill();
+        first.restartWith(Shop.class);
+        join();
+        mpreg = first.bean(Shop.class).mpreg;
+        groups.forEach(this::consume);
+        mpreg.topics().subscribe(audit, String.class, message -> heard.add("audit"));
+        cluster.advance(Duration.ofSeconds(1));
+
+        assertThat(heard).containsExactlyInAnyOrder("billing", "archive", "audit");
+        assertThat(waiting("copies")).containsExactly("\"shop.opened\"", "\"sent\"");
+        assertThat(mpreg.queues().info("copies").orElseThrow().settings().maxRetries())
+                .isEqualTo(17);
+    }
+
+    @Test
+    void aQueueThatHasToWaitHoldsBackOnlyItsOwnMessages() {
+        mpreg.queues().create(QueueSpec.builder("orders").replicas(3).build());
+        mpreg.queues().send("orders", 1);
+        mpreg.queues().send("mail", 1);
+        cluster.node("b").restart();
+        cluster.advance(Duration.ofMinutes(2));
+        mpreg.queues().send("orders", 2);
+        mpreg.queues().send("mail", 2);
+
+        assertThat(waiting("mail")).containsExactly("1", "2");
+        DeferredOperation row =
+                new DeferredOperations(Codecs.plain(), Clock.systemUTC())
+                        .send("orders", QueueMessage.of(3));
+        assertThat(mpreg.transactions().deliver(List.of(row))).containsOnlyKeys(row.id());
+        assertThat(alerts()).contains("the creation of queue orders");
+
+        cluster.node("c").restart();
+        cluster.advance(Duration.ofSeconds(30));
+
+        assertThat(waiting("orders")).containsExactly("1", "2");
+        assertThat(mpreg.queues().info("orders").orElseThrow().settings().replicas()).isEqualTo(3);
+        assertThat(alerts()).doesNotContain("the creation");
+    }
+
+    @Test
+    void aPublicationWhoseBindingIsRefusedBecomesADeadLetter() {
+        mpreg.queues().bind(QueueBinding.of("missing", "shop.#"));
         publish("shop.opened");
         publish("for.nobody");
-        first.kill();
-        first.restart();
+
         join();
+        cluster.advance(Duration.ofSeconds(30));
+
         assertThat(first.client().queues().deadLetters("unroutable", 9))
                 .map(letter -> letter.payload().text())
                 .containsExactly("\"shop.opened\"");
+        assertThat(alerts()).contains("the binding of queue missing");
+    }
+
+    @Test
+    void sendsKeepTheirOrderOnOneNodeOfAPair() {
+        cluster.close();
+        try (TestCluster pair = TestCluster.start(2, Map.of("mpreg.queue.owner-wait", "1s"))) {
+            pair.nodes().forEach(ClusterNode::kill);
+            pair.node("a").restartWith(Shop.class);
+            mpreg = pair.node("a").bean(Shop.class).mpreg;
+            mpreg.queues().create(QueueSpec.named("orders"));
+            publish("shop.opened");
+            mpreg.queues().send("orders", 1);
+            pair.advance(Duration.ofMinutes(1));
+            mpreg.queues().send("orders", 2);
+
+            assertThat(waiting("orders")).containsExactly("1", "2");
+        }
     }
 
     @Test

@@ -10,6 +10,7 @@ import io.mpreg.api.queue.MpregConsumer;
 import io.mpreg.api.rpc.MpregService;
 import io.mpreg.api.schedule.MpregSchedule;
 import io.mpreg.api.topic.OnTopic;
+import io.mpreg.api.topic.SubscriptionOptions;
 import jakarta.annotation.Priority;
 import jakarta.enterprise.inject.spi.Annotated;
 import jakarta.enterprise.inject.spi.AnnotatedMethod;
@@ -85,6 +86,12 @@ final class AnnotationDeclarations {
                 new Retried.Literal(),
                 WITHIN_TRANSACTIONS + 2);
         bind(discovery, RetriedTryInterceptor.class, new Retried.Literal(), Integer.MAX_VALUE);
+        interceptor(
+                discovery,
+                ObservedSubscriber.class,
+                ObservedSubscriberInterceptor.class,
+                new ObservedSubscriber.Literal(),
+                Integer.MAX_VALUE - 1);
     }
 
     /**
@@ -124,6 +131,25 @@ final class AnnotationDeclarations {
                     .configureAnnotatedType()
                     .filterMethods(hidden)
                     .forEach(method -> method.add(new ObservedConsumer.Literal()));
+        }
+    }
+
+    /**
+     * Binds an interceptor to the persistent subscribers whose return does not show that they have
+     * run.
+     */
+    static <T> void observeSubscribers(ProcessAnnotatedType<T> discovered) {
+        AnnotatedType<T> type = discovered.getAnnotatedType();
+        Predicate<AnnotatedMethod<? super T>> late =
+                method ->
+                        method.isAnnotationPresent(SubscriptionOptions.class)
+                                && method.getAnnotation(SubscriptionOptions.class).persistent()
+                                && Demarcation.isAdmittedLater(type, method);
+        if (type.getMethods().stream().anyMatch(late)) {
+            discovered
+                    .configureAnnotatedType()
+                    .filterMethods(late)
+                    .forEach(method -> method.add(new ObservedSubscriber.Literal()));
         }
     }
 

@@ -147,6 +147,11 @@ public class MpregExtension implements Extension {
         AnnotationDeclarations.observeConsumers(type);
     }
 
+    void subscribers(
+            @Observes @WithAnnotations(MpregSubscribe.class) ProcessAnnotatedType<?> type) {
+        AnnotationDeclarations.observeSubscribers(type);
+    }
+
     /* Fault Tolerance may be absent, so the event cannot name its annotation. */
     void retries(
             @Observes @WithAnnotations(InterceptorBinding.class) ProcessAnnotatedType<?> type) {

@@ -1,6 +1,7 @@
 package io.mpreg.api.spi;
 
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
@@ -10,7 +11,8 @@ import java.util.function.Supplier;
 record BridgedDeclarer(List<?> functions) implements EarlyDeclarer {
 
     static List<Supplier<?>> export(EarlyDeclarer own) {
-        return List.of(own::hasJoined, own::lacksBindings, own::holdEarlyMessages);
+        Predicate<String> delays = own::delays;
+        return List.of(own::hasJoined, own::lacksBindings, own::holdEarlyMessages, () -> delays);
     }
 
     @Override
@@ -26,6 +28,12 @@ record BridgedDeclarer(List<?> functions) implements EarlyDeclarer {
     @Override
     public Runnable holdEarlyMessages() {
         return (Runnable) call(2);
+    }
+
+    @Override
+    @SuppressWarnings("unchecked") // as exported
+    public boolean delays(String queue) {
+        return ((Predicate<String>) call(3)).test(queue);
     }
 
     private Object call(int index) {

@@ -8,6 +8,9 @@ package io.mpreg.api.spi;
  */
 public interface EarlyDeclarer {
 
+    /** The target of all messages by topic, which is no name of a queue. */
+    String TOPICS = "#";
+
     /**
      * Returns whether the node has been current with its cluster since its start, or serves alone.
      */
@@ -20,8 +23,14 @@ public interface EarlyDeclarer {
     boolean lacksBindings();
 
     /**
+     * Returns whether a message to a queue, or to {@link #TOPICS}, has to follow the early
+     * operations that wait.
+     */
+    boolean delays(String target);
+
+    /**
      * Keeps the node from delivering {@linkplain io.mpreg.api.transaction.EarlyOperations early}
-     * messages, so that they find those queues and bindings.
+     * messages, so that consumers can attach first. It still creates the declared queues.
      *
      * @return the action that lets them go; run it once
      */

@@ -56,7 +56,7 @@ public final class EarlyOperations {
     }
 
     /**
-     * Marks an operation whose application has yet to make some bindings. It may stop before that.
+     * Marks an operation whose application has yet to make some bindings. The node may refuse them.
      * So a guaranteed publication that matches one of their patterns, but finds no bound queue,
      * becomes a dead letter.
      *

@@ -63,7 +63,7 @@ public final class TopicForms {
     /** The request for the newest message of each topic. */
     public record Latest(String pattern, int limit) {}
 
-    private static final Form<SubscriptionSpec> SPEC =
+    public static final Form<SubscriptionSpec> SPEC =
             Form.builder(SubscriptionSpec.class)
                     .rename("id", "subscription")
                     .rename("backlog", "backlogSeconds")

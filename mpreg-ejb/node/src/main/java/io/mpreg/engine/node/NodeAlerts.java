@@ -79,6 +79,7 @@ final class NodeAlerts implements AutoCloseable {
                 AlertType.REPLICA_MISSING, () -> describe(systems.replicas().incomplete()));
         alerts.watchDuration(AlertType.SCHEDULE_FAILING, systems.schedules()::failing);
         alerts.watchDuration(AlertType.WORKFLOW_STUCK, systems.rpc()::stuckRequests);
+        alerts.watchNamed(AlertType.RECEIVER, systems.transactions()::failingDeclarations);
         alerts.reportTo(this::report);
         systems.metrics().add(this::reportMetrics);
         measureDisk();

@@ -6,6 +6,7 @@ import io.mpreg.api.cache.CacheClient;
 import io.mpreg.api.queue.QueueMessage;
 import io.mpreg.api.rpc.RpcRequest;
 import io.mpreg.api.topic.Publication;
+import io.mpreg.api.topic.SubscriptionSpec;
 import io.mpreg.api.transaction.DeferredOperation;
 import io.mpreg.engine.cache.CacheEngine;
 import io.mpreg.engine.cache.spi.CacheNames;
@@ -96,5 +97,10 @@ record SystemTargets(DeferredPublications topics, CacheEngine cache, RpcEngine r
     @Override
     public void submit(ClientContext context, RpcRequest request) {
         rpc.client(context).submit(request);
+    }
+
+    @Override
+    public void declare(ClientContext context, SubscriptionSpec name) {
+        topics.declare(context, name);
     }
 }

@@ -3,6 +3,7 @@ package io.mpreg.engine.pubsub;
 import io.mpreg.api.Guarantee;
 import io.mpreg.api.queue.QueueMessage;
 import io.mpreg.api.topic.Publication;
+import io.mpreg.api.topic.SubscriptionSpec;
 import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.pubsub.publish.GuaranteedPublisher;
 import io.mpreg.engine.pubsub.publish.Publisher;
@@ -16,10 +17,12 @@ import java.util.Set;
  * <p><b>Threads.</b> Thread-safe.
  */
 public final class DeferredPublications {
+    private final Exchange exchange;
     private final Publisher publisher;
     private final GuaranteedPublisher guaranteed;
 
-    DeferredPublications(Publisher publisher, GuaranteedPublisher guaranteed) {
+    DeferredPublications(Exchange exchange, Publisher publisher, GuaranteedPublisher guaranteed) {
+        this.exchange = exchange;
         this.publisher = publisher;
         this.guaranteed = guaranteed;
     }
@@ -50,5 +53,10 @@ public final class DeferredPublications {
         }
         publisher.result(
                 guaranteed.publish(context, Optional.empty(), publication, guaranteed.order()));
+    }
+
+    /** Creates the persistent name that later publications rely on, unless it exists. */
+    public void declare(ClientContext context, SubscriptionSpec name) {
+        exchange.declare(context, name);
     }
 }

@@ -198,7 +198,12 @@ public final class Exchange implements AutoCloseable {
 
     /** Returns the publications that wait for a commit. */
     public DeferredPublications deferred() {
-        return new DeferredPublications(publisher, guaranteed);
+        return new DeferredPublications(this, publisher, guaranteed);
+    }
+
+    void declare(ClientContext context, SubscriptionSpec given) {
+        SubscriptionSpec spec = withDefaults(context, given);
+        subscribing.declare(context, spec, terms(context, spec));
     }
 
     /** Returns the subscriptions of the node itself that collect on disk; empty without queues. */

@@ -102,19 +102,32 @@ final class Subscribing {
         return handle;
     }
 
+    /** Creates a persistent name without a subscriber, unless it exists. */
+    void declare(ClientContext context, SubscriptionSpec spec, SubscriptionTerms terms) {
+        names().declare(new SubscribeRequest(context.caller(), spec, terms, deaf(context)));
+    }
+
+    private ListenerAdapter deaf(ClientContext context) {
+        return new ListenerAdapter(
+                shared, context, shared.ulids.next().toString(), Payload.class, message -> {});
+    }
+
     private LocalSubscription onDisk(
             ClientContext context, SubscribeRequest request, @Nullable LocalSubscription before) {
+        return names().subscribe(
+                        request,
+                        before,
+                        withBacklog -> collect(context, request, before, withBacklog));
+    }
+
+    private PersistentNames names() {
         return persistent
                 .filter(names -> shared.settings.durability() != Durability.MEMORY)
                 .orElseThrow(
                         () ->
                                 MpregRequestException.field(
                                         "persistent",
-                                        "this node keeps no durable names on disk; leave it out, or bind a queue to the topics"))
-                .subscribe(
-                        request,
-                        before,
-                        withBacklog -> collect(context, request, before, withBacklog));
+                                        "this node keeps no durable names on disk; leave it out, or bind a queue to the topics"));
     }
 
     /* A subscription in memory that gets no credit does the collecting. */
@@ -140,17 +153,10 @@ final class Subscribing {
                         .persistent(false)
                         .credit(0)
                         .onSlow(SlowConsumerPolicy.DROP_NEWEST);
-        ListenerAdapter deaf =
-                new ListenerAdapter(
-                        shared,
-                        context,
-                        shared.ulids.next().toString(),
-                        Payload.class,
-                        message -> {});
         SubscriptionHandle collector =
                 open(
                         new SubscribeRequest(
-                                of.caller(), spec, SubscriptionTerms.stored(spec), deaf),
+                                of.caller(), spec, SubscriptionTerms.stored(spec), deaf(context)),
                         replaced,
                         replays,
                         false);

@@ -96,4 +96,12 @@ public final class QueueCatalog {
                 .orElseThrow(() -> MpregRequestException.notFound("queue", queue))
                 .addGroup(group);
     }
+
+    /** Returns whether a queue exists and has a consumer group. */
+    public boolean hasGroup(String queue, String group) {
+        return placement
+                .editor(queue)
+                .filter(one -> one.definition().groupNames().contains(group))
+                .isPresent();
+    }
 }

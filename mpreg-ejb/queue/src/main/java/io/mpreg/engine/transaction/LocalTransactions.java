@@ -77,6 +77,11 @@ public final class LocalTransactions implements TransactionClient, EarlyDeclarer
     }
 
     @Override
+    public boolean delays(String queue) {
+        return table.early().delays(queue);
+    }
+
+    @Override
     public Runnable holdEarlyMessages() {
         return table.early().hold();
     }
@@ -145,6 +150,7 @@ public final class LocalTransactions implements TransactionClient, EarlyDeclarer
     @Override
     public Map<Ulid, MpregException> deliver(List<? extends DeferredOperation> operations) {
         table.checkOpen();
+
         return deliveries.deliver(caller, operations);
     }
 

@@ -21,6 +21,7 @@ import io.mpreg.engine.queue.DeferredSends;
 import io.mpreg.engine.topic.SegmentMatcher;
 import io.mpreg.wire.name.TopicGrammar;
 import io.mpreg.wire.transaction.DeferredCall;
+import io.mpreg.wire.transaction.EarlyDeclaration;
 import io.mpreg.wire.transaction.TransientRefusals;
 import java.util.ArrayList;
 import java.util.List;
@@ -51,7 +52,8 @@ final class OperationRunner {
 
     /** Returns whether an operation has a second phase. */
     static boolean isDispatched(DeferredOperation operation) {
-        return operation instanceof DeferredOperation.Publish
+        return (operation instanceof DeferredOperation.Publish
+                        && EarlyDeclaration.in(operation).isEmpty())
                 || operation instanceof DeferredOperation.Call;
     }
 

@@ -3,6 +3,7 @@ package io.mpreg.engine.transaction;
 import io.mpreg.api.queue.QueueMessage;
 import io.mpreg.api.rpc.RpcRequest;
 import io.mpreg.api.topic.Publication;
+import io.mpreg.api.topic.SubscriptionSpec;
 import io.mpreg.api.transaction.DeferredOperation;
 import io.mpreg.engine.gate.ClientContext;
 import java.util.Set;
@@ -35,4 +36,7 @@ public interface OperationTargets {
 
     /** Stores a durable request. */
     void submit(ClientContext context, RpcRequest request);
+
+    /** Creates a persistent name without a subscriber, unless it exists. */
+    void declare(ClientContext context, SubscriptionSpec name);
 }

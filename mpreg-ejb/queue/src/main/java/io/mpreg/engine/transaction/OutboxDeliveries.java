@@ -40,11 +40,14 @@ final class OutboxDeliveries {
     private final OperationRunner runner;
     private final DeferredSends store;
     private final DeliveredIds ids;
+    private final EarlyCommits early;
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition ended = lock.newCondition();
     private final Set<Ulid> inFlight = new HashSet<>();
 
-    OutboxDeliveries(OperationRunner runner, DeferredSends store, DeliveredIds ids) {
+    OutboxDeliveries(
+            OperationRunner runner, DeferredSends store, DeliveredIds ids, EarlyCommits early) {
+        this.early = early;
         this.runner = runner;
         this.store = store;
         this.ids = ids;
@@ -86,10 +89,17 @@ final class OutboxDeliveries {
             Collection<DeferredOperation> operations,
             List<AdmittedOperation> admitted,
             Refusals refusals) {
+        Set<String> undeclared = early.undeclared(sender.application());
         for (DeferredOperation one : operations) {
             boolean stored = ids.contains(one.id());
             if (OperationRunner.isDispatched(one) ? ids.contains(dispatchId(one)) : stored) {
                 duplicates.increment();
+            } else if (EarlyCommits.target(one).filter(undeclared::contains).isPresent()) {
+                refusals.add(
+                        one,
+                        MpregException.of(
+                                ErrorCode.UNAVAILABLE,
+                                "a queue, binding or receiver from the application's startup is yet to be made; deliver it again later"));
             } else {
                 refusals.attempt(
                         one,

@@ -10,6 +10,7 @@ import io.mpreg.api.transaction.UndecidedTransaction;
 import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.queue.DeferredSends;
 import io.mpreg.wire.text.LogText;
+import io.mpreg.wire.transaction.EarlyDeclaration;
 import io.mpreg.wire.transaction.TimeLeft;
 import io.mpreg.wire.transaction.TransientRefusals;
 import java.lang.System.Logger;
@@ -19,6 +20,7 @@ import java.util.Arrays;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.ListIterator;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -127,6 +129,12 @@ final class PreparedOperations {
         if (!EarlyOperations.isMarked(operation)) {
             return runner.admit(sender, operation);
         }
+        Optional<EarlyDeclaration> declaration = EarlyDeclaration.in(operation);
+        if (declaration.isPresent()) {
+            services.declarations()
+                    .admit(runner.context(sender), declaration.get(), services.early().isJoining());
+            return new AdmittedOperation(operation, List.of());
+        }
         return services.early().delays(operation)
                 ? runner.admitEarly(sender, operation)
                 : runner.admit(sender, runner.unmarked(sender, operation));
@@ -142,17 +150,27 @@ final class PreparedOperations {
         return false;
     }
 
-    /** Chooses the queues of the early operations, and returns whether all have theirs. */
+    /**
+     * Makes the early declarations, chooses the queues of the early messages, and returns whether
+     * none is left.
+     */
     boolean route() {
-        for (int i = 0; i < operations.size(); i++) {
-            DeferredOperation operation = operations.get(i).operation();
-            if (EarlyOperations.isMarked(operation)) {
+        for (ListIterator<AdmittedOperation> all = operations.listIterator(); all.hasNext(); ) {
+            DeferredOperation operation = all.next().operation();
+            Optional<EarlyDeclaration> declaration = EarlyDeclaration.in(operation);
+            if (declaration.isPresent()) {
+                if (!services.declarations()
+                        .make(services.runner().context(sender), declaration.get())) {
+                    return false;
+                }
+                all.remove();
+            } else if (EarlyOperations.isMarked(operation)) {
                 Optional<AdmittedOperation> routed =
                         services.runner().route(sender, operation, this::drop);
                 if (routed.isEmpty()) {
                     return false;
                 }
-                operations.set(i, routed.get());
+                all.set(routed.get());
             }
         }
         return true;

@@ -63,11 +63,12 @@ public final class TransactionEngine implements AutoCloseable {
                         new TransactionMembers(cluster, node),
                         new TransactionMemory(memory, account),
                         new EarlyCommits(store),
+                        new EarlyDeclarations(queues, targets, clock),
                         new DeliveredIds(account, memory.limit()),
                         new LongAdder());
         table = new TransactionTable(services, platform);
         ids = new DeliveredIds(account, memory.limit());
-        deliveries = new OutboxDeliveries(runner, store, ids);
+        deliveries = new OutboxDeliveries(runner, store, ids, services.early());
         Recovered recovered = new Recovered();
         store.drainRecovered(note -> TransactionNotes.read(note, recovered));
         recovered.transactions.values().forEach(table::resume);
@@ -144,6 +145,11 @@ public final class TransactionEngine implements AutoCloseable {
     /** Returns the number of transactions that wait for an operator. */
     public long undecided() {
         return table.all().filter(one -> one.undecided().isPresent()).count();
+    }
+
+    /** Returns the declarations of startup code that wait or were refused, each with its reason. */
+    public Map<String, String> failingDeclarations() {
+        return services.declarations().troubles();
     }
 
     /** Refuses further requests. Open transactions stay in the journal. */

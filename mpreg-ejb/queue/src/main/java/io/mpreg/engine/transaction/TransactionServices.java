@@ -21,6 +21,7 @@ record TransactionServices(
         TransactionMembers members,
         TransactionMemory memory,
         EarlyCommits early,
+        EarlyDeclarations declarations,
         DeliveredIds executed,
         LongAdder dropped) {
 

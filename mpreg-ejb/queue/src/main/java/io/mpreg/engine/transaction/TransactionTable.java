@@ -213,7 +213,7 @@ final class TransactionTable {
 
     /** Returns whether early operations have to wait; first delivers those that need not. */
     boolean isJoining() {
-        services.early().forward(this::deliverEarly, true);
+        services.early().assist(this::deliverEarly);
         return services.early().isJoining();
     }
 
@@ -344,6 +344,10 @@ final class TransactionTable {
 
     private void startSweep() {
         try {
+            if (services.early().isJoining()) {
+                // A task of its own, because a declaration can wait for the cluster.
+                platform.workers().execute(() -> services.early().retry(this::deliverEarly));
+            }
             platform.workers().execute(this::sweep);
         } catch (RejectedExecutionException e) {
             sweeping.set(false);
@@ -353,12 +357,12 @@ final class TransactionTable {
 
     private void sweep() {
         try {
-            services.early().forward(this::deliverEarly, false);
             long now = platform.clock().nanos();
             List<PreparedTransaction> due =
                     open.values().stream()
                             .filter(entry -> now - entry.due >= 0 && !entry.transaction.isIdle())
                             .map(entry -> entry.transaction)
+                            .filter(transaction -> !services.early().contains(transaction))
                             .sorted(PreparedTransaction.OLDEST_FIRST)
                             .toList();
             for (PreparedTransaction transaction : due) {

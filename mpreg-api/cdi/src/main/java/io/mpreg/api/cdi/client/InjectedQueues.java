@@ -25,6 +25,7 @@ import io.mpreg.api.queue.pull.BrowsePage;
 import io.mpreg.api.queue.pull.BrowseSpec;
 import io.mpreg.api.queue.pull.PullConsumer;
 import io.mpreg.api.queue.temporary.TemporaryQueue;
+import io.mpreg.api.spi.EarlyDeclarer;
 import io.mpreg.api.spi.Identity;
 import io.mpreg.api.stream.StreamPage;
 import io.mpreg.api.stream.StreamPosition;
@@ -72,11 +73,7 @@ final class InjectedQueues implements QueueClient {
 
     @Override
     public boolean create(QueueSpec spec) {
-        return node.early()
-                .declare(
-                        "the creation of queue " + spec.name(),
-                        client -> client.queues().create(spec),
-                        true);
+        return node.early().create(spec);
     }
 
     @Override
@@ -138,7 +135,10 @@ final class InjectedQueues implements QueueClient {
         return joining.joins(message.transactions())
                 ? joining.defer(operations -> operations.send(queue, message)).receipt()
                 : node.early()
-                        .run(() -> queues().send(queue, message), () -> sendEarly(queue, message));
+                        .run(
+                                queue,
+                                () -> queues().send(queue, message),
+                                () -> sendEarly(queue, message));
     }
 
     private Optional<SendReceipt> sendEarly(String queue, QueueMessage message) {
@@ -151,7 +151,7 @@ final class InjectedQueues implements QueueClient {
         return joining.joins(message.transactions())
                 ? joining.completed(() -> send(queue, message))
                 : joining.async(
-                        false,
+                        queue,
                         () -> send(queue, message),
                         () -> queues().sendAsync(queue, message));
     }
@@ -199,7 +199,7 @@ final class InjectedQueues implements QueueClient {
         return joining.joins(message.transactions())
                 ? joining.completed(() -> sendVia(topic, message, strategy))
                 : joining.async(
-                        true,
+                        EarlyDeclarer.TOPICS,
                         () -> sendVia(topic, message, strategy),
                         () -> bound().sendViaAsync(topic, message, strategy));
     }
@@ -208,7 +208,7 @@ final class InjectedQueues implements QueueClient {
     public <T> Consumer consume(ConsumerSpec spec, Type type, DeliveryListener<T> listener) {
         return new ConsumerHandle(
                 node,
-                node.early().register(listeners.consumer(spec, type, listener), spec.id()),
+                node.early().register(listeners.consumer(spec, type, listener), spec),
                 spec.queue());
     }
 
@@ -219,7 +219,7 @@ final class InjectedQueues implements QueueClient {
                         "the pull consumer of queue " + spec.queue(),
                         (client, id) ->
                                 client.queues().openPull(id.map(spec::id).orElse(spec), type));
-        return new PullHandle<>(node, node.early().register(tracked, spec.id()), spec.queue());
+        return new PullHandle<>(node, node.early().register(tracked, spec), spec.queue());
     }
 
     @Override

@@ -6,6 +6,7 @@ import io.mpreg.api.Payload;
 import io.mpreg.api.cdi.node.NodeTracker;
 import io.mpreg.api.cdi.node.TrackedRegistration;
 import io.mpreg.api.cdi.receiver.Listeners;
+import io.mpreg.api.spi.EarlyDeclarer;
 import io.mpreg.api.topic.MessageListener;
 import io.mpreg.api.topic.Publication;
 import io.mpreg.api.topic.PublishReceipt;
@@ -66,7 +67,7 @@ public final class InjectedTopics implements TopicClient {
         return joining.joins(publication.transactions())
                 ? joining.completed(() -> publish(publication))
                 : joining.async(
-                        true,
+                        EarlyDeclarer.TOPICS,
                         () -> publish(publication),
                         () -> topics(publication).publishAsync(publication));
     }
@@ -86,9 +87,7 @@ public final class InjectedTopics implements TopicClient {
         TrackedRegistration<Subscription> tracked = listeners.subscription(spec, type, listener);
         return new SubscriptionHandle(
                 node,
-                spec.persistent()
-                        ? node.early().register(tracked, spec.id())
-                        : node.register(tracked));
+                spec.persistent() ? node.early().register(tracked, spec) : node.register(tracked));
     }
 
     @Override

@@ -47,8 +47,8 @@ record Joining(ApplicationTransactions transactions, @Nullable TransactionMode m
      * wait for the join.
      */
     <T> CompletionStage<T> async(
-            boolean byTopic, Supplier<T> blocking, Supplier<CompletionStage<T>> operation) {
-        if (!transactions.isBeforeJoin(byTopic)) {
+            String target, Supplier<T> blocking, Supplier<CompletionStage<T>> operation) {
+        if (!transactions.isBeforeJoin(target)) {
             return operation.get();
         }
         try {

@@ -258,12 +258,16 @@ final class DeclaredQueues {
     }
 
     private boolean create(String queue, QueueClient queues) {
-        QueueSpec spec = whole(queue);
-        if (isStream(queue) && !spec.isStream()) {
-            // An ordinary queue must not take its name.
-            throw MpregRequestException.notFound("stream", queue);
-        }
-        return queues.create(spec);
+        return queues.create(
+                creation(queue).orElseThrow(() -> MpregRequestException.notFound("stream", queue)));
+    }
+
+    /**
+     * Returns the settings for a missing queue; empty for a stream without a retention, whose name
+     * no ordinary queue must take.
+     */
+    Optional<QueueSpec> creation(String queue) {
+        return Optional.of(whole(queue)).filter(spec -> spec.isStream() || !isStream(queue));
     }
 
     /* Without a retention, the application cannot make the stream itself. A missing one is asked for again. */

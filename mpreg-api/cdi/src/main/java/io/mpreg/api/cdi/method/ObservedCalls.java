@@ -84,6 +84,14 @@ public final class ObservedCalls {
         return null;
     }
 
+    /** Ends the observation of a subscriber's call, of which only the beginning matters. */
+    public void begins(InvocationContext invocation) {
+        Call call = take(invocation);
+        if (call != null) {
+            call.ended.complete(null);
+        }
+    }
+
     /** Intercepts a call of a consumer method, which the application may also make itself. */
     public @Nullable Object intercept(InvocationContext invocation) throws Exception {
         Call call = take(invocation);

@@ -11,9 +11,11 @@ import io.mpreg.api.cdi.node.TrackedRegistration;
 import io.mpreg.api.cdi.security.MethodGuard;
 import io.mpreg.api.cdi.transaction.ApplicationTransactions;
 import io.mpreg.api.cdi.transaction.ConsumerTransaction;
+import io.mpreg.api.queue.QueueBinding;
 import io.mpreg.api.topic.OnTopic;
 import io.mpreg.client.Receiver;
 import io.mpreg.wire.name.TopicGrammar;
+import io.mpreg.wire.transaction.EarlyDeclaration;
 import jakarta.enterprise.inject.spi.AnnotatedType;
 import jakarta.enterprise.inject.spi.Bean;
 import jakarta.enterprise.inject.spi.BeanManager;
@@ -73,7 +75,7 @@ public final class ServedMethods {
         for (BeanMethod one : methods) {
             FunctionMethod.of(one, problems).ifPresent(found::add);
             DeclaredSelector.check(one, problems);
-            SubscriberMethod.of(one, problems).ifPresent(found::add);
+            SubscriberMethod.of(one, observed, problems).ifPresent(found::add);
             ConsumerMethod.of(one, queues, transactions, observed, problems).ifPresent(found::add);
             schedules.inspect(one, problems);
         }
@@ -116,7 +118,11 @@ public final class ServedMethods {
     public void declareBindings(NodeTracker node) {
         bound.addAll(bindings.tracked());
         node.prerequisites().add(bound);
-        bindings.all().forEach(node.early()::expect);
+        Stream.concat(queues.names().stream(), bindings.all().stream().map(QueueBinding::queue))
+                .distinct()
+                .flatMap(queue -> queues.creation(queue).stream())
+                .forEach(queue -> node.early().expect(EarlyDeclaration.of(queue)));
+        bindings.all().forEach(binding -> node.early().expect(EarlyDeclaration.of(binding)));
     }
 
     /** Returns the transactions of the consumer methods. */

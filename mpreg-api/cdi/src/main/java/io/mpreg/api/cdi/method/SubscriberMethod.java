@@ -11,6 +11,7 @@ import io.mpreg.api.cdi.node.TrackedRegistration;
 import io.mpreg.api.cdi.receiver.SubscriberCalls;
 import io.mpreg.api.cdi.security.Callers;
 import io.mpreg.api.cdi.security.MethodGuard;
+import io.mpreg.api.cdi.transaction.Demarcation;
 import io.mpreg.api.spi.Identity;
 import io.mpreg.api.topic.GroupChoice;
 import io.mpreg.api.topic.MpregSubscribe;
@@ -30,6 +31,7 @@ import org.jspecify.annotations.Nullable;
 /** A method with {@link MpregSubscribe}. */
 record SubscriberMethod(
         Bean<?> bean,
+        Optional<ObservedCalls> observed,
         MethodGuard guard,
         MethodSignature signature,
         MpregSubscribe annotation,
@@ -39,7 +41,8 @@ record SubscriberMethod(
         implements ServedMethod {
 
     /** Validates a method and returns its subscriber, if it is one. */
-    static Optional<ServedMethod> of(BeanMethod found, DefinitionErrors problems) {
+    static Optional<ServedMethod> of(
+            BeanMethod found, ObservedCalls observed, DefinitionErrors problems) {
         Method method = found.method();
         MpregSubscribe subscribe = found.read(MpregSubscribe.class);
         SubscriptionOptions options = found.read(SubscriptionOptions.class);
@@ -90,6 +93,17 @@ record SubscriberMethod(
                         signature ->
                                 new SubscriberMethod(
                                         found.bean(),
+                                        Optional.of(observed)
+                                                .filter(
+                                                        any ->
+                                                                options != null
+                                                                        && options.persistent()
+                                                                        && Demarcation
+                                                                                .isAdmittedLater(
+                                                                                        found
+                                                                                                .type(),
+                                                                                        found
+                                                                                                .annotated())),
                                         found.guard(),
                                         signature,
                                         subscribe,
@@ -129,7 +143,7 @@ record SubscriberMethod(
                                                         () ->
                                                                 call(
                                                                         message, payload, invoker,
-                                                                        node))));
+                                                                        calls, node))));
     }
 
     boolean isPersistent() {
@@ -140,6 +154,7 @@ record SubscriberMethod(
             Message<Object> message,
             MethodSignature.PayloadParameter payload,
             BeanInvoker invoker,
+            SubscriberCalls calls,
             NodeTracker node)
             throws Exception {
         Callers callers = node.callers();
@@ -148,10 +163,27 @@ record SubscriberMethod(
                 guard.call(
                         sender,
                         callers,
-                        () -> invoker.call(payload.whole() ? message : message.body()));
+                        () -> invoke(invoker, calls, payload.whole() ? message : message.body()));
         if (result instanceof CompletionStage<?> stage) {
             node.host().subscriberReturned(signature.method(), stage);
         }
         return result;
+    }
+
+    private @Nullable Object invoke(
+            BeanInvoker invoker, SubscriberCalls calls, @Nullable Object argument)
+            throws Exception {
+        if (observed.isEmpty()) {
+            return invoker.call(argument);
+        }
+        ObservedCalls.Call call =
+                observed.get().expect(signature.method(), new Object[] {argument});
+        try {
+            Object result = invoker.call(argument);
+            calls.awaitAdmission(call.ended(), result);
+            return result;
+        } finally {
+            call.withdraw();
+        }
     }
 }

@@ -24,6 +24,10 @@ final class NodeJoin {
         return declarer().filter(own -> !own.hasJoined()).isPresent();
     }
 
+    boolean delays(String target) {
+        return declarer().filter(own -> own.delays(target)).isPresent();
+    }
+
     boolean lacksBindings() {
         return declarer().filter(EarlyDeclarer::lacksBindings).isPresent();
     }

@@ -392,7 +392,7 @@ public final class NodeTracker implements AutoCloseable {
                 Map.of("application", name, "waitedMs", patience.toMillis()));
     }
 
-    private static MpregException stopping() {
+    static MpregException stopping() {
         return MpregException.of(
                 ErrorCode.UNAVAILABLE, "the application is stopping, its client is closed");
     }

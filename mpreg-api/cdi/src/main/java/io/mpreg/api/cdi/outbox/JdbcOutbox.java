@@ -196,8 +196,7 @@ public final class JdbcOutbox {
             nextRelease = now + HOLD_MS;
             relay.releaseHeld();
         }
-        // Rows must not overtake the queues and bindings that the application has asked for.
-        boolean connected = node.connectedClient().isPresent() && !node.early().hasDeclarations();
+        boolean connected = node.connectedClient().isPresent();
         boolean more = connected && relay.relay(this::deliver);
         if (more) {
             silent = false;

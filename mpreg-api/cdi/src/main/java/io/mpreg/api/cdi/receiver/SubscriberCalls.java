@@ -22,6 +22,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -86,6 +87,30 @@ public final class SubscriberCalls {
         }
     }
 
+    /**
+     * Waits until an asynchronous method has begun, and throws the refusal that comes instead.
+     * Until then the persistent name must keep the message.
+     *
+     * @param result the stage or future that the call has returned
+     */
+    public void awaitAdmission(CompletionStage<?> begun, @Nullable Object result) throws Exception {
+        Future<?> outcome =
+                result instanceof CompletionStage<?> stage
+                        ? running.untilAbandoned(stage)
+                        : (Future<?>) result;
+        CountDownLatch admitted = new CountDownLatch(1);
+        begun.thenRun(admitted::countDown);
+        while (outcome != null && !admitted.await(FIRST_POLL.toMillis(), TimeUnit.MILLISECONDS)) {
+            if (running.isStopping()) {
+                throw new ListenerStop();
+            }
+            if (outcome.isDone()) {
+                running.valueOf(outcome);
+                return;
+            }
+        }
+    }
+
     /** Repeats a call until nothing hinders it; returns false if the stop comes first. */
     private boolean call(Call call) throws Exception {
         while (running.enter()) {
@@ -94,6 +119,8 @@ public final class SubscriberCalls {
             try {
                 watch(call, call.method().call());
                 return true;
+            } catch (ListenerStop stop) {
+                return false;
             } catch (Exception e) {
                 if (!isRepeated(call, e)) {
                     receiver.failed(e);
@@ -172,7 +199,10 @@ public final class SubscriberCalls {
     }
 
     private synchronized void repeatLater(Call call, Throwable failure) {
-        repeating.add(call);
+        if (repeating.add(call)) {
+
+            warn(call, "it is repeated until the application stops", failure);
+        }
         refused.add(call);
         lastRefusal = RootCause.describe(failure);
         schedule();
@@ -226,13 +256,18 @@ public final class SubscriberCalls {
     }
 
     private void warn(Call call, Throwable failure) {
+        warn(call, "a topic does not repeat it", failure);
+    }
+
+    private void warn(Call call, String consequence, Throwable failure) {
         if (warnings.allows()) {
             LOG.log(
                     System.Logger.Level.WARNING,
                     receiver.name()
                             + " has failed for message "
                             + call.message()
-                            + " after its return, and a topic does not repeat it",
+                            + " after its return, and "
+                            + consequence,
                     LogText.of(failure));
         }
     }

@@ -222,8 +222,8 @@ public final class ApplicationTransactions {
     }
 
     /** Returns whether operations may have to wait for the node to join its cluster. */
-    public boolean isBeforeJoin(boolean byTopic) {
-        return node.early().mayDefer(byTopic);
+    public boolean isBeforeJoin(String target) {
+        return node.early().mayDefer(target);
     }
 
     /**

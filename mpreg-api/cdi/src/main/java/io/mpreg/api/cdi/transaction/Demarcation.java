@@ -40,6 +40,12 @@ public final class Demarcation {
         return leavesThread(annotations(stereotypes(type), type, method));
     }
 
+    /** Returns whether Fault Tolerance may still refuse a call after its return. */
+    public static boolean isAdmittedLater(AnnotatedType<?> type, AnnotatedMethod<?> method) {
+        return find(annotations(stereotypes(type), type, method), FAULT_TOLERANCE_ASYNCHRONOUS)
+                .isPresent();
+    }
+
     private static boolean leavesThread(List<Annotation> annotations) {
         return find(annotations, "jakarta.ejb.Asynchronous").isPresent()
                 || find(annotations, "jakarta.enterprise.concurrent.Asynchronous").isPresent();

@@ -127,6 +127,25 @@ final class NameSeats {
         }
     }
 
+    /**
+     * Gives an absent subscriber its queue. One that another subscriber may be using stays as it
+     * is.
+     */
+    void reserve(SubscribeRequest request) {
+        PersistentName name = request.name();
+        queues.awaitDefinition(name.queue());
+        if (directory.of(name).isEmpty()) {
+            create(name.queue(), request, null);
+        } else if (request.tenancy() == Tenancy.IN_PROCESS) {
+            Optional<String> own = directory.ofThisNode(name).map(NameReceiver::queue);
+            if (own.isEmpty()) {
+                create(directory.further(name), request, null);
+            } else if (directory.feeds(own.get()).isEmpty()) {
+                define(own.get(), request);
+            }
+        }
+    }
+
     private boolean create(
             String queue, SubscribeRequest request, @Nullable LocalSubscription before) {
         subscriptions.reserveSlot(before instanceof SubscriptionHandle ordinary ? ordinary : null);

@@ -88,6 +88,11 @@ public final class PersistentNames implements AutoCloseable {
         return replacing(before, () -> open(request, before, memory));
     }
 
+    /** Makes a name collect for a subscriber that may come later. It displaces nobody. */
+    public void declare(SubscribeRequest request) {
+        seats.reserve(request);
+    }
+
     /* A client takes a refusal to mean that its former subscription goes on, unless that fails too. */
     private static <T> T replacing(@Nullable LocalSubscription before, Supplier<T> step) {
         try {

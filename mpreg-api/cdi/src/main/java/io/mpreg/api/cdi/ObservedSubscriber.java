@@ -1,0 +1,25 @@
+package io.mpreg.api.cdi;
+
+import jakarta.enterprise.util.AnnotationLiteral;
+import java.lang.annotation.ElementType;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import java.lang.annotation.Target;
+
+/**
+ * The binding that {@link MpregExtension} adds to a persistent subscriber with Fault Tolerance's
+ * {@code @Asynchronous}.
+ */
+@Retention(RetentionPolicy.RUNTIME)
+@Target({ElementType.METHOD, ElementType.TYPE})
+public @interface ObservedSubscriber {
+
+    /** An instance of the annotation. */
+    @SuppressWarnings("all") // an annotation literal
+    final class Literal extends AnnotationLiteral<ObservedSubscriber>
+            implements ObservedSubscriber {
+        private static final long serialVersionUID = 1L;
+
+        Literal() {}
+    }
+}
