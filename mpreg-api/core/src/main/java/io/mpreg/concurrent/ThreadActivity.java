@@ -4,6 +4,8 @@ import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadInfo;
 import java.lang.management.ThreadMXBean;
 import java.util.List;
+import java.util.concurrent.locks.LockSupport;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -15,7 +17,10 @@ import org.jspecify.annotations.Nullable;
  */
 final class ThreadActivity {
 
-    /** The processor time between two checks below which a thread in native code waits there. */
+    /**
+     * The processor time between two checks below which a thread in native code, or at a lock, has
+     * waited there.
+     */
     private static final long IDLE_NANOS = 500_000;
 
     /** The checks that pass while each processor serves one computing thread. */
@@ -25,6 +30,7 @@ final class ThreadActivity {
 
     private long lastWaiting = -1;
     private int waits;
+    private boolean atLock;
     private long processorTime;
 
     ThreadActivity(Thread thread) {
@@ -41,7 +47,11 @@ final class ThreadActivity {
      */
     static int countBlocked(List<ThreadActivity> threads, long check) {
         int[] waits = threads.stream().mapToInt(thread -> thread.look(check)).toArray();
-        long computing = IntStream.of(waits).filter(checks -> checks == 0).count();
+        // Threads that compute all queue at a lock whose owner has lost its processor.
+        long computing =
+                IntStream.range(0, waits.length)
+                        .filter(i -> waits[i] == 0 || threads.get(i).atLock)
+                        .count();
         long needed =
                 2 + CHECKS_PER_TURN * (computing / Runtime.getRuntime().availableProcessors());
         return (int) IntStream.of(waits).filter(checks -> checks >= needed).count();
@@ -50,8 +60,14 @@ final class ThreadActivity {
     /** Returns the number of checks in a row at which the thread has waited; 0 if it computes. */
     private int look(long check) {
         int before = lastWaiting == check - 1 ? waits : 0;
-        if (thread.getState() == Thread.State.RUNNABLE) {
-            if (!Jvm.isInNative(thread)) {
+        Thread.State state = thread.getState();
+        Object blocker = LockSupport.getBlocker(thread);
+        atLock =
+                state == Thread.State.BLOCKED
+                        || (blocker != null
+                                && blocker.getClass().getNestHost() == ReentrantLock.class);
+        if (atLock || state == Thread.State.RUNNABLE) {
+            if (!atLock && !Jvm.isInNative(thread)) {
                 return 0;
             }
             long earlier = processorTime;
