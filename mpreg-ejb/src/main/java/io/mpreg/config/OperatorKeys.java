@@ -14,10 +14,15 @@ import java.util.function.UnaryOperator;
  * @param serverNames {@code mpreg.metrics.server-names}: whether Open Liberty's {@code /metrics},
  *     where MPREG's permissions do not apply, shows the names of queues, regions, functions and
  *     patterns. Default: true unless secured.
+ * @param readiness {@code mpreg.health.ready}: whether the server is ready only while its node is.
+ *     Turn it off where other applications must get requests without MPREG.
  * @param settings all keys, with secrets masked; the source is empty where a key is set
  */
 public record OperatorKeys(
-        List<TopicPattern> topics, boolean serverNames, List<EffectiveSetting> settings) {
+        List<TopicPattern> topics,
+        boolean serverNames,
+        boolean readiness,
+        List<EffectiveSetting> settings) {
     private static final int MAX_PATTERNS = 100;
 
     /** Reads the keys; call it after all others. */
@@ -31,6 +36,7 @@ public record OperatorKeys(
                                 + " comma-separated topic patterns, such as orders.#, prices.*",
                         OperatorKeys::patterns),
                 keys.flag("mpreg.metrics.server-names", !access.secured()),
+                keys.flag("mpreg.health.ready", true),
                 keys.settings());
     }
 

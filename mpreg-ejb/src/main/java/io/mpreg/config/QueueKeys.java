@@ -53,7 +53,7 @@ final class QueueKeys {
                         keys.rules(
                                 "mpreg.queue.replicas",
                                 List.of(),
-                                "1, 3, 5 or 7, or rules such as 'scratch.#=1, orders.#=3'",
+                                "auto, 1, 3, 5 or 7, or rules such as 'scratch.#=1, orders.#=3'",
                                 QueueKeys::replicaRules),
                         keys.duration(
                                 "mpreg.queue.replace-after",
@@ -115,9 +115,12 @@ final class QueueKeys {
 
     private static ReplicaSettings.Rule replicaRule(String text) {
         int equals = text.lastIndexOf('=');
+        String number = text.substring(equals + 1);
         return new ReplicaSettings.Rule(
                 TopicPattern.of(equals < 0 ? "#" : text.substring(0, equals)),
-                Integer.parseInt(text.substring(equals + 1)));
+                number.equalsIgnoreCase("auto")
+                        ? ReplicaSettings.AUTO
+                        : ReplicaSettings.check(Integer.parseInt(number)));
     }
 
     /**

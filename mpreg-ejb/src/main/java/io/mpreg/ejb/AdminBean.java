@@ -53,6 +53,7 @@ public class AdminBean {
         parts.onClose(admin::shut);
         admin.open(local, configuration, services.shared().platform(), services.source());
         parts.onClose(Telemetry.start(local, services.source()));
+        vitals.gateReadiness(configuration.operator().readiness());
         vitals.begin(new LocalVitals(local, configuration.node().data(), probe));
         parts.onClose(vitals::end);
         return parts;

@@ -43,7 +43,7 @@ final class KeyTables {
     private static final Pattern CHOICE = Pattern.compile("takes one of \\[(.*)]");
     private static final Set<String> HUGE = Set.of("100000000", "365d", "1024TiB");
     private static final List<String> SHARED_TABLES =
-            List.of("router, topic", "queue, journal", "monitor, metrics");
+            List.of("router, topic", "queue, journal", "monitor, metrics, health");
 
     /** The name that stands for each placeholder; it is valid for all, even for a system. */
     private static final String NAME = "rpc";

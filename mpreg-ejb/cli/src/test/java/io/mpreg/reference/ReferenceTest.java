@@ -141,7 +141,12 @@ class ReferenceTest {
             }
         }
         // Applications do not write these.
-        names.removeAll(Set.of("@ObservedConsumer", "@Retried", "@CheckReturnValue"));
+        names.removeAll(
+                Set.of(
+                        "@ObservedConsumer",
+                        "@ObservedSubscriber",
+                        "@Retried",
+                        "@CheckReturnValue"));
         assertThat(Files.readString(page.file())).contains(names);
         // A sentence describes an annotation with one member better than a table.
         rows.values().removeIf(members -> members.size() == 1);

@@ -48,10 +48,11 @@ public class NodeHealth {
         return () ->
                 check(
                         "mpreg-ready",
-                        vitals.find()
-                                .filter(Vitals::hasJoined)
-                                .filter(Vitals::isStorageUsable)
-                                .isPresent());
+                        !vitals.gatesReadiness()
+                                || vitals.find()
+                                        .filter(Vitals::hasJoined)
+                                        .filter(Vitals::isStorageUsable)
+                                        .isPresent());
     }
 
     @Produces

@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
 public class NodeVitals {
 
     private volatile @Nullable Vitals vitals;
+    private volatile boolean gatesReadiness = true;
 
     /** The node has started. */
     public void begin(Vitals of) {
@@ -26,5 +27,14 @@ public class NodeVitals {
 
     Optional<Vitals> find() {
         return Optional.ofNullable(vitals);
+    }
+
+    /** Decides whether the server's readiness depends on the node. */
+    public void gateReadiness(boolean gates) {
+        gatesReadiness = gates;
+    }
+
+    boolean gatesReadiness() {
+        return gatesReadiness;
     }
 }

@@ -19,12 +19,16 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * A replicas' disk on the heap. A crash keeps the flushed operations and any number of the
@@ -49,6 +53,11 @@ public final class HeapDisk implements ReplicaDisk {
     private SimDisk streamsAtPowerLoss;
     private StreamLogs streams;
     private JournalStatus status;
+    private final Set<Long> damaged = new HashSet<>();
+    private boolean damageFound;
+    private int setAside;
+    private int scrubs;
+    private byte[] stamp = new byte[0];
 
     /** Creates a disk whose record limit is also the interval of snapshots. */
     public HeapDisk(int recordBytes) {
@@ -110,6 +119,78 @@ public final class HeapDisk implements ReplicaDisk {
         }
     }
 
+    /**
+     * Damages the records that have a text. As in a journal, even a released one fails the next
+     * start.
+     */
+    public synchronized void damage(String text) {
+        current.values().stream()
+                .filter(
+                        one ->
+                                StandardCharsets.ISO_8859_1
+                                        .decode(one.body().duplicate())
+                                        .toString()
+                                        .contains(text))
+                .forEach(one -> damaged.add(one.position()));
+        assertThat(damaged).isNotEmpty();
+    }
+
+    /** Damages any record, or like a short file all from one on. */
+    public synchronized void damage(Random random) {
+        current.keySet().stream()
+                .sorted()
+                .skip(random.nextInt(Math.max(1, current.size())))
+                .limit(random.nextBoolean() ? 1 : Long.MAX_VALUE)
+                .forEach(damaged::add);
+    }
+
+    public synchronized boolean isWhole() {
+        return damaged.isEmpty();
+    }
+
+    private MpregException corrupt() {
+        damageFound = true;
+        return MpregException.of(ErrorCode.STORAGE_CORRUPT, "a record is invalid");
+    }
+
+    @Override
+    public synchronized Optional<String> scrub() {
+        // It takes a while to get there.
+        damageFound |= !damaged.isEmpty() && ++scrubs % 20 == 0;
+        return Optional.of("a record is invalid").filter(any -> damageFound);
+    }
+
+    @Override
+    public synchronized String setAside() {
+        close();
+        Stream.of(current.values(), durable.values(), unflushed, damaged)
+                .forEach(Collection::clear);
+        damageFound = false;
+        stamp = new byte[0];
+        loseStreams();
+        return "damaged-" + ++setAside;
+    }
+
+    @Override
+    public synchronized boolean hasSetAside() {
+        return setAside > 0;
+    }
+
+    @Override
+    public synchronized byte[] stamp() {
+        return stamp;
+    }
+
+    @Override
+    public synchronized void stamp(byte[] next) {
+        stamp = operationsLeft >= 0 ? next : stamp;
+    }
+
+    @Override
+    public synchronized long writes() {
+        return positions;
+    }
+
     public synchronized void failing(boolean fails) {
         failing = fails;
     }
@@ -131,6 +212,9 @@ public final class HeapDisk implements ReplicaDisk {
         next.current.putAll(durable);
         next.durable.putAll(durable);
         next.positions = positions;
+        next.damaged.addAll(damaged);
+        next.setAside = setAside;
+        next.stamp = stamp;
         if (streamsAtPowerLoss != null) {
             next.streamDisk = streamsAtPowerLoss;
         } else if (hasStreams()) {
@@ -178,6 +262,9 @@ public final class HeapDisk implements ReplicaDisk {
 
     @Override
     public synchronized void open(ReplayListener replay) {
+        if (!damaged.isEmpty()) {
+            throw corrupt();
+        }
         current.values().forEach(replay::record);
     }
 
@@ -225,6 +312,9 @@ public final class HeapDisk implements ReplicaDisk {
 
     @Override
     public synchronized Optional<JournalRecord> read(long position) {
+        if (damaged.contains(position) && current.containsKey(position)) {
+            throw corrupt();
+        }
         return Optional.ofNullable(current.get(position));
     }
 
@@ -234,12 +324,12 @@ public final class HeapDisk implements ReplicaDisk {
         return capacity != Long.MAX_VALUE && liveBytes() > capacity;
     }
 
-    /** Makes the disk report the status of a sound journal. */
+    /** Makes the disk report the status of a journal that is as full as the disk is now. */
     public synchronized void reportStatus() {
         RecoveryReport nothing = new RecoveryReport(0, 0, 0, 0, 0, "", Duration.ZERO);
         status =
                 new JournalStatus(
-                        JournalState.OK,
+                        isFull() ? JournalState.FULL : JournalState.OK,
                         "",
                         0,
                         0,

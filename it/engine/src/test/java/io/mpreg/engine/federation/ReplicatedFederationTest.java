@@ -12,6 +12,7 @@ import io.mpreg.api.queue.QueueMessage;
 import io.mpreg.api.queue.QueueSpec;
 import io.mpreg.api.transaction.DeferredOperations;
 import io.mpreg.engine.node.SimulatedFederation;
+import io.mpreg.engine.queue.spi.ReplicaSettings;
 import java.time.Clock;
 import java.util.List;
 import java.util.stream.Stream;
@@ -265,5 +266,27 @@ class ReplicatedFederationTest extends FederationFixture {
         world.network().heal();
         world.advance(6_000);
         assertThat(waiting("b-3", "away")).isEqualTo(upTo(20));
+    }
+
+    @Test
+    void autoCoversTheQueuesOfANodeThatBeganAlone() {
+        world.replicate("#", ReplicaSettings.AUTO);
+        start("a-1", "b", QUAKES);
+        start("b", "a-1 a-2 a-3");
+        world.advance(6_000);
+        List<Integer> got = subscribe("b", "quakes.#");
+        publish("a-1", 0, 5);
+        A.subList(1, 3).forEach(node -> start(node, "b", QUAKES));
+        world.advance(20_000);
+        world.cut("a", "b");
+        publish("a-1", 5, 30);
+
+        world.kill("a-1");
+        world.heal();
+        world.until(() -> got.size() >= 30);
+
+        assertThat(got).isEqualTo(upTo(30));
+        assertThat(world.node("a-2").queues().leaders().isReplicated("mpreg.federation.arrived"))
+                .isTrue();
     }
 }

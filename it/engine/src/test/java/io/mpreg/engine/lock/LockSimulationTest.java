@@ -7,6 +7,7 @@ import io.mpreg.api.lock.FencedLock;
 import io.mpreg.api.lock.LockSpec;
 import io.mpreg.concurrent.Futures;
 import io.mpreg.engine.cluster.SeedRun;
+import io.mpreg.engine.consensus.HeapDisk;
 import io.mpreg.history.AuditResult;
 import io.mpreg.history.CounterAudit;
 import io.mpreg.history.LockAudit;
@@ -17,12 +18,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Callers on all nodes contend for a lock and raise a counter, while nodes stop, crash, sleep, are
- * wiped and cut off. Both histories must be linearizable.
+ * wiped, damaged, restored from old copies and cut off, and while others come and go in a cut. Both
+ * histories must be linearizable.
  */
 @Tag("slow")
 class LockSimulationTest {
@@ -75,6 +78,16 @@ class LockSimulationTest {
             for (int i = 0; i < FAULTS; i++) {
                 traffic(random.nextInt(500));
                 lock.disturbed();
+                if (i > 0 && ids.size() >= 3 && random.nextInt(3) == 0) {
+                    report.count("faults", 1);
+                    if (random.nextBoolean()) {
+                        diskFault(anyOf(ids));
+                    } else {
+                        changesInACut(anyOf(ids));
+                    }
+                    restore();
+                    continue;
+                }
                 boolean wipes = i == 0 && ids.size() > 1 && random.nextBoolean();
                 fault(anyOf(ids), wipes);
                 if (!wipes && random.nextInt(3) == 0) {
@@ -84,7 +97,7 @@ class LockSimulationTest {
                 traffic(random.nextInt(8_000));
                 if (random.nextInt(6) == 0) {
                     story.add("for a long time");
-                    lab.pass(40_000);
+                    idle(40_000);
                 }
                 restore();
             }
@@ -137,6 +150,97 @@ class LockSimulationTest {
                     lab.network().pause(id);
                     asleep.add(id);
                 }
+            }
+        }
+
+        private void diskFault(String id) {
+            String kind =
+                    anyOf(
+                            List.of(
+                                    "damage",
+                                    "damage and kill",
+                                    "damage in a refill",
+                                    "old copy",
+                                    "fill"));
+            story.add(kind + " " + id);
+            String other = anyOf(ids.stream().filter(one -> !one.equals(id)).toList());
+            // Every voter has the latest commits.
+            idle(10_000);
+            if (kind.equals("fill")) {
+                lab.registryDisk(id).capacity(0);
+                traffic(8_000);
+                lab.registryDisk(id).capacity(Long.MAX_VALUE);
+            } else if (kind.equals("old copy")) {
+                HeapDisk old = lab.registryDisk(id).afterCrash(lab.disks().random);
+                traffic(5_000);
+                lab.cutPower(other);
+                traffic(4_000);
+                lab.cutPower(lab.running().toArray(String[]::new));
+                lab.registryDisk(id, old);
+                Stream.concat(Stream.of(id, other), ids.stream())
+                        .distinct()
+                        .limit(ids.size() / 2 + 1L)
+                        .forEach(lab::launch);
+                traffic(8_000);
+            } else {
+                if (kind.equals("damage in a refill")) {
+                    lab.cutPower(other);
+                    lab.wipe(other);
+                    lab.launch(other);
+                }
+                traffic(random.nextInt(5_000));
+                lab.registryDisk(id).damage(lab.disks().random);
+                if (!kind.equals("damage")) {
+                    lab.cutPower(id);
+                    lab.launch(id);
+                }
+                for (int round = 0; round < 90 && !lab.registryDisk(id).isWhole(); round++) {
+                    traffic(100);
+                    idle(900);
+                }
+                assertThat(lab.registryDisk(id).isWhole()).as("healed after %s", story).isTrue();
+                traffic(8_000);
+            }
+        }
+
+        /* New nodes start beside a node that is cut off, which the majority may forget meanwhile. */
+        private void changesInACut(String id) {
+            List<String> majority = ids.stream().filter(one -> !one.equals(id)).toList();
+            List<String> pods = majority.stream().map(one -> one + story.size()).toList();
+            story.add("cut off " + id + " with " + pods);
+            Stream.concat(Stream.of(id), pods.stream())
+                    .forEach(one -> majority.forEach(other -> lab.network().cut(one, other)));
+            pods.forEach(lab::launch);
+            traffic(8_000);
+            if (random.nextBoolean()) {
+                story.add("forget " + id);
+                lab.node(anyOf(majority)).repair().orElseThrow().forget(id);
+            }
+            if (random.nextBoolean()) {
+                String returning = anyOf(ids);
+                story.add("restart " + returning);
+                lab.cutPower(returning);
+                lab.launch(returning);
+            }
+            idle(25_000);
+            traffic(3_000);
+            lab.network().heal();
+            traffic(8_000);
+            for (String pod : pods) {
+                lab.leave(pod);
+                traffic(1_000);
+                lab.node(id).repair().orElseThrow().forget(pod);
+            }
+        }
+
+        /* A node that has ended tells its holders nothing, so they have to ask. */
+        private void idle(int millis) {
+            for (int passed = 0; passed < millis; passed += 100) {
+                holders.stream()
+                        .filter(holder -> !holder.lock.isHeld())
+                        .toList()
+                        .forEach(this::release);
+                lab.pass(100);
             }
         }
 

@@ -78,9 +78,13 @@ public final class SimulatedFederation implements AutoCloseable {
 
     /** Gives the queues of a pattern three replicas on the nodes that start from now on. */
     public void replicate(String pattern) {
+        replicate(pattern, 3);
+    }
+
+    public void replicate(String pattern, int number) {
         ReplicaSettings replicas =
                 new ReplicaSettings(
-                        List.of(new ReplicaSettings.Rule(TopicPattern.of(pattern), 3)),
+                        List.of(new ReplicaSettings.Rule(TopicPattern.of(pattern), number)),
                         Duration.ofMinutes(10));
         change(
                 settings ->

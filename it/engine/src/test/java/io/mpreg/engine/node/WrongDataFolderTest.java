@@ -102,7 +102,7 @@ class WrongDataFolderTest {
     }
 
     @Test
-    void aDamagedRegistryIsFetchedAgainAfterTheRemedy() throws IOException {
+    void aDamagedRegistryIsSetAsideAndFetchedAgain() throws IOException {
         killC();
         try (RandomAccessFile segment =
                 new RandomAccessFile(
@@ -110,12 +110,9 @@ class WrongDataFolderTest {
             segment.seek(4096 + 40);
             segment.writeLong(-1);
         }
-        expectRefusal(
-                () -> nodes.start("c"),
-                ErrorCode.STORAGE_CORRUPT,
-                "the journal of the registry is damaged");
-        applyRemedy();
         nodes.startAll(List.of("c"));
+
+        assertThat(data.resolve("c/registry.damaged-1/0000000000000001.journal")).exists();
         expectTheQueue();
         assertThat(nodes.client("c").routing().policies())
                 .extracting(RoutePolicyInfo::policy)

@@ -202,6 +202,10 @@ class RegistrySituationsTest {
             lab.network().seeds(present.toArray(String[]::new));
             lab.start("pod" + i);
             lab.pass(inOrder ? 0 : 20_000);
+            if (pods == 2 && !inOrder) {
+                // The crash of one of two looks like a cut.
+                assertThat(lab.repair("pod" + i).recover().registry()).isPresent();
+            }
             lab.assertCanDoEverything("pod" + i);
         }
         lab.pass(6_000);

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.mpreg.cli.terminal.Row;
 import java.util.List;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -21,5 +23,25 @@ class CheckReasonsTest {
                         .mapToObj(number -> Row.of("message", String.valueOf(number)))
                         .toList();
         assertThat(MonitorCommands.reasons(Row.of("reasons", List.of()), alerts)).isEqualTo(line);
+    }
+
+    @Test
+    void itNamesWhatHasOneCopyOnly() {
+        List<Row> queues =
+                Stream.of("mail", "mpreg.rpc.calls", "orders")
+                        .map(
+                                name ->
+                                        Row.of("queue", name)
+                                                .with("ready", 0)
+                                                .with("unacknowledged", 0)
+                                                .with("delayed", 0))
+                        .toList();
+
+        assertThat(
+                        SingleCopies.note(queues, List.of(Row.of("queues", List.of("orders"))))
+                                .orElseThrow())
+                .startsWith("One copy only: mail. ");
+        assertThat(SingleCopies.note(queues, List.of(Row.of("queues", List.of("mail", "orders")))))
+                .isEmpty();
     }
 }

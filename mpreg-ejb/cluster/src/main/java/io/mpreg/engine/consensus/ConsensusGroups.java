@@ -11,6 +11,7 @@ import io.mpreg.engine.cluster.spi.Member;
 import io.mpreg.engine.cluster.spi.MemberQuestion;
 import io.mpreg.engine.consensus.raft.ConsensusProtocol;
 import io.mpreg.engine.consensus.raft.ReplicaHost;
+import io.mpreg.engine.consensus.raft.StoreAge;
 import io.mpreg.engine.consensus.spi.AttachmentSource;
 import io.mpreg.engine.consensus.spi.MachineFiles;
 import io.mpreg.engine.consensus.spi.Placement;
@@ -18,6 +19,7 @@ import io.mpreg.engine.consensus.spi.ReplicaDisk;
 import io.mpreg.engine.consensus.spi.ReplicaId;
 import io.mpreg.engine.consensus.spi.ReplicaIdentity;
 import io.mpreg.engine.consensus.spi.ReplicatedMachine;
+import io.mpreg.engine.consensus.spi.StoreCondition;
 import io.mpreg.engine.memory.MemoryAccount;
 import io.mpreg.engine.time.Platform;
 import io.mpreg.wire.form.Nothing;
@@ -30,6 +32,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
@@ -57,6 +60,7 @@ public final class ConsensusGroups implements AutoCloseable {
     private final ReplicaHost host;
     private final GroupDirectory directory;
     private final HostedReplicas replicas;
+    private final StoreHealing healing;
     private final SplittableRandom random;
     private final Questions questions;
 
@@ -88,14 +92,17 @@ public final class ConsensusGroups implements AutoCloseable {
                         memory,
                         replaceAfter,
                         this::token,
-                        directory::nodesByLoad,
+                        directory::nodesWithSpace,
+                        directory::newcomers,
+                        new StoreAge(cluster, disk, "replicas", ConsensusProtocol.QUEUES),
                         directory::announce,
                         new LongAdder());
         this.replicas = new HostedReplicas(host, disk, directory, machines);
+        this.healing = new StoreHealing(host, disk, replicas, directory);
     }
 
-    /** Restores this node's replicas. */
-    public void start() {
+    /** Restores this node's replicas, with a test for the groups that hold queues. */
+    public void start(Predicate<String> inUse) {
         questions.answerLater(
                 host.frames().join(),
                 (from, identity) -> replicas.join(identity).thenApply(any -> Nothing.VALUE));
@@ -103,9 +110,19 @@ public final class ConsensusGroups implements AutoCloseable {
         questions.answerLater(PLACE, (from, move) -> placeHere(move.group, move.placement));
         recovery().serve();
         replicas.start();
+        healing.start(inUse);
         // Before the replicas run, the answer would be that this node has no files.
         questions.answerLater(ConsensusProtocol.FILES, (from, wanted) -> replicas.export(wanted));
         directory.announceHost(true);
+    }
+
+    public StoreCondition condition() {
+        return healing.condition();
+    }
+
+    /** Announces whether this node takes the replicas of nodes that have stopped in order. */
+    public void announceNewcomer(boolean isNew) {
+        directory.mark(GroupDirectory.Mark.NEWCOMER, "", isNew);
     }
 
     public GroupDirectory directory() {
@@ -295,6 +312,7 @@ public final class ConsensusGroups implements AutoCloseable {
 
     @Override
     public void close() {
+        healing.close();
         replicas.close();
     }
 }

@@ -46,6 +46,18 @@ public final class GroupDirectory {
     /** A group as its leader announces it, or else its best-informed replica. */
     public record KnownGroup(GroupStatus status, Optional<Member> leader) {}
 
+    /**
+     * A fact that a node announces of itself, or of its replica of a group. Nodes of 0.3.0 announce
+     * none.
+     */
+    enum Mark {
+        FULL,
+        NEWCOMER,
+        DAMAGED,
+        ABSTAINS,
+        ORPHANED
+    }
+
     GroupDirectory(Cluster cluster, String kind) {
         this.kind = kind;
         this.cluster = cluster;
@@ -65,6 +77,53 @@ public final class GroupDirectory {
                         });
     }
 
+    /** Sets or clears a mark of this node's replica of a group, or with an empty id of the node. */
+    void mark(Mark mark, String id, boolean set) {
+        if (set != has(cluster.self(), mark, id)) {
+            cluster.catalog().names(kind + "-mark").accept(mark + id, set);
+        }
+    }
+
+    boolean has(Member member, Mark mark, String id) {
+        return cluster.catalog().entries(member, kind + "-mark").containsKey(mark + id);
+    }
+
+    /**
+     * Returns whether most voters of a group have themselves answered that they have lost their
+     * logs.
+     */
+    public boolean isOrphaned(String id) {
+        return isLeaderlessWith(Mark.ORPHANED, id);
+    }
+
+    /**
+     * Returns whether the present replicas of a group cannot elect a leader, however many they are.
+     */
+    public boolean isStuck(String id) {
+        return isOrphaned(id) || isLeaderlessWith(Mark.ABSTAINS, id);
+    }
+
+    private boolean isLeaderlessWith(Mark mark, String id) {
+        return leader(id).isEmpty()
+                && holders(id).stream().anyMatch(member -> has(member, mark, id));
+    }
+
+    public Optional<KnownGroup> find(String id) {
+        return Optional.ofNullable(groups.get(id));
+    }
+
+    List<String> newcomers() {
+        return nodesWithSpace().stream().filter(node -> isMarked(node, Mark.NEWCOMER)).toList();
+    }
+
+    List<String> nodesWithSpace() {
+        return nodesByLoad().stream().filter(node -> !isMarked(node, Mark.FULL)).toList();
+    }
+
+    boolean isMarked(String node, Mark mark) {
+        return cluster.member(node).filter(member -> has(member, mark, "")).isPresent();
+    }
+
     void announceHost(boolean takesReplicas) {
         cluster.catalog().names(HOST).accept("", takesReplicas);
     }
@@ -82,6 +141,8 @@ public final class GroupDirectory {
     }
 
     void withdraw(String id) {
+        mark(Mark.ABSTAINS, id, false);
+        mark(Mark.ORPHANED, id, false);
         cluster.catalog().remove(kind, id);
         update(cluster.self(), id, null);
     }
@@ -164,7 +225,10 @@ public final class GroupDirectory {
 
     List<String> nodesByLoad() {
         return load().entrySet().stream()
-                .sorted(Map.Entry.comparingByValue())
+                .sorted(
+                        Map.Entry.<String, Integer>comparingByKey(
+                                        Comparator.comparing(node -> isMarked(node, Mark.FULL)))
+                                .thenComparing(Map.Entry.comparingByValue()))
                 .map(Map.Entry::getKey)
                 .toList();
     }

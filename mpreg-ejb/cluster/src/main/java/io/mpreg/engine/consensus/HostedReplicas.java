@@ -92,11 +92,12 @@ final class HostedReplicas {
         if (disk.exists()) {
             open();
         }
+        host.age().start();
         directory.start(this::observe);
     }
 
     private synchronized void open() {
-        List<ReplicaLog> logs = LogRecovery.open(disk);
+        List<ReplicaLog> logs = StoreHealing.open(disk, () -> LogRecovery.open(disk));
         opened = true;
         for (ReplicaLog log : logs) {
             String node = log.identity().self().node();
@@ -206,6 +207,34 @@ final class HostedReplicas {
     /** Deletes this node's replica of a group. */
     CompletableFuture<?> discard(String group) {
         return inTurn(() -> removeIf(group, any -> true));
+    }
+
+    List<RaftReplica> all() {
+        return List.copyOf(byToken.values());
+    }
+
+    /**
+     * Hands over and stops all replicas, runs an action that empties the disk, and begins without
+     * any.
+     */
+    CompletableFuture<?> startOver(Runnable emptying) {
+        return inTurn(
+                () ->
+                        Futures.forAll(all(), RaftReplica::leave)
+                                .thenCompose(left -> Futures.forAll(all(), RaftReplica::abandon))
+                                .handleAsync(
+                                        (stopped, failure) -> {
+                                            groups().forEach(directory::withdraw);
+                                            synchronized (this) {
+                                                emptying.run();
+                                                opened = false;
+                                                // Only now may the others hear that these replicas
+                                                // are lost.
+                                                byToken.clear();
+                                            }
+                                            return true;
+                                        },
+                                        cluster.workers()));
     }
 
     private synchronized void create(String group, Supplier<ReplicaLog> stored) {

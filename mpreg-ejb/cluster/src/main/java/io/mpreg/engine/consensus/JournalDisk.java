@@ -4,7 +4,10 @@ import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.MpregStorageException;
 import io.mpreg.engine.consensus.spi.ReplicaDisk;
+import io.mpreg.engine.consensus.spi.ScrubPace;
 import io.mpreg.engine.journal.Journal;
+import io.mpreg.engine.journal.disk.FolderDisk;
+import io.mpreg.engine.journal.disk.JournalErrors;
 import io.mpreg.engine.journal.spi.AppendListener;
 import io.mpreg.engine.journal.spi.JournalRecord;
 import io.mpreg.engine.journal.spi.JournalSettings;
@@ -23,6 +26,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,7 +41,10 @@ public final class JournalDisk implements ReplicaDisk {
     private final Location location;
     private final JournalSettings settings;
 
-    private final MovedRecords moves = new MovedRecords();
+    private final AtomicLong writes = new AtomicLong();
+    private final ScrubPace pace = new ScrubPace();
+    private volatile MovedRecords moves = new MovedRecords();
+    private volatile Optional<String> damage = Optional.empty();
     private volatile @Nullable Journal journal;
 
     // Guarded by this.
@@ -59,6 +66,9 @@ public final class JournalDisk implements ReplicaDisk {
     public interface Location {
         String name();
 
+        /** Returns the journal's folder as a part of the data folder. */
+        StoreFolder folder();
+
         boolean hasJournal();
 
         Journal openJournal(JournalSettings settings, ReplayListener replay, Relocation relocation);
@@ -72,6 +82,13 @@ public final class JournalDisk implements ReplicaDisk {
         @Override
         public String name() {
             return path.toString();
+        }
+
+        @Override
+        public StoreFolder folder() {
+            return new StoreFolder(
+                    new FolderDisk(path.toAbsolutePath().resolveSibling("")),
+                    String.valueOf(path.getFileName()));
         }
 
         @Override
@@ -108,7 +125,12 @@ public final class JournalDisk implements ReplicaDisk {
 
     @Override
     public long append(int type, byte[] header, byte[] body) {
-        return journal().appendReserved(type, header, body);
+        writes.incrementAndGet();
+        try {
+            return journal().appendReserved(type, header, body);
+        } catch (MpregException e) {
+            throw noted(e);
+        }
     }
 
     @Override
@@ -155,7 +177,71 @@ public final class JournalDisk implements ReplicaDisk {
 
     @Override
     public Optional<JournalRecord> read(long position) {
-        return journal().read(moves.resolve(position));
+        try {
+            return journal().read(moves.resolve(position));
+        } catch (MpregException e) {
+            throw noted(e);
+        }
+    }
+
+    private MpregException noted(MpregException failure) {
+        if (damage.isEmpty() && JournalErrors.isDamage(failure)) {
+            damage = Optional.of(String.valueOf(failure.getMessage()));
+        }
+        return failure;
+    }
+
+    @Override
+    public Optional<String> scrub() {
+        Journal open = journal;
+        try {
+            if (open != null && damage.isEmpty()) {
+                pace.step(() -> open.scrub(ScrubPace.STEP_BYTES));
+            }
+        } catch (MpregException e) {
+            // A sector that cannot be read is as lost as a wrong one.
+            damage = Optional.of(String.valueOf(e.getMessage()));
+        }
+        return damage;
+    }
+
+    @Override
+    public synchronized String setAside() {
+        checkOpen();
+        closeFiles();
+        journal = null;
+        streams = null;
+        String place = location.folder().setAside();
+        moves = new MovedRecords();
+        damage = Optional.empty();
+        return place;
+    }
+
+    @Override
+    public boolean hasSetAside() {
+        return location.folder().hasSetAside();
+    }
+
+    @Override
+    public long writes() {
+        return writes.get();
+    }
+
+    @Override
+    public byte[] stamp() {
+        return location.folder().stamp();
+    }
+
+    @Override
+    public synchronized void stamp(byte[] bytes) {
+        checkOpen();
+        location.folder().stamp(bytes);
+    }
+
+    private void checkOpen() {
+        if (closed) {
+            throw MpregException.of(ErrorCode.UNAVAILABLE, "the node is stopping");
+        }
     }
 
     @Override
@@ -165,7 +251,8 @@ public final class JournalDisk implements ReplicaDisk {
 
     @Override
     public boolean isFull() {
-        return journal().isFull();
+        Journal open = journal;
+        return open != null && open.isFull();
     }
 
     @Override
@@ -185,9 +272,7 @@ public final class JournalDisk implements ReplicaDisk {
 
     @Override
     public synchronized StreamLogs streams() {
-        if (closed) {
-            throw MpregException.of(ErrorCode.UNAVAILABLE, "the node is stopping");
-        }
+        checkOpen();
         if (streams == null) {
             streams = location.openStreams();
         }
@@ -197,6 +282,10 @@ public final class JournalDisk implements ReplicaDisk {
     @Override
     public synchronized void close() {
         closed = true;
+        closeFiles();
+    }
+
+    private void closeFiles() {
         try {
             Optional.ofNullable(streams).ifPresent(StreamLogs::close);
         } finally {

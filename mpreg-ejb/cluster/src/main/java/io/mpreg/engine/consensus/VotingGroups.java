@@ -4,14 +4,17 @@ import io.mpreg.api.MpregRequestException;
 import io.mpreg.engine.cluster.Cluster;
 import io.mpreg.engine.consensus.raft.ConsensusProtocol;
 import io.mpreg.engine.consensus.raft.ReplicaHost;
+import io.mpreg.engine.consensus.raft.StoreAge;
 import io.mpreg.engine.consensus.spi.ElasticMachine;
 import io.mpreg.engine.consensus.spi.MachineImage;
 import io.mpreg.engine.consensus.spi.ReplicaDisk;
+import io.mpreg.engine.consensus.spi.StoreCondition;
 import io.mpreg.engine.memory.MemoryAccount;
 import io.mpreg.engine.time.Platform;
 import io.mpreg.wire.form.Nothing;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.LongAdder;
@@ -28,6 +31,8 @@ public final class VotingGroups implements AutoCloseable {
     private final Cluster cluster;
     private final GroupDirectory directory;
     private final HostedReplicas replicas;
+    private final StoreHealing healing;
+    private final Supplier<ElasticMachine> machines;
     private final SplittableRandom random;
 
     /**
@@ -45,21 +50,24 @@ public final class VotingGroups implements AutoCloseable {
         this.cluster = cluster;
         this.random = new SplittableRandom(~cluster.self().incarnation());
         this.directory = new GroupDirectory(cluster, frames.catalogKind());
+        this.machines = machines;
+        ReplicaHost host =
+                new ReplicaHost(
+                        cluster,
+                        frames,
+                        platform,
+                        memory,
+                        Duration.ZERO,
+                        this::token,
+                        List::of,
+                        List::of,
+                        new StoreAge(cluster, disk, "registry", frames),
+                        directory::announce,
+                        new LongAdder());
         this.replicas =
                 new HostedReplicas(
-                        new ReplicaHost(
-                                cluster,
-                                frames,
-                                platform,
-                                memory,
-                                Duration.ZERO,
-                                this::token,
-                                List::of,
-                                directory::announce,
-                                new LongAdder()),
-                        disk,
-                        directory,
-                        (identity, attachments) -> machines.get());
+                        host, disk, directory, (identity, attachments) -> machines.get());
+        this.healing = new StoreHealing(host, disk, replicas, directory);
     }
 
     /** Restores this node's replicas. It accepts a new one if its group passes a test. */
@@ -74,6 +82,26 @@ public final class VotingGroups implements AutoCloseable {
                             return replicas.join(identity).thenApply(joined -> Nothing.VALUE);
                         });
         replicas.start();
+        healing.start(accepted);
+    }
+
+    public StoreCondition condition() {
+        return healing.condition();
+    }
+
+    /** Returns the end of this node's log of a group; 0 without one. */
+    public long lastIndex(String group) {
+        return replicas.of(group).map(replica -> replica.condition().lastIndex()).orElse(0L);
+    }
+
+    /**
+     * Returns the state at the end of this node's log of a group; empty if it has none that it can
+     * read.
+     */
+    public CompletableFuture<Optional<MachineImage>> replay(String group) {
+        return replicas.of(group)
+                .map(replica -> replica.replay(machines.get()))
+                .orElseGet(() -> CompletableFuture.completedFuture(Optional.empty()));
     }
 
     public GroupDirectory directory() {
@@ -104,6 +132,7 @@ public final class VotingGroups implements AutoCloseable {
 
     @Override
     public void close() {
+        healing.close();
         replicas.close();
     }
 }

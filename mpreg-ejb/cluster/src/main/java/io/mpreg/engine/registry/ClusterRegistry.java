@@ -6,8 +6,10 @@ import io.mpreg.concurrent.Futures;
 import io.mpreg.engine.cluster.Cluster;
 import io.mpreg.engine.cluster.Questions;
 import io.mpreg.engine.cluster.spi.Member;
+import io.mpreg.engine.consensus.StoreHealing;
 import io.mpreg.engine.consensus.VotingGroups;
 import io.mpreg.engine.consensus.spi.ReplicaDisk;
+import io.mpreg.engine.consensus.spi.StoreCondition;
 import io.mpreg.engine.journal.spi.JournalStatus;
 import io.mpreg.engine.memory.MemoryAccount;
 import io.mpreg.engine.memory.MemoryBudget;
@@ -29,6 +31,7 @@ import io.mpreg.engine.registry.state.Definitions;
 import io.mpreg.engine.registry.state.Lineage;
 import io.mpreg.engine.registry.state.NodeRecord;
 import io.mpreg.engine.registry.state.RegistryQuestions;
+import io.mpreg.engine.registry.voter.Departures;
 import io.mpreg.engine.registry.voter.LeaderServices;
 import io.mpreg.engine.registry.voter.RegistryLeader;
 import io.mpreg.engine.registry.voter.RegistryMachine;
@@ -45,6 +48,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
 
 /**
  * The registry of a cluster, on one of its nodes. Up to five voters agree on each change by Raft.
@@ -62,6 +66,7 @@ public final class ClusterRegistry implements SharedRegistry, AutoCloseable {
     private final RegistryContext context;
     private final RegistryMember member;
     private final Currency currency;
+    private final Departures departures;
     private final Retirement retirement;
     private final RegistryRepair repair;
     private final LeaderServices services = new LeaderServices(this::isCurrentIn);
@@ -70,7 +75,7 @@ public final class ClusterRegistry implements SharedRegistry, AutoCloseable {
      * Reads the node's copy, and becomes the source of the cluster's standing.
      *
      * @param journal closed with the registry
-     * @throws MpregException if the journal is damaged, or that of another node or cluster
+     * @throws MpregException if the journal is that of another node or cluster
      */
     public ClusterRegistry(
             RegistrySettings settings,
@@ -84,11 +89,14 @@ public final class ClusterRegistry implements SharedRegistry, AutoCloseable {
         this.cluster = cluster;
         this.disk = new RegistryDisk(journal);
         try {
-            copy = new RegistryCopy(node, Optional.of(disk), true, memory);
+            copy =
+                    StoreHealing.open(
+                            disk, () -> new RegistryCopy(node, Optional.of(disk), true, memory));
         } catch (RuntimeException e) {
             disk.close();
             throw e;
         }
+        departures = new Departures(cluster, platform.clock());
         VotingGroups groups =
                 new VotingGroups(
                         cluster,
@@ -101,6 +109,7 @@ public final class ClusterRegistry implements SharedRegistry, AutoCloseable {
                                         platform,
                                         () -> Definition.idOf(ulids.next()),
                                         memory,
+                                        departures,
                                         services));
         member =
                 new RegistryMember(
@@ -137,11 +146,19 @@ public final class ClusterRegistry implements SharedRegistry, AutoCloseable {
      * definitions, and before the cluster starts.
      */
     public void start() {
-        try {
-            member.start();
-        } catch (MpregException e) {
-            throw RegistryCopy.withRemedy(e);
-        }
+        member.start(disk.hasSetAside());
+    }
+
+    /** Returns the troubles of this node's journal. */
+    public StoreCondition condition() {
+        return context.groups.condition();
+    }
+
+    /**
+     * Lets the cluster notice an old copy of the data folder also by the writes of another store.
+     */
+    public void countWrites(LongSupplier writes) {
+        disk.countAlso(writes);
     }
 
     @Override
@@ -372,6 +389,15 @@ public final class ClusterRegistry implements SharedRegistry, AutoCloseable {
     public void forget(String node) {
         await(repair.recoverWithout(node));
         await(maintain(NODES, node, present -> Optional.empty()));
+    }
+
+    /**
+     * Returns whether a voter has just stopped in order, so that the next to stop would keep its
+     * vote too.
+     */
+    public boolean expectsVoter() {
+        return currency.voters().stream()
+                .anyMatch(voter -> currency.hasStopped(voter) && departures.isRecent(voter));
     }
 
     /** Announces this node's stop, and waits until the voters can do without it. */

@@ -44,6 +44,20 @@ public enum AlertType {
             1,
             10,
             "The number of damaged files of stream '{subject}' is {value}"),
+    /**
+     * The time that the journal of the replicas or of the registry has waited to be fetched again.
+     */
+    DAMAGED_STORE(
+            "store", Unit.SECONDS, 10, 900, "The store '{subject}' has been damaged for {value}"),
+
+    /** The time since the node has started from an old copy of a store, for an hour. */
+    OLD_STORE(
+            "store",
+            Unit.SECONDS,
+            1,
+            7200,
+            "The store '{subject}' was found older than the cluster knew it, {value} ago"),
+
     /** The time without a link to another cluster. */
     LINK_DOWN(
             "link",

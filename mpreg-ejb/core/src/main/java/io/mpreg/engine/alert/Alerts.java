@@ -115,7 +115,8 @@ public final class Alerts {
                 limit);
     }
 
-    private void watchNamed(AlertType type, Supplier<Map<String, String>> faulty, Duration limit) {
+    /** Adds such a source, whose alerts end once the fault has lasted for a limit. */
+    public void watchNamed(AlertType type, Supplier<Map<String, String>> faulty, Duration limit) {
         Map<String, Long> starts = new HashMap<>();
         watch(
                 readings -> {

@@ -1,5 +1,6 @@
 package io.mpreg.engine.time;
 
+import io.mpreg.api.MpregException;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -122,5 +123,27 @@ public final class Scheduler implements Executor {
     /** Creates a loop that gives its thread back to the pool after a number of tasks. */
     public SerialLoop loop(int tasksPerTurn) {
         return new SerialLoop(this, platform.timers(), tasksPerTurn);
+    }
+
+    /**
+     * Runs a task of upkeep again and again, with a pause after each run, until the stop. A run
+     * that fails for a known reason is put off.
+     */
+    public void repeat(Duration pause, Runnable task) {
+        upkeep(
+                pause,
+                () -> {
+                    if (stopping.getAsBoolean()) {
+                        return;
+                    }
+                    try {
+                        task.run();
+                    } catch (MpregException e) {
+                        System.getLogger(Scheduler.class.getName())
+                                .log(System.Logger.Level.DEBUG, "a task of upkeep is put off", e);
+                    } finally {
+                        repeat(pause, task);
+                    }
+                });
     }
 }

@@ -1,5 +1,6 @@
 package io.mpreg.engine.journal;
 
+import io.mpreg.engine.journal.disk.DamageException;
 import io.mpreg.engine.journal.disk.Disk;
 import io.mpreg.engine.journal.disk.FolderDisk;
 import io.mpreg.engine.journal.disk.JournalErrors;
@@ -10,6 +11,7 @@ import io.mpreg.engine.journal.log.JournalWriter;
 import io.mpreg.engine.journal.log.NewRecord;
 import io.mpreg.engine.journal.log.ReserveUse;
 import io.mpreg.engine.journal.maintenance.Keeper;
+import io.mpreg.engine.journal.maintenance.Scrubber;
 import io.mpreg.engine.journal.recovery.Recovery;
 import io.mpreg.engine.journal.segment.RecordFormat;
 import io.mpreg.engine.journal.segment.Segment;
@@ -71,6 +73,7 @@ public final class Journal implements AutoCloseable {
     private final JournalReader retained;
     private final JournalWriter writer;
     private final Keeper keeper;
+    private final Scrubber scrubber;
     private final JournalThreads threads;
     private final long latest;
     private final int maxRecordBytes;
@@ -92,6 +95,7 @@ public final class Journal implements AutoCloseable {
         this.log = new AppendLog(disk, settings, chain, recovered.end(), recovered.nextSequence());
         this.reader = new JournalReader(disk, log, false);
         this.retained = new JournalReader(disk, log, true);
+        this.scrubber = new Scrubber(disk, log);
         Clock clock = platform.clock();
         this.writer =
                 new JournalWriter(
@@ -312,6 +316,22 @@ public final class Journal implements AutoCloseable {
     /** Returns the maximum size of a record's header and body together. */
     public int maxRecordBytes() {
         return maxRecordBytes;
+    }
+
+    /**
+     * Checks the next bytes of the files, for one thread at a time.
+     *
+     * @return whether that has completed a pass over all of them
+     * @throws io.mpreg.api.MpregStorageException {@code MPREG-3002} for damage
+     */
+    public boolean scrub(int bytes) {
+        try {
+            return scrubber.step(bytes);
+        } catch (IOException e) {
+            throw JournalErrors.failed(disk, "checking its files", e);
+        } catch (DamageException e) {
+            throw JournalErrors.corrupt(e);
+        }
     }
 
     /** Returns the current state and counters. */

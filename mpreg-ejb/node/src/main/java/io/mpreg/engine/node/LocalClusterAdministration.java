@@ -16,10 +16,14 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /** The administration of this node's cluster. A node that is alone answers as a cluster of one. */
 record LocalClusterAdministration(Systems systems, Permissions permissions)
         implements ClusterAdministration {
+    private static final String WITHOUT_LEADER =
+            "start its absent nodes, or run 'mpreg cluster recover' if they are gone for good";
+
     private static final Logger LOG = System.getLogger(LocalClusterAdministration.class.getName());
 
     @Override
@@ -98,13 +102,16 @@ record LocalClusterAdministration(Systems systems, Permissions permissions)
         }
         List<String> reasons = new ArrayList<>();
         if (status.leader().isEmpty()) {
-            reasons.add("the registry has no leader");
+            reasons.add("the registry has no leader; " + WITHOUT_LEADER);
         } else {
             for (RegistryStatus.Node one : status.nodes()) {
                 if (one.state() == State.BEHIND) {
-                    reasons.add("node '" + one.node() + "' is not current");
+                    reasons.add(
+                            "node '"
+                                    + one.node()
+                                    + "' is not current; wait for it, or see its log");
                 } else if (one.state() == State.STOPPING && !one.node().equals(node)) {
-                    reasons.add("node '" + one.node() + "' is stopping");
+                    reasons.add("node '" + one.node() + "' is stopping; wait until it is back");
                 }
             }
         }
@@ -113,10 +120,14 @@ record LocalClusterAdministration(Systems systems, Permissions permissions)
                         .filter(voter -> !voter.equals(node) && states.get(voter) == State.CURRENT)
                         .count();
         if (reasons.isEmpty()
-                && states.get(node) == State.STOPPING
+                && (states.get(node) == State.STOPPING
+                        || (status.voters().size() == 3
+                                && systems.sharedRegistry().orElseThrow().expectsVoter()))
                 && status.voters().contains(node)
                 && otherVoters <= status.voters().size() / 2) {
-            reasons.add("the registry still needs its vote");
+            reasons.add(
+                    "the registry still needs its vote; "
+                            + remedy(status.voters(), states, "forget them"));
         }
         for (ReplicaGroup group : systems.replicas().inUse()) {
             List<String> others =
@@ -124,7 +135,7 @@ record LocalClusterAdministration(Systems systems, Permissions permissions)
                             .filter(other -> !other.equals(node) && !group.behind().contains(other))
                             .toList();
             if (group.leader().isEmpty()) {
-                reasons.add("group " + group.id() + " has no leader");
+                reasons.add("group " + group.id() + " has no leader; " + WITHOUT_LEADER);
             } else if (group.nodes().contains(node) && others.size() <= group.nodes().size() / 2) {
                 reasons.add(
                         "group "
@@ -133,9 +144,27 @@ record LocalClusterAdministration(Systems systems, Permissions permissions)
                                 + group.nodes()
                                 + ", only "
                                 + others
-                                + " would be current");
+                                + " would be current; "
+                                + remedy(group.nodes(), states, "add nodes and forget them"));
             }
         }
         return reasons;
+    }
+
+    private static String remedy(List<String> nodes, Map<String, State> states, String ifGone) {
+        List<String> absent =
+                nodes.stream()
+                        .filter(
+                                node ->
+                                        Set.of(State.AWAY, State.STOPPED)
+                                                .contains(states.getOrDefault(node, State.AWAY)))
+                        .toList();
+        return absent.isEmpty()
+                ? "wait until the others have caught up, and free their disks if they are full"
+                : "start "
+                        + absent
+                        + ", or if they are gone for good, "
+                        + ifGone
+                        + " with 'mpreg node forget'";
     }
 }

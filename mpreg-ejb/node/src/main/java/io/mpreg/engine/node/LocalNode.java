@@ -246,6 +246,7 @@ public final class LocalNode implements MpregNode, AutoCloseable {
     public boolean isReady() {
         return registry().map(ClusterRegistry::isReady).orElse(true)
                 && !ClusterWatch.isIdTaken(systems)
+                && systems.replicas().isFilled()
                 && !departure.isDraining()
                 && !declarations().awaitsImport()
                 && systems.queues().hasDeclaredBindings();

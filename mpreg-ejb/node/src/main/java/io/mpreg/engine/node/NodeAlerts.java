@@ -10,11 +10,13 @@ import io.mpreg.engine.alert.AlertType;
 import io.mpreg.engine.alert.Alerts;
 import io.mpreg.engine.alert.CounterGrowth;
 import io.mpreg.engine.alert.StreamWatch;
+import io.mpreg.engine.consensus.spi.StoreCondition;
 import io.mpreg.engine.journal.spi.JournalState;
 import io.mpreg.engine.memory.MemoryBudget;
 import io.mpreg.engine.metric.Metric;
 import io.mpreg.engine.metric.MetricSink;
 import io.mpreg.engine.queue.spi.QueueGauges;
+import io.mpreg.engine.registry.ClusterRegistry;
 import io.mpreg.engine.route.MessageKind;
 import io.mpreg.engine.time.Timers;
 import io.mpreg.engine.topic.Taxonomy;
@@ -29,7 +31,9 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -41,6 +45,9 @@ final class NodeAlerts implements AutoCloseable {
     private static final Logger LOG = System.getLogger(NodeAlerts.class.getName());
 
     private static final int MAX_NAMED_QUEUES = 5;
+
+    private static final String RESTORED =
+            "replicas catch up by themselves. What has no replicas is as old as the copy: check it for repeated and missing messages";
 
     private record Disk(long used, long free) {
         long size() {
@@ -80,10 +87,29 @@ final class NodeAlerts implements AutoCloseable {
         alerts.watchDuration(AlertType.SCHEDULE_FAILING, systems.schedules()::failing);
         alerts.watchDuration(AlertType.WORKFLOW_STUCK, systems.rpc()::stuckRequests);
         alerts.watchNamed(AlertType.RECEIVER, systems.transactions()::failingDeclarations);
+        alerts.watchNamed(AlertType.DAMAGED_STORE, () -> stores(StoreCondition::damage));
+        alerts.watchNamed(
+                AlertType.OLD_STORE,
+                () -> stores(store -> Optional.of(RESTORED).filter(any -> store.restored())),
+                Duration.ofHours(1));
         alerts.reportTo(this::report);
         systems.metrics().add(this::reportMetrics);
         measureDisk();
         reviewLater();
+    }
+
+    private Map<String, String> stores(Function<StoreCondition, Optional<String>> trouble) {
+        Map<String, String> texts = new HashMap<>();
+        String node = systems.info().node();
+        systems.replicas()
+                .condition()
+                .flatMap(trouble)
+                .ifPresent(text -> texts.put(node + "/replicas", text));
+        systems.sharedRegistry()
+                .map(ClusterRegistry::condition)
+                .flatMap(trouble)
+                .ifPresent(text -> texts.put(node + "/registry", text));
+        return texts;
     }
 
     private void reportMetrics(MetricSink out) {

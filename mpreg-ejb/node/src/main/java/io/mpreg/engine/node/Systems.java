@@ -13,6 +13,7 @@ import io.mpreg.engine.federation.spi.FederatedNode;
 import io.mpreg.engine.federation.spi.FederationPort;
 import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.gate.Gate;
+import io.mpreg.engine.journal.spi.JournalState;
 import io.mpreg.engine.journal.spi.JournalStatus;
 import io.mpreg.engine.lock.LockEngine;
 import io.mpreg.engine.memory.MemoryBudget;
@@ -41,6 +42,7 @@ import io.mpreg.engine.time.Platform;
 import io.mpreg.engine.time.UlidSource;
 import io.mpreg.engine.traffic.ClientTraffic;
 import io.mpreg.engine.transaction.TransactionEngine;
+import java.time.Duration;
 import java.util.Comparator;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -190,7 +192,21 @@ final class Systems implements AutoCloseable {
 
     private void start(Cluster members) {
         MembershipEvents.register(events, members);
-        sharedRegistry().orElseThrow().start();
+        ClusterRegistry registry = sharedRegistry().orElseThrow();
+        registry.countWrites(() -> queues.storage().map(JournalStatus::appended).orElse(0L));
+        registry.start();
+        members.workers()
+                .repeat(
+                        Duration.ofSeconds(1),
+                        () ->
+                                queues().ownership()
+                                        .announceSpace(
+                                                journals()
+                                                        .allMatch(
+                                                                journal ->
+                                                                        journal.state()
+                                                                                == JournalState
+                                                                                        .OK)));
         members.start();
     }
 

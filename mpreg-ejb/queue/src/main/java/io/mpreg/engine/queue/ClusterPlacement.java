@@ -159,7 +159,13 @@ final class ClusterPlacement implements QueuePlacement {
 
     @Override
     public boolean create(String name, QueueSubscription subscription, int least) {
-        int copies = Math.max(least, served.shared().settings.replication().replicas(name));
+        int copies =
+                Math.max(
+                        least,
+                        served.shared()
+                                .settings
+                                .replication()
+                                .replicas(name, served.replication().nodes()));
         return cluster.creation.create(StoredQueue.fresh(name, subscription, copies), null);
     }
 
@@ -372,6 +378,11 @@ final class ClusterPlacement implements QueuePlacement {
     @Override
     public boolean isProvisional(String name) {
         return known(name).filter(KnownQueue::provisional).isPresent();
+    }
+
+    @Override
+    public void announceSpace(boolean usable) {
+        cluster.directory.hosts().full(!usable);
     }
 
     @Override

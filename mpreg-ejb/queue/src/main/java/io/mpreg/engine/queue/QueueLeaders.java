@@ -25,6 +25,11 @@ public final class QueueLeaders {
         return served.replicas(QueueSpec.named(queue));
     }
 
+    /** Returns whether that number follows the size of the cluster. */
+    public boolean isAuto(String queue) {
+        return served.shared().settings.replication().isAuto(queue);
+    }
+
     public boolean isReplicated(String queue) {
         return served.replication().exists(queue);
     }

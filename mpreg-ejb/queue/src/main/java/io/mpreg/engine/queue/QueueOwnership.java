@@ -46,6 +46,9 @@ public interface QueueOwnership {
     /** Tells the other members not to hand their queues to this node, which is about to stop. */
     default void announceLeaving() {}
 
+    /** Tells the other members whether this node's disk can take their queues. */
+    default void announceSpace(boolean usable) {}
+
     /**
      * Gives this node's queues to the other members, and takes none of theirs. It blocks for a
      * bounded time.

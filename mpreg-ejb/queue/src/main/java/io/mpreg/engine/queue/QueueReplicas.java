@@ -7,6 +7,7 @@ import io.mpreg.api.replica.ReplicaGroup;
 import io.mpreg.engine.consensus.GroupDirectory;
 import io.mpreg.engine.consensus.spi.GroupStatus;
 import io.mpreg.engine.consensus.spi.LostGroup;
+import io.mpreg.engine.consensus.spi.StoreCondition;
 import io.mpreg.engine.gate.Permissions;
 import io.mpreg.engine.queue.replica.LocalReplicas;
 import io.mpreg.engine.queue.replica.LostGroups;
@@ -31,6 +32,19 @@ public final class QueueReplicas implements AutoCloseable {
 
     public ReplicaClient client(Permissions permissions) {
         return new LocalReplicas(queues, permissions);
+    }
+
+    /**
+     * Returns false while a node that has joined with an empty disk lacks the replicas that are
+     * due.
+     */
+    public boolean isFilled() {
+        return queues.map(ReplicatedQueues::isFilled).orElse(true);
+    }
+
+    /** Returns the troubles of this node's store of replicas. */
+    public Optional<StoreCondition> condition() {
+        return queues.map(all -> all.groups().condition());
     }
 
     /** Returns the groups whose queues have no leader. */

@@ -15,14 +15,11 @@ import java.util.stream.Stream;
 
 /**
  * The count of the members among the nodes that the seed sources name. A node founds a registry
- * only when that is a majority of its seeds, or all listed nodes that answer.
+ * only when that is a majority of its seeds, or of the listed nodes.
  *
  * <p><b>Threads.</b> Safe for use by any number of threads.
  */
 final class SeedSurvey {
-    /** The time for which listed nodes that do not answer may still be starting. */
-    private static final long PATIENCE = Duration.ofSeconds(15).toNanos();
-
     /** The time after which a refusal that is not repeated is over. */
     private static final long REFUSAL = Duration.ofSeconds(4).toNanos();
 
@@ -86,10 +83,7 @@ final class SeedSurvey {
         if (lists) {
             others.reached.add(context.self().member());
         }
-        boolean byLists =
-                lists
-                        && listed.keySet().containsAll(sources)
-                        && (others.isMajority() || now() - context.self().started() > PATIENCE);
+        boolean byLists = lists && listed.keySet().containsAll(sources) && others.isMajority();
         boolean sufficient = byLists || (seeds.size() > 0 ? seeds.isMajority() : !lists);
         List<String> missing =
                 Stream.of(

@@ -124,14 +124,13 @@ class SeedSurveyTest {
     }
 
     @Test
-    void listedNodesThatDoNotAnswerAreAwaitedForFifteenSeconds() {
+    void noSilenceMakesAMinorityOfTheListedNodesSufficient() {
         begin(fixed, table);
         list(fixed);
         list(table, 1, 2, 3);
-        time.advance(Duration.ofSeconds(15));
+        time.advance(Duration.ofDays(1));
+
         assertThat(found().sufficient()).isFalse();
-        time.advance(Duration.ofSeconds(1));
-        assertThat(found().sufficient()).isTrue();
     }
 
     @Test

@@ -1,6 +1,7 @@
 package io.mpreg.engine.journal;
 
 import io.mpreg.engine.consensus.JournalDisk;
+import io.mpreg.engine.consensus.StoreFolder;
 import io.mpreg.engine.journal.spi.JournalSettings;
 import io.mpreg.engine.journal.spi.Relocation;
 import io.mpreg.engine.journal.spi.ReplayListener;
@@ -44,6 +45,11 @@ public final class HeapJournal implements JournalDisk.Location {
     @Override
     public String name() {
         return name;
+    }
+
+    @Override
+    public StoreFolder folder() {
+        return new StoreFolder(data, name);
     }
 
     @Override

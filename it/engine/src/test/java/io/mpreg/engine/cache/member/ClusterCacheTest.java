@@ -347,6 +347,8 @@ class ClusterCacheTest {
         replicate();
         increment("a");
         nodes.stop("a");
+        pass(100);
+        nodes.node("c").repair().orElseThrow().forget("a");
         nodes.stop("b");
         pass(100);
         assertThat(increment("c")).isEqualTo(2);

@@ -233,9 +233,8 @@ class QueueMovesTest {
         }
         lab.rejoin("a");
         lab.rejoin("b");
-        fails(ErrorCode.UNAVAILABLE, () -> lab.at("a").send("q", 9));
-        assertThat(lab.node("a").registry().orElseThrow().obstacle())
-                .contains("waits for its voters [c]");
+        assertThat(fails(ErrorCode.UNAVAILABLE, () -> lab.at("a").send("q", 9)))
+                .hasMessageContaining("mpreg node forget c");
         lab.rejoin("c");
         assertThat(lab.waiting("a", "q")).containsExactly(0, 1, 2);
     }

@@ -11,6 +11,7 @@ import io.mpreg.api.queue.QueueStats;
 import io.mpreg.api.queue.Refusal;
 import io.mpreg.api.queue.SendReceipt;
 import io.mpreg.engine.cluster.SimulatedNetwork;
+import io.mpreg.engine.consensus.HeapDisk;
 import io.mpreg.history.QueueAudit;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -19,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
 
 /** A queue with three replicas on four nodes, with senders and consumers on all, under faults. */
 class FaultRun {
@@ -35,7 +37,11 @@ class FaultRun {
         CUT_ONE_WAY,
         CUT_IN_HALVES,
         PAUSE,
-        MOVE
+        MOVE,
+        DAMAGE,
+        DAMAGE_IN_A_REFILL,
+        OLD_COPY,
+        FULL_DISK
     }
 
     final QueueAudit audit = new QueueAudit();
@@ -94,6 +100,28 @@ class FaultRun {
                 paused = victim;
                 network.pause(victim);
             }
+            case DAMAGE -> {
+                lab.awaitHealth();
+                damage(victim);
+            }
+            case DAMAGE_IN_A_REFILL -> {
+                lab.awaitHealth();
+                String empty =
+                        lab.group().nodes().stream()
+                                .filter(id -> !id.equals(victim))
+                                .findFirst()
+                                .orElseThrow();
+                lab.cutPower(empty);
+                lab.disks().replicas.remove(empty);
+                start(empty);
+                load(2_000 + random.nextInt(3_000));
+                damage(victim);
+            }
+            case OLD_COPY -> restoreOldCopy();
+            case FULL_DISK -> {
+                disk(victim).capacity(0);
+                load(random.nextInt(10_000));
+            }
             case MOVE -> {
                 lab.awaitHealth();
                 lab.replicas().replace(victim);
@@ -105,11 +133,53 @@ class FaultRun {
         load(random.nextInt(6_000));
         repair();
         load(500 + random.nextInt(5_000));
-        if (fault == Fault.LOSE_DISK || random.nextBoolean()) {
+        lab.until(
+                "whole disks after " + faults,
+                240,
+                () -> NODES.stream().allMatch(id -> disk(id).isWhole()));
+        lab.log.errors.removeIf(line -> line.contains("a record is invalid"));
+        if (Set.of(Fault.LOSE_DISK, Fault.DAMAGE, Fault.DAMAGE_IN_A_REFILL, Fault.OLD_COPY)
+                        .contains(fault)
+                || random.nextBoolean()) {
             lab.awaitHealth();
             consume(random.nextInt(4) > 0);
             load(random.nextInt(1_000));
         }
+    }
+
+    private HeapDisk disk(String id) {
+        return lab.disks().replicas.get(id);
+    }
+
+    private void damage(String victim) {
+        boolean stream = random.nextBoolean() && lab.damageAnyStreamFile(victim);
+        if (!stream) {
+            disk(victim).damage(random);
+        }
+        if (random.nextBoolean()) {
+            lab.cutPower(victim);
+            start(victim);
+        }
+        if (stream) {
+            load(3_000);
+            // The background check comes round, before another fault meets another copy.
+            lab.pass(80_000);
+        }
+    }
+
+    /* The old copy meets a replica that lacks the latest messages, while the leader is away. */
+    private void restoreOldCopy() {
+        lab.awaitHealth();
+        String leader = lab.leader();
+        List<String> followers =
+                lab.group().nodes().stream().filter(id -> !id.equals(leader)).toList();
+        HeapDisk old = disk(followers.get(0)).afterCrash(random);
+        load(5_000);
+        lab.cutPower(followers.get(1));
+        load(random.nextInt(2_000));
+        lab.cutPower(leader, followers.get(0));
+        lab.disks().replicas.put(followers.get(0), old);
+        followers.forEach(this::start);
     }
 
     private void killInAWrite(String victim) {
@@ -134,6 +204,7 @@ class FaultRun {
             paused = "";
         }
         network.heal();
+        lab.disks().replicas.values().forEach(disk -> disk.capacity(Long.MAX_VALUE));
         NODES.stream().filter(id -> !lab.running().contains(id)).forEach(this::start);
     }
 

@@ -5,9 +5,13 @@ import io.mpreg.api.replica.ReplicaClient;
 import io.mpreg.api.replica.ReplicaGroup;
 import io.mpreg.config.NodeConfiguration;
 import io.mpreg.engine.journal.SimDisk;
+import io.mpreg.engine.journal.disk.DiskFile;
 import io.mpreg.engine.node.LoggedProblems;
 import io.mpreg.engine.node.NodeDisks;
 import io.mpreg.engine.node.SimulatedNodes;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -17,6 +21,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.SplittableRandom;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
 
 /** Steps on a replicated queue. An error in the log fails the test. */
 public final class ReplicaSteps extends SimulatedNodes {
@@ -68,6 +73,41 @@ public final class ReplicaSteps extends SimulatedNodes {
             }
         }
         throw new AssertionError("no stream file of " + id + " has " + text);
+    }
+
+    /** Flips any bit of a node's stream files or shortens one; returns false if it has none. */
+    boolean damageAnyStreamFile(String id) {
+        SimDisk disk = disks().replicas.get(id).streamDisk();
+        List<String> files =
+                disk.files().stream()
+                        .filter(name -> name.endsWith(".stream") && disk.bytes(name).length > 0)
+                        .sorted()
+                        .toList();
+        if (files.isEmpty()) {
+            return false;
+        }
+        String name = files.get(random.nextInt(files.size()));
+        int at = random.nextInt(disk.bytes(name).length);
+        try (DiskFile file = disk.open(name)) {
+            if (random.nextBoolean()) {
+                disk.truncate(name, at);
+            } else {
+                file.write(ByteBuffer.wrap(new byte[] {(byte) (disk.bytes(name)[at] ^ 1)}), at);
+                file.force();
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return true;
+    }
+
+    /** Returns the bytes of a node's stream files as text. */
+    String streamText(String id) {
+        SimDisk disk = disks().replicas.get(id).streamDisk();
+        return disk.files().stream()
+                .filter(name -> name.endsWith(".stream"))
+                .map(name -> new String(disk.bytes(name), StandardCharsets.ISO_8859_1))
+                .collect(Collectors.joining());
     }
 
     public QueueClient queues(String id) {

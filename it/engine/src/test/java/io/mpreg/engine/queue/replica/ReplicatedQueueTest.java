@@ -259,12 +259,12 @@ class ReplicatedQueueTest {
     }
 
     @Test
-    void aFullDiskRefusesSendsUntilConsumersHaveMadeRoom() {
-        String small = lab.follower();
+    void fullDisksOfAMajorityRefuseSendsUntilConsumersHaveMadeRoom() {
+        String small = lab.leader();
         IntStream.range(0, 10).forEach(i -> send("x".repeat(10_000)));
-        lab.disks().replicas.get(small).capacity(50_000);
+        List.of(small, lab.follower()).forEach(id -> lab.disks().replicas.get(id).capacity(50_000));
         lab.pass(1_000);
-        assertRefused(ErrorCode.STORAGE_FULL, "node '" + small + "'", () -> send("more"));
+        assertRefused(ErrorCode.STORAGE_FULL, "is full", () -> send("more"));
         assertThat(consume(ConsumerSpec.of(QUEUE).autoAck(true))).hasSize(10);
         lab.pass(3_000);
         send("more");

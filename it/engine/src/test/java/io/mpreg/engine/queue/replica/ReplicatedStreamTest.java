@@ -276,10 +276,9 @@ class ReplicatedStreamTest {
     void aStreamIsCreatedWhileAFollowersStreamDiskIsFull() {
         disk("c").capacity(0);
         create(stream());
-        assertThatThrownBy(() -> send(List.of("refused"))).hasMessageContaining("node 'c' is full");
+        send(List.of("m0"));
         disk("c").capacity(Long.MAX_VALUE);
         lab.pass(2_000);
-        send(List.of("m0"));
         assertEveryReplicaHas(List.of("m0"));
     }
 
@@ -291,7 +290,6 @@ class ReplicatedStreamTest {
         disk("c").capacity(storedBytes("c"));
         send(names("m", 100, 110));
         lab.pass(2_000);
-        assertThatThrownBy(() -> send(List.of("refused"))).hasMessageContaining("node 'c' is full");
         leader().purge(QUEUE);
         lab.pass(2_000);
         assertThat(send(List.of("later"))).isEqualTo(110);

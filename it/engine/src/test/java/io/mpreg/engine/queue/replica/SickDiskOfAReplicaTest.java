@@ -107,8 +107,8 @@ class SickDiskOfAReplicaTest {
     }
 
     @Test
-    void aFollowerRaisesTheAlertForItsDamagedFile() {
-        lab.damage("a", "order 1");
+    void aFollowerRaisesTheAlertForAFileThatNoReplicaHasWhole() {
+        lab.running().forEach(id -> lab.damage(id, "order 1"));
         read(0, 10);
         lab.lead("b");
         lab.pass(70_000);

@@ -40,4 +40,9 @@ public interface Standing {
     default Set<String> missing() {
         return away();
     }
+
+    /** Returns whether a node is away after an orderly stop. */
+    default boolean hasStopped(String node) {
+        return away().contains(node) && !missing().contains(node);
+    }
 }

@@ -34,4 +34,8 @@ public final class EntryHandle {
     public int term() {
         return term;
     }
+
+    public boolean hasAttachments() {
+        return attachments > 0;
+    }
 }

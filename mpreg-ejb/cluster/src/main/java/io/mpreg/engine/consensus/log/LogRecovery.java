@@ -187,11 +187,7 @@ public final class LogRecovery {
         if (!present) {
             throw MpregException.of(
                     ErrorCode.STORAGE_CORRUPT,
-                    "the replica of group "
-                            + log.identity().group()
-                            + " lacks "
-                            + what
-                            + "; move the folder 'replicas' out of this node's data folder, and the other replicas fill it again");
+                    "the replica of group " + log.identity().group() + " lacks " + what);
         }
     }
 

@@ -1,11 +1,14 @@
 package io.mpreg.engine.consensus.log;
 
+import io.mpreg.api.MpregException;
 import io.mpreg.engine.consensus.spi.Attachment;
 import io.mpreg.engine.consensus.spi.AttachmentSource;
 import io.mpreg.engine.consensus.spi.EntryContent;
 import io.mpreg.engine.consensus.spi.ReplicaDisk;
 import io.mpreg.engine.consensus.spi.ReplicaId;
 import io.mpreg.engine.consensus.spi.ReplicaIdentity;
+import io.mpreg.engine.journal.disk.JournalErrors;
+import io.mpreg.engine.journal.spi.JournalRecord;
 import io.mpreg.wire.bin.BinaryWriter;
 import java.io.ByteArrayOutputStream;
 import java.util.ArrayDeque;
@@ -14,6 +17,7 @@ import java.util.Arrays;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
@@ -44,6 +48,7 @@ public final class ReplicaLog implements AttachmentSource {
     private final ArrayDeque<long[]> garbage = new ArrayDeque<>();
 
     private long cachedBytes;
+    private volatile boolean damaged;
     private final AtomicInteger retentions = new AtomicInteger();
 
     /** True while a retention keeps attachments that the floor has passed. */
@@ -320,7 +325,7 @@ public final class ReplicaLog implements AttachmentSource {
         return found;
     }
 
-    /** Reads the first attachments, until they have a size or one is gone. */
+    /** Reads the first attachments, until they have a size or one is gone or damaged. */
     public List<Attachment> readFirst(long[] refs, long limit) {
         List<Attachment> found = new ArrayList<>();
         long bytes = 0;
@@ -329,7 +334,7 @@ public final class ReplicaLog implements AttachmentSource {
                     readNeighbours(
                             Arrays.copyOfRange(
                                     refs, from, Math.min(refs.length, from + READ_TOGETHER)))) {
-                Attachment one = near != null ? near : readAlone(refs[found.size()]);
+                Attachment one = near != null ? near : readUnlessDamaged(refs[found.size()]);
                 if (one == null) {
                     return found;
                 }
@@ -341,6 +346,17 @@ public final class ReplicaLog implements AttachmentSource {
             }
         }
         return found;
+    }
+
+    private @Nullable Attachment readUnlessDamaged(long ref) {
+        try {
+            return readAlone(ref);
+        } catch (MpregException e) {
+            if (JournalErrors.isDamage(e)) {
+                return null;
+            }
+            throw e;
+        }
     }
 
     /* The disk leaves out large and isolated records. */
@@ -356,7 +372,7 @@ public final class ReplicaLog implements AttachmentSource {
 
     private @Nullable Attachment readAlone(long ref) {
         long position = attachments.position(ref);
-        return position == 0 ? null : disk.read(position).map(RecordHead::attachment).orElse(null);
+        return position == 0 ? null : record(position).map(RecordHead::attachment).orElse(null);
     }
 
     /**
@@ -461,8 +477,35 @@ public final class ReplicaLog implements AttachmentSource {
         flush();
     }
 
+    /** Returns whether a read has met a damaged record. */
+    public boolean isDamaged() {
+        return damaged;
+    }
+
+    /** Keeps late readers off the disk, which is about to be replaced. */
+    public void abandon() {
+        attachments.remove(any -> true);
+    }
+
+    /** Returns the number of stored attachments that a later snapshot does not need. */
+    public long obsolete(long[] refs) {
+        return attachments.size()
+                - Arrays.stream(refs).filter(ref -> attachments.position(ref) != 0).count();
+    }
+
+    private Optional<JournalRecord> record(long position) {
+        try {
+            return disk.read(position);
+        } catch (MpregException e) {
+            if (JournalErrors.isDamage(e)) {
+                damaged = true;
+            }
+            throw e;
+        }
+    }
+
     private byte[] body(long position) {
-        return RecordHead.body(disk.read(position).orElseThrow());
+        return RecordHead.body(record(position).orElseThrow());
     }
 
     private void write(int type, long ref, Attachment attachment, AttachmentIndex into) {

@@ -13,6 +13,7 @@ import io.mpreg.engine.consensus.log.ReplicaLog;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.ToLongFunction;
@@ -71,6 +72,7 @@ final class Followers {
         boolean full;
         boolean stopping;
         boolean incomplete;
+        boolean damaged;
         @Nullable AppendEntriesSuccessResponse held;
 
         Progress(long now, Optional<Member> process) {
@@ -119,6 +121,7 @@ final class Followers {
         one.unknownSince = Long.MAX_VALUE;
         one.stopping = frame.stopping();
         one.incomplete = frame.incomplete();
+        one.damaged = frame.damaged();
         if (one.full != frame.full()) {
             one.full = frame.full();
             findFullNode();
@@ -222,6 +225,11 @@ final class Followers {
         progress.keySet().retainAll(node.state().remoteMembers());
         node.state().remoteMembers().forEach(this::noticeReturn);
         findFullNode();
+        // A heartbeat answers no request, so MicroRaft would pause for longer than the follower
+        // waits.
+        node.state().remoteMembers().stream()
+                .filter(this::isLeftOut)
+                .forEach(member -> leader.getFollowerState(member).resetRequestBackoff());
         Map<String, Long> lacking = new HashMap<>();
         progress.forEach(
                 (member, one) -> {
@@ -249,12 +257,39 @@ final class Followers {
 
     private void findFullNode() {
         fullNode =
-                node.state().remoteMembers().stream()
-                        .filter(member -> of(member).full && answers(member))
-                        .map(RaftMember::nodeOf)
-                        .findFirst();
+                votersWithSpace() + 1 > node.state().votingMemberCount() / 2
+                        ? Optional.empty()
+                        : node.state().remoteVotingMembers().stream()
+                                .filter(member -> of(member).full && answers(member))
+                                .map(RaftMember::nodeOf)
+                                .findFirst();
     }
 
+    private long votersWithSpace() {
+        return node.state().remoteVotingMembers().stream()
+                .filter(member -> !of(member).full && answers(member))
+                .count();
+    }
+
+    /** Returns whether the followers with space are a majority by themselves. */
+    boolean canSpareLeader() {
+        return votersWithSpace() > node.state().votingMemberCount() / 2;
+    }
+
+    /**
+     * Returns whether a member gets no messages, because its disk is full and the majority does not
+     * need it.
+     */
+    boolean isLeftOut(RaftEndpoint member) {
+        return of(member).full && fullNode.isEmpty();
+    }
+
+    /** Returns whether a member has space, and has read all that it was asked for. */
+    boolean isSound(RaftEndpoint member) {
+        return !of(member).full && !of(member).damaged;
+    }
+
+    /** Returns a node whose disk is full, and without which there is no majority. */
     Optional<String> fullNode() {
         return fullNode;
     }
@@ -305,14 +340,23 @@ final class Followers {
                 .anyMatch(
                         member ->
                                 answers(member)
+                                        && !isLeftOut(member)
                                         && !(isCurrent(member)
                                                 && node.state().isVotingMember(member)));
     }
 
-    /** Returns the voters that could lead, the most recently heard first. */
+    /**
+     * Returns the voters that could lead, the most recently heard first. While one of them is
+     * sound, all are.
+     */
     Stream<RaftEndpoint> successors() {
-        return node.state().remoteVotingMembers().stream()
-                .filter(member -> isCurrent(member) && !of(member).stopping)
+        List<RaftEndpoint> able =
+                node.state().remoteVotingMembers().stream()
+                        .filter(member -> isCurrent(member) && !of(member).stopping)
+                        .toList();
+        boolean choosy = able.stream().anyMatch(this::isSound);
+        return able.stream()
+                .filter(member -> !choosy || isSound(member))
                 .sorted(Comparator.comparingLong(member -> -of(member).heard));
     }
 

@@ -3,6 +3,8 @@ package io.mpreg.engine.consensus.raft;
 import io.microraft.RaftEndpoint;
 import io.microraft.RaftNodeStatus;
 import io.microraft.impl.RaftNodeImpl;
+import io.mpreg.api.ErrorCode;
+import io.mpreg.api.MpregException;
 import io.mpreg.engine.consensus.log.EntryHandle;
 import io.mpreg.engine.consensus.log.ReplicaLog;
 import io.mpreg.engine.consensus.spi.Attachment;
@@ -11,6 +13,7 @@ import io.mpreg.engine.consensus.spi.EntryContent;
 import io.mpreg.engine.consensus.spi.Leadership;
 import io.mpreg.engine.consensus.spi.Placement;
 import io.mpreg.engine.consensus.spi.ReplicatedMachine;
+import io.mpreg.engine.journal.disk.JournalErrors;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -39,6 +42,12 @@ final class LeaderTerm implements Leadership {
     private static final long HAND_OVER_MS = 3_000;
     private static final long POLL_MS = 5;
 
+    /**
+     * The time for which each leads while all are damaged, so that every message meets a leader
+     * that can read it.
+     */
+    private static final long DAMAGED_TURN_MS = 20_000;
+
     /** The number of quick steps after a change of the plan; later ones come with the ticks. */
     private static final int REVIEWS = 400;
 
@@ -50,6 +59,7 @@ final class LeaderTerm implements Leadership {
     private final ReplicatedMachine machine;
     private final Runnable onReady;
     private final long clockOffset;
+    private final long electedAt;
     private final @Nullable VoterRules voting;
     private int reviews;
     private boolean due;
@@ -68,6 +78,7 @@ final class LeaderTerm implements Leadership {
         this.log = log;
         this.machine = machine;
         this.onReady = onReady;
+        this.electedAt = node.getClock().millis();
         this.clockOffset = log.vote().clockOffset();
         this.followers = new Followers(host.cluster(), node, log);
         this.rules = new MembershipRules(host, log.identity(), node, followers);
@@ -137,6 +148,28 @@ final class LeaderTerm implements Leadership {
             }
         }
         keepMembers(placement);
+        if (hasBetterSuccessor()) {
+            handOver(any -> true);
+        }
+    }
+
+    private boolean hasBetterSuccessor() {
+        if (log.isDamaged()) {
+            return followers
+                    .successors()
+                    .anyMatch(
+                            next ->
+                                    followers.isSound(next)
+                                            || node.getClock().millis() - electedAt
+                                                    > DAMAGED_TURN_MS);
+        }
+        return isFull()
+                && followers.canSpareLeader()
+                && followers.successors().anyMatch(followers::isSound);
+    }
+
+    private boolean isFull() {
+        return log.isFull() || machine.files().isFull();
     }
 
     private void keepMembers(Placement placement) {
@@ -257,9 +290,7 @@ final class LeaderTerm implements Leadership {
 
     @Override
     public Optional<String> fullNode() {
-        return log.isFull() || machine.files().isFull()
-                ? Optional.of(log.identity().self().node())
-                : followers.fullNode();
+        return isFull() ? Optional.of(log.identity().self().node()) : followers.fullNode();
     }
 
     @Override
@@ -279,7 +310,20 @@ final class LeaderTerm implements Leadership {
 
     @Override
     public @Nullable Attachment[] read(long[] refs) {
-        return log.read(refs);
+        try {
+            return log.read(refs);
+        } catch (MpregException e) {
+            // One disk's damage must not be taken for the loss of the message.
+            throw !JournalErrors.isDamage(e)
+                    ? e
+                    : MpregException.of(
+                            ErrorCode.STORAGE,
+                            "a message is damaged on node '"
+                                    + log.identity().self().node()
+                                    + "', which leaves its queue to another replica; try again",
+                            Map.of(),
+                            e);
+        }
     }
 
     @Override

@@ -145,7 +145,19 @@ final class MembershipRules {
                 node.state().isVotingMember(member)
                         ? host.replaceAfter().toMillis()
                         : MemberChanges.LEARNER_SILENCE_MS;
-        return limit > 0 && !followers.answers(member) && followers.silence(member) > limit;
+        return limit > 0
+                && !followers.answers(member)
+                && (followers.silence(member) > limit || isSucceeded(nodeOf(member)));
+    }
+
+    /* A pod without a volume does not return, and the next one stops as soon as its successor is ready. */
+    private boolean isSucceeded(String name) {
+        List<String> voters =
+                node.getCommittedMembers().getVotingMembers().stream()
+                        .map(RaftMember::nodeOf)
+                        .toList();
+        return host.cluster().standing().hasStopped(name)
+                && !voters.containsAll(host.newcomers().get());
     }
 
     /** Replicates a placement. */

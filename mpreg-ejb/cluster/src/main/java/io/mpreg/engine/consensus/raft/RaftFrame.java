@@ -14,6 +14,7 @@ import io.mpreg.wire.bin.BinaryWriter;
  * @param full true if the sender's disk is full
  * @param stopping true if the sender's node is stopping
  * @param incomplete true if the sender's files lack records
+ * @param damaged true if the sender has failed to read a record of its log
  * @param stamp the leader's monotonic time of a request, which the response returns; 0 for none
  * @param groupTime the group's wall clock at the sender
  * @param lastIndex the end of the sender's log
@@ -22,12 +23,13 @@ record RaftFrame(
         boolean full,
         boolean stopping,
         boolean incomplete,
+        boolean damaged,
         long stamp,
         long groupTime,
         long lastIndex,
         RaftMessage message) {
     void write(BinaryWriter out, ReplicaLog log) {
-        out.octet((full ? 1 : 0) | (stopping ? 2 : 0) | (incomplete ? 4 : 0))
+        out.octet((full ? 1 : 0) | (stopping ? 2 : 0) | (incomplete ? 4 : 0) | (damaged ? 8 : 0))
                 .number(stamp)
                 .number(groupTime)
                 .number(lastIndex);
@@ -40,6 +42,7 @@ record RaftFrame(
                 (flags & 1) != 0,
                 (flags & 2) != 0,
                 (flags & 4) != 0,
+                (flags & 8) != 0,
                 in.number(),
                 in.number(),
                 in.number(),

@@ -8,20 +8,25 @@ import io.microraft.model.message.InstallSnapshotRequest;
 import io.microraft.model.message.PreVoteRequest;
 import io.microraft.model.message.RaftMessage;
 import io.microraft.transport.Transport;
+import io.mpreg.api.MpregException;
 import io.mpreg.engine.cluster.MemberOutboxes;
 import io.mpreg.engine.cluster.spi.FrameType;
 import io.mpreg.engine.cluster.spi.Lane;
 import io.mpreg.engine.cluster.spi.Member;
 import io.mpreg.engine.cluster.spi.OutboxPolicy;
 import io.mpreg.engine.cluster.spi.SendResult;
+import io.mpreg.engine.consensus.log.EntryHandle;
 import io.mpreg.engine.consensus.log.ReplicaLog;
 import io.mpreg.engine.consensus.spi.MachineFiles;
 import io.mpreg.engine.consensus.spi.ReplicaId;
+import io.mpreg.engine.journal.disk.JournalErrors;
 import io.mpreg.wire.bin.BinaryWriter;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * MicroRaft's transport over the frames of the cluster. It also carries the group's clock. Used by
@@ -51,6 +56,9 @@ final class RaftLinks implements Transport {
     private int clockTerm;
     private long neededUntil;
     boolean stopping;
+
+    /** The followers while this replica leads. */
+    @Nullable Followers followers;
 
     /** Creates links that let the replica start no election before {@code campaignsFrom}. */
     RaftLinks(
@@ -123,7 +131,43 @@ final class RaftLinks implements Transport {
 
     @Override
     public void send(RaftEndpoint target, RaftMessage message) {
-        failure.unlessFailed(() -> send(RaftMember.of(target), message));
+        failure.unlessFailed(
+                () -> {
+                    try {
+                        send(
+                                RaftMember.of(target),
+                                followers != null && followers.isLeftOut(target)
+                                        ? withoutMessages(message)
+                                        : message);
+                    } catch (MpregException e) {
+                        // The leader hands over, and its successor sends what it cannot read.
+                        if (!JournalErrors.isDamage(e)) {
+                            throw e;
+                        }
+                    }
+                });
+    }
+
+    /** Returns a heartbeat in place of a request that would store messages. */
+    private static RaftMessage withoutMessages(RaftMessage message) {
+        if (!(message instanceof AppendEntriesRequest request)
+                || request.getLogEntries().stream()
+                        .noneMatch(
+                                entry ->
+                                        entry.getOperation() instanceof EntryHandle one
+                                                && one.hasAttachments())) {
+            return message;
+        }
+        return RaftCodec.MODELS
+                .createAppendEntriesRequestBuilder()
+                .setGroupId(request.getGroupId())
+                .setSender(request.getSender())
+                .setTerm(request.getTerm())
+                .setPreviousLogTerm(request.getPreviousLogTerm())
+                .setPreviousLogIndex(request.getPreviousLogIndex())
+                .setCommitIndex(Math.min(request.getCommitIndex(), request.getPreviousLogIndex()))
+                .setLogEntries(List.of())
+                .build();
     }
 
     private void send(ReplicaId to, RaftMessage message) {
@@ -143,6 +187,7 @@ final class RaftLinks implements Transport {
                         log.isFull() || files.isFull(),
                         stopping,
                         !files.isComplete(),
+                        log.isDamaged(),
                         RaftFrame.isFromLeader(message) ? now : echo,
                         host.platform().clock().millis() + log.vote().clockOffset(),
                         node.get().state().log().lastLogOrSnapshotIndex(),

@@ -1,8 +1,12 @@
 package io.mpreg.engine.consensus.raft;
 
+import io.microraft.impl.RaftNodeImpl;
+import io.microraft.model.log.BaseLogEntry;
 import io.mpreg.engine.consensus.log.ReplicaLog;
 import io.mpreg.engine.consensus.spi.Attachment;
+import io.mpreg.engine.consensus.spi.EntryContent;
 import io.mpreg.engine.consensus.spi.MachineFiles;
+import io.mpreg.engine.consensus.spi.MachineImage;
 import io.mpreg.engine.consensus.spi.Placement;
 import io.mpreg.engine.consensus.spi.ReplicaId;
 import io.mpreg.engine.consensus.spi.ReplicaIdentity;
@@ -39,7 +43,8 @@ public final class RaftReplica {
     private final ReplicaThread thread;
     private final AtomicLong inbox = new AtomicLong();
     private final CompletableFuture<Void> closed = new CompletableFuture<>();
-    private @Nullable RaftRun run;
+    private volatile @Nullable RaftRun run;
+    private volatile boolean failsRepeatedly;
     private int failures;
     private long startedAt;
     private boolean leaving;
@@ -86,6 +91,7 @@ public final class RaftReplica {
         if (host.platform().clock().nanos() - startedAt > RECOVERED.toNanos()) {
             failures = 0;
         }
+        failsRepeatedly = failures > 0;
         Duration pause = Duration.ofSeconds(1L << Math.min(failures++, MAX_DOUBLINGS));
         // The log comes last, since it may run out of memory too.
         host.platform().timers().schedule(pause, () -> thread.execute(this::restart));
@@ -125,6 +131,54 @@ public final class RaftReplica {
                         run.unknown(member);
                     }
                 });
+    }
+
+    public ReplicaCondition condition() {
+        RaftRun now = run;
+        return now == null ? ReplicaCondition.STARTING : now.condition();
+    }
+
+    /** Returns whether the replica is down, and a new start has not helped. */
+    public boolean isBroken() {
+        return run == null && failsRepeatedly;
+    }
+
+    /**
+     * Applies the whole log, committed or not, to another machine, and returns its image; empty if
+     * the log cannot be read.
+     */
+    public CompletableFuture<Optional<MachineImage>> replay(ReplicatedMachine other) {
+        return CompletableFuture.supplyAsync(
+                        () -> {
+                            try {
+                                other.restore(
+                                        MachineImage.read(
+                                                BinaryReader.record(log.snapshotBytes())));
+                                log.entries().stream()
+                                        .filter(
+                                                entry ->
+                                                        entry.index() > log.snapshotIndex()
+                                                                && entry.kind()
+                                                                        == EntryContent.Kind
+                                                                                .COMMANDS)
+                                        .forEach(
+                                                entry ->
+                                                        other.apply(
+                                                                entry.index(), log.body(entry)));
+                                return other.snapshot();
+                            } finally {
+                                other.close(false);
+                            }
+                        },
+                        thread)
+                .thenApply(Optional::of)
+                .applyToEither(closed.thenApply(stopped -> Optional.empty()), image -> image)
+                .exceptionally(failure -> Optional.empty());
+    }
+
+    /** Stops the replica, whose disk is about to be set aside. */
+    public CompletableFuture<Void> abandon() {
+        return close(false, log::abandon);
     }
 
     /** Answers a request for attachments. */
@@ -185,6 +239,11 @@ public final class RaftReplica {
     public record LogEnd(int term, long index) {
         public static final Comparator<LogEnd> ORDER =
                 Comparator.comparingInt(LogEnd::term).thenComparingLong(LogEnd::index);
+
+        static LogEnd of(RaftNodeImpl node) {
+            BaseLogEntry last = node.state().log().lastLogOrSnapshotEntry();
+            return new LogEnd(last.getTerm(), last.getIndex());
+        }
     }
 
     /** Stops the replica, and returns its log as the only one of a new group. */

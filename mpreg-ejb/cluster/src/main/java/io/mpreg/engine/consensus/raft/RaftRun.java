@@ -6,7 +6,6 @@ import io.microraft.RaftNodeStatus;
 import io.microraft.RaftRole;
 import io.microraft.executor.RaftNodeExecutor;
 import io.microraft.impl.RaftNodeImpl;
-import io.microraft.model.log.BaseLogEntry;
 import io.microraft.report.RaftGroupMembers;
 import io.microraft.statemachine.StateMachine;
 import io.mpreg.engine.consensus.log.EntryHandle;
@@ -69,6 +68,8 @@ final class RaftRun implements StateMachine, RaftNodeExecutor {
     private final RaftNodeImpl node;
     private final SnapshotFetch fetch;
     private final GapRepair repair;
+    private final ElectionGuard guard;
+    private volatile ReplicaCondition condition = ReplicaCondition.STARTING;
     private final SnapshotSchedule snapshots;
     private @Nullable LeaderTerm leading;
     private @Nullable GroupStatus announced;
@@ -122,6 +123,7 @@ final class RaftRun implements StateMachine, RaftNodeExecutor {
                                 .build();
         FileFetch blocks = new FileFetch(host.cluster(), identity.group(), node, machine.files());
         fetch = new SnapshotFetch(host, log, node, links, machine.files(), blocks);
+        guard = new ElectionGuard(node, host.age());
         repair = new GapRepair(node, machine.files(), blocks);
         snapshots = new SnapshotSchedule(log, machine);
     }
@@ -147,13 +149,20 @@ final class RaftRun implements StateMachine, RaftNodeExecutor {
     void receive(RaftFrame frame) {
         step(
                 () -> {
-                    if (leading == null || !leading.followers.intercept(frame)) {
+                    if (guard.admits(frame)
+                            && (leading == null || !leading.followers.intercept(frame))) {
                         fetch.deliver(frame);
                     }
                 });
     }
 
+    /** Returns the condition at the last tick, on any thread. */
+    ReplicaCondition condition() {
+        return condition;
+    }
+
     void unknown(ReplicaId member) {
+        guard.unknown(new RaftMember(member));
         if (leading != null) {
             leading.followers.unknown(new RaftMember(member));
         }
@@ -179,8 +188,7 @@ final class RaftRun implements StateMachine, RaftNodeExecutor {
     }
 
     RaftReplica.LogEnd end() {
-        BaseLogEntry last = node.state().log().lastLogOrSnapshotEntry();
-        return new RaftReplica.LogEnd(last.getTerm(), last.getIndex());
+        return RaftReplica.LogEnd.of(node);
     }
 
     void stay() {
@@ -246,6 +254,14 @@ final class RaftRun implements StateMachine, RaftNodeExecutor {
         }
         lastIndexAtTick = lastIndex;
         book(log.heapBytes());
+        condition =
+                new ReplicaCondition(
+                        lastIndex,
+                        guard.hasCaughtUp(),
+                        guard.abstains(),
+                        guard.isOrphaned(),
+                        fetch.isWedged(),
+                        node.state().role() == RaftRole.LEARNER);
         announce();
     }
 
@@ -266,12 +282,17 @@ final class RaftRun implements StateMachine, RaftNodeExecutor {
                         && node.getStatus() != RaftNodeStatus.TERMINATED;
         LeaderTerm term = leading;
         if (term == null) {
-            leading = leads ? new LeaderTerm(host, node, log, machine, this::announce) : null;
+            if (leads) {
+                leading = new LeaderTerm(host, node, log, machine, this::announce);
+                links.followers = leading.followers;
+                guard.elected();
+            }
         } else if (leads) {
             term.followers.membersChanged();
             term.followers.floorRaised();
         } else {
             leading = null;
+            links.followers = null;
             try {
                 announce();
             } finally {

@@ -16,7 +16,8 @@ import java.util.function.Supplier;
  *
  * @param replaceAfter the silence after which a replica is replaced; zero for never
  * @param tokens gives positive random numbers
- * @param nodesByLoad gives the nodes of the view, the one with the fewest replicas first
+ * @param nodesByLoad gives the nodes that have space for a replica, the one with the fewest first
+ * @param newcomers gives those of them that have just joined with an empty disk
  * @param announcements receives each change of a replica's status
  * @param dropped counts the frames that met a full lane or inbox
  */
@@ -28,5 +29,7 @@ public record ReplicaHost(
         Duration replaceAfter,
         LongSupplier tokens,
         Supplier<List<String>> nodesByLoad,
+        Supplier<List<String>> newcomers,
+        StoreAge age,
         Consumer<GroupStatus> announcements,
         LongAdder dropped) {}

@@ -36,6 +36,7 @@ final class SnapshotFetch {
     private long[] missing = new long[0];
     private int next;
     private boolean asking;
+    private boolean wedged;
 
     SnapshotFetch(
             ReplicaHost host,
@@ -83,6 +84,11 @@ final class SnapshotFetch {
             return;
         }
         missing = log.missing(image.refs(), node.state().commitIndex());
+        wedged =
+                missing.length > 0
+                        && log.isFull()
+                        && log.obsolete(image.refs())
+                                > Math.max(missing.length, log.attachmentCount() / 2);
         if (missing.length > 0) {
             ask(frame);
             return;
@@ -91,6 +97,14 @@ final class SnapshotFetch {
         if (files.force()) {
             links.deliver(frame);
         }
+    }
+
+    /**
+     * Returns whether the disk has no space for a snapshot because of the messages which that
+     * snapshot would free.
+     */
+    boolean isWedged() {
+        return wedged && log.isFull();
     }
 
     private void resume() {

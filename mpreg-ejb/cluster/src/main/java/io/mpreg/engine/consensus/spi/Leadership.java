@@ -34,7 +34,7 @@ public interface Leadership {
      */
     Map<String, Long> lag();
 
-    /** Returns a node of the group whose disk is full. */
+    /** Returns a node of the group whose disk is full, unless the group can do without it. */
     Optional<String> fullNode();
 
     /** Returns the milliseconds by which the group's clock is ahead of this node's. */

@@ -43,6 +43,33 @@ public interface ReplicaDisk extends AutoCloseable {
 
     int maxRecordBytes();
 
+    /**
+     * Checks a further part of the files, and returns the damage that this or any read has found.
+     * It is called every second.
+     */
+    Optional<String> scrub();
+
+    /**
+     * Closes the disk, moves all that it has out of the way, and returns the new place. It is empty
+     * when it is opened again.
+     */
+    String setAside();
+
+    /** Returns whether something that was set aside is still there. */
+    boolean hasSetAside();
+
+    /** Returns a number that changes with each append. */
+    long writes();
+
+    /**
+     * Returns the bytes that were last stored with {@link #stamp(byte[])}, or what a crash has left
+     * of them; none at first.
+     */
+    byte[] stamp();
+
+    /** Overwrites a few bytes beside the records of an open disk, and forces them. */
+    void stamp(byte[] bytes);
+
     /** Returns the status of the journal, if one is open. */
     default Optional<JournalStatus> status() {
         return Optional.empty();

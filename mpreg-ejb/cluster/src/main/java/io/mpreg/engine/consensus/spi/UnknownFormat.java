@@ -2,6 +2,8 @@ package io.mpreg.engine.consensus.spi;
 
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
+import io.mpreg.engine.journal.disk.JournalErrors;
+import java.util.Map;
 
 /** The failure for replicated data in a format that this version does not know. */
 public final class UnknownFormat {
@@ -14,6 +16,7 @@ public final class UnknownFormat {
                         + what
                         + " "
                         + found
-                        + ", which this node does not know; start the version of MPREG that wrote it");
+                        + ", which this node does not know; start the version of MPREG that wrote it",
+                Map.of(JournalErrors.NEWER, true));
     }
 }

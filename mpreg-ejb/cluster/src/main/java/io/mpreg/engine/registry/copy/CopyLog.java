@@ -120,4 +120,11 @@ final class CopyLog {
         room = left;
         failed = false;
     }
+
+    /** Forgets its records, because the journal begins anew. */
+    void reset() {
+        positions = new ArrayList<>();
+        room = 0;
+        failed = false;
+    }
 }

@@ -22,6 +22,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /**
  * This node's copy of the registry, on its disk and in memory.
@@ -60,11 +61,15 @@ public final class RegistryCopy {
         lapsedAt = stored.lapsedAt();
         storedIndex = content.agreed.index();
         book();
+        disk.ifPresent(one -> one.aroundSetAside(this::rewrite));
     }
 
-    /** Returns a failure to open the journal, with the remedy if it is damaged. */
-    public static MpregException withRemedy(MpregException e) {
-        return StoredCopy.withRemedy(e);
+    private synchronized String rewrite(Supplier<String> setAside) {
+        log.ifPresent(CopyLog::reset);
+        unstored = true;
+        String place = setAside.get();
+        storeAgain();
+        return place;
     }
 
     /** Returns the registry's content, as far as this node has it. */

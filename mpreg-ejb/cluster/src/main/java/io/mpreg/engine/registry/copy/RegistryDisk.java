@@ -8,6 +8,9 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 
 /**
  * The one journal of a node's copy and of its log as a voter. As a {@link ReplicaDisk} it shows
@@ -21,6 +24,9 @@ public final class RegistryDisk implements ReplicaDisk {
     // Guarded by this.
     private final List<JournalRecord> votersRecords = new ArrayList<>();
     private boolean opened;
+
+    private volatile LongSupplier otherWrites = () -> 0;
+    private volatile Function<Supplier<String>, String> aroundSetAside = Supplier::get;
 
     public RegistryDisk(ReplicaDisk journal) {
         this.journal = journal;
@@ -106,6 +112,52 @@ public final class RegistryDisk implements ReplicaDisk {
     @Override
     public Optional<JournalStatus> status() {
         return journal.status();
+    }
+
+    @Override
+    public Optional<String> scrub() {
+        return journal.scrub();
+    }
+
+    /** Lets the copy, which is whole in memory, store itself anew when the journal is set aside. */
+    void aroundSetAside(Function<Supplier<String>, String> copy) {
+        aroundSetAside = copy;
+    }
+
+    @Override
+    public String setAside() {
+        return aroundSetAside.apply(this::setJournalAside);
+    }
+
+    private synchronized String setJournalAside() {
+        votersRecords.clear();
+        opened = false;
+        return journal.setAside();
+    }
+
+    @Override
+    public boolean hasSetAside() {
+        return journal.hasSetAside();
+    }
+
+    @Override
+    public long writes() {
+        return journal.writes() + otherWrites.getAsLong();
+    }
+
+    /** Lets the stamp of this journal also stand for a store that has none. */
+    public void countAlso(LongSupplier writes) {
+        otherWrites = writes;
+    }
+
+    @Override
+    public byte[] stamp() {
+        return journal.stamp();
+    }
+
+    @Override
+    public void stamp(byte[] bytes) {
+        journal.stamp(bytes);
     }
 
     @Override

@@ -3,6 +3,7 @@ package io.mpreg.engine.registry.copy;
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.NodeInfo;
+import io.mpreg.engine.journal.disk.JournalErrors;
 import io.mpreg.engine.registry.state.Definitions;
 import io.mpreg.engine.registry.state.Delta;
 import java.util.List;
@@ -26,7 +27,7 @@ record StoredCopy(CopyContent content, long lapsedAt) {
     static StoredCopy read(Optional<CopyLog> log, NodeInfo owner, boolean shared) {
         CopyContent content = new CopyContent(new Definitions());
         long lapsedAt = 0;
-        for (byte[] bytes : replay(log)) {
+        for (byte[] bytes : replay(log, shared)) {
             AtomicReference<NodeInfo> writer = new AtomicReference<>(owner);
             CopyRecord record =
                     CopyRecord.of(
@@ -45,25 +46,23 @@ record StoredCopy(CopyContent content, long lapsedAt) {
         return new StoredCopy(content, lapsedAt);
     }
 
-    private static List<byte[]> replay(Optional<CopyLog> log) {
+    private static List<byte[]> replay(Optional<CopyLog> log, boolean shared) {
         try {
             return log.map(CopyLog::replay).orElse(List.of());
         } catch (MpregException e) {
-            throw withRemedy(e);
+            throw shared || !JournalErrors.isDamage(e) ? e : withRemedy(e);
         }
     }
 
-    static MpregException withRemedy(MpregException e) {
-        return e.code() != ErrorCode.STORAGE_CORRUPT
-                ? e
-                : MpregException.of(
-                        e.code(),
-                        "the journal of the registry is damaged; "
-                                + REMEDY
-                                + ". The node then gets the definitions from the other nodes, and keeps its queues and messages. The damage: "
-                                + e.getMessage(),
-                        e.details(),
-                        e);
+    private static MpregException withRemedy(MpregException e) {
+        return MpregException.of(
+                e.code(),
+                e.getMessage()
+                        + " A node without a cluster has no other copy; "
+                        + REMEDY
+                        + ". The node keeps its queues and messages; apply its policies, rules and schedules again, and raise its counters",
+                e.details(),
+                e);
     }
 
     private static void checkOwner(NodeInfo owner, NodeInfo writer) {

@@ -41,6 +41,7 @@ public final class Currency implements Standing {
 
     private final RegistryContext context;
     private final LeaderFollower follower;
+    private final Founding founding;
     private final long startedAt;
     private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
     private final List<BooleanSupplier> lapseUsers = new CopyOnWriteArrayList<>();
@@ -62,7 +63,8 @@ public final class Currency implements Standing {
     private String lasting = "";
     private long lastingSince;
 
-    Currency(RegistryContext context, LeaderFollower follower) {
+    Currency(RegistryContext context, LeaderFollower follower, Founding founding) {
+        this.founding = founding;
         this.context = context;
         this.follower = follower;
         this.held = new HeldRequests(context.workers);
@@ -249,8 +251,22 @@ public final class Currency implements Standing {
                     + KEY
                     + "=serve a node goes on without them";
         }
+        Optional<Member> informed =
+                neighbours.bestCopy().filter(any -> context.lineage().isEmpty());
+        if (informed.isPresent()) {
+            return "it waits until the registry has a leader. Start the voters that node '"
+                    + informed.get().node()
+                    + "' misses; if they are gone for good, run 'mpreg cluster recover'";
+        }
         if (!neighbours.lineages().isEmpty()) {
-            return "it waits until the registry has a leader";
+            return founding.hasMajority() || away().isEmpty()
+                    ? "it waits until the registry has a leader"
+                    : "most voters have lost their registry, and the nodes "
+                            + away()
+                            + " may have a later one. Start them; if they are gone for good, run 'mpreg cluster recover'";
+        }
+        if (founding.hasLostRegistry()) {
+            return "it has set its damaged registry aside, and no member has another. Start the other nodes; if there are none, 'mpreg cluster recover' founds a new one, without the counters, schedules, policies and rules";
         }
         return "it has no registry yet, and waits for "
                 + (found.missing().isEmpty() ? "the other members" : found.missing())

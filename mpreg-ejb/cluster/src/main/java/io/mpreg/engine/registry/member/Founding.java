@@ -2,8 +2,10 @@ package io.mpreg.engine.registry.member;
 
 import io.mpreg.engine.cluster.spi.Discovery;
 import io.mpreg.engine.cluster.spi.Member;
+import io.mpreg.engine.consensus.GroupDirectory;
 import io.mpreg.engine.registry.spi.Definition;
 import io.mpreg.engine.registry.state.DefinitionKey;
+import io.mpreg.engine.registry.state.Definitions;
 import io.mpreg.engine.registry.state.Delta;
 import io.mpreg.engine.registry.state.Lineage;
 import io.mpreg.engine.registry.state.NodeRecord;
@@ -24,24 +26,18 @@ import java.util.concurrent.CompletableFuture;
  * <pre>
  * no member has a registry, and one has found enough nodes      the first member founds one
  * all nodes are here, but most voters have lost their logs      the best copy continues it
- * new nodes have taken the places of all absent ones            the same, after a longer wait
  * </pre>
  *
- * <p>Anything else is for an operator to decide, because the absent voters may be serving.
+ * <p>Anything else is for an operator to decide, because any absent node may have become a voter,
+ * and may be serving.
  *
  * <p><b>Threads.</b> Used by the loop.
  */
 final class Founding {
     private static final Logger LOG = System.getLogger(Founding.class.getName());
 
-    /**
-     * The times without a leader after which the voters count as lost, as replaced, and as unable
-     * to elect one.
-     */
-    private static final long LOST_MS = 3_000;
-
-    private static final long REPLACED_MS = 15_000;
-    private static final long STUCK_MS = 30_000;
+    /** The time in which all members announce their logs. */
+    private static final long SETTLE_MS = 3_000;
 
     private final RegistryContext context;
     private final Set<String> discarding = new HashSet<>();
@@ -49,6 +45,7 @@ final class Founding {
     private List<Member> view = List.of();
     private long leaderlessSince;
     private boolean bringsData;
+    private boolean lostRegistry;
 
     Founding(RegistryContext context) {
         this.context = context;
@@ -58,7 +55,8 @@ final class Founding {
      * Notes what the node's stores have introduced. Its former cluster may have left more on any
      * node.
      */
-    void start() {
+    void start(boolean setAside) {
+        lostRegistry = setAside;
         bringsData |= context.lineage().isEmpty() && context.copy.provisional() > 0;
     }
 
@@ -67,11 +65,15 @@ final class Founding {
     }
 
     /**
-     * Returns whether this node waits for all nodes, and not just for most, before a registry is
-     * founded.
+     * Returns whether this node knows that its cluster has had a registry, of which it has no copy.
      */
+    boolean hasLostRegistry() {
+        return lostRegistry;
+    }
+
+    /** Returns whether this node lets no registry be founded, although most nodes may be here. */
     boolean objects(Discovery found) {
-        return (bringsData || found.olderRelease()) && !found.missing().isEmpty();
+        return lostRegistry || ((bringsData || found.olderRelease()) && !found.missing().isEmpty());
     }
 
     boolean mayFound(Discovery found) {
@@ -81,11 +83,26 @@ final class Founding {
     /** Returns whether most voters of this node's registry are members and have their logs. */
     boolean hasMajority() {
         List<String> voters = context.copy.agreed().voters();
-        return context.lineage().stream()
-                        .flatMap(mine -> context.groups.directory().holders(mine.group()).stream())
+        GroupDirectory directory = context.groups.directory();
+        return context
+                        .lineage()
+                        .map(Lineage::group)
+                        .filter(group -> !directory.isOrphaned(group))
+                        .stream()
+                        .flatMap(group -> directory.holders(group).stream())
                         .filter(member -> voters.contains(member.node()))
                         .count()
                 > voters.size() / 2;
+    }
+
+    /**
+     * Returns the index of the last change that this node has, in its copy or in its log as a
+     * voter.
+     */
+    long lastIndex() {
+        return Math.max(
+                context.copy.agreed().index(),
+                context.lineage().map(mine -> context.groups.lastIndex(mine.group())).orElse(0L));
     }
 
     /** Returns the nodes that are not members, and that may have changes which no member has. */
@@ -125,7 +142,9 @@ final class Founding {
                 recover();
             }
         } else if (neighbours.bestCopy().equals(Optional.of(context.cluster.self()))
-                && context.now() - leaderlessSince >= patience()) {
+                && context.now() - leaderlessSince >= SETTLE_MS
+                && context.cluster.standing().away().isEmpty()
+                && !hasMajority()) {
             recover();
         }
     }
@@ -133,20 +152,6 @@ final class Founding {
     /** Counts the time without a leader from now. */
     void restartPatience() {
         leaderlessSince = context.now();
-    }
-
-    private long patience() {
-        int absent = absent().size();
-        if (absent == 0) {
-            return hasMajority() ? STUCK_MS : LOST_MS;
-        }
-        long newcomers =
-                view.stream()
-                        .filter(member -> !context.copy.agreed().nodes().containsKey(member.node()))
-                        .count();
-        return !hasMajority() && newcomers >= absent && mayFound(context.cluster.discovery())
-                ? REPLACED_MS
-                : Long.MAX_VALUE;
     }
 
     private void discardOthers() {
@@ -165,17 +170,33 @@ final class Founding {
      */
     CompletableFuture<?> recover() {
         Lineage mine = context.lineage().orElse(null);
-        long index = context.copy.agreed().index();
         if (mine == null) {
             long id = context.nextId();
             LOG.log(Logger.Level.INFO, "this node founds the registry of its cluster");
-            return begin(new Lineage(id, context.millis(), 0, id, 0, 0));
+            return begin(new Lineage(id, context.millis(), 0, id, 0, 0), context.copy.agreed());
         }
+        // The last grants and increments are in the voters' logs before they are in any copy.
+        creation =
+                context.groups
+                        .replay(mine.group())
+                        .thenComposeAsync(
+                                image -> continueFrom(mine, image.map(RegistryMachine::content)),
+                                context::inLoop);
+        return creation;
+    }
+
+    private CompletableFuture<?> continueFrom(Lineage mine, Optional<Delta> logged) {
+        if (!context.isOwnGroup(mine.group())
+                || context.groups.directory().leader(mine.group()).isPresent()) {
+            return CompletableFuture.completedFuture(true);
+        }
+        long index = context.copy.agreed().index();
         LOG.log(
                 Logger.Level.WARNING,
                 "the voters {0} of the registry have no majority; it continues from this node''s copy at index {1}",
                 context.copy.agreed().voters(),
                 String.valueOf(index));
+        // The log's end may never have been committed, so a copy beyond this node's is imported.
         return begin(
                 new Lineage(
                         mine.id(),
@@ -183,7 +204,10 @@ final class Founding {
                         mine.epoch() + 1,
                         context.nextId(),
                         mine.incarnation(),
-                        index));
+                        index),
+                logged.filter(content -> content.index() > index)
+                        .map(Definitions::new)
+                        .orElse(context.copy.agreed()));
     }
 
     /**
@@ -196,16 +220,18 @@ final class Founding {
                 Logger.Level.WARNING,
                 "the journal of the registry on node ''{0}'' is outdated, as after a restore from a backup. The registry continues from this node''s copy; nothing needs to be done",
                 leader);
-        begin(new Lineage(mine.id(), mine.founded(), mine.epoch() + 1, context.nextId(), 0, 0));
+        begin(
+                new Lineage(mine.id(), mine.founded(), mine.epoch() + 1, context.nextId(), 0, 0),
+                context.copy.agreed());
     }
 
-    private CompletableFuture<?> begin(Lineage lineage) {
-        Delta present = context.copy.agreed().whole();
+    private CompletableFuture<?> begin(Lineage lineage, Definitions from) {
+        Delta present = from.whole();
         long index = present.index() + 1;
         Map<DefinitionKey, Optional<Definition>> entries = new LinkedHashMap<>(present.entries());
         // The former leases are not this registry's to keep, but the first changes wait until timed
         // ones have run out.
-        for (Map.Entry<String, NodeRecord> one : context.copy.agreed().nodes().entrySet()) {
+        for (Map.Entry<String, NodeRecord> one : from.nodes().entrySet()) {
             entries.put(NodeRecord.key(one.getKey()), node(index, one.getValue().inherited()));
         }
         entries.put(

@@ -8,7 +8,7 @@ import java.util.Optional;
  * A member's part in the registry, as its catalog shows it.
  *
  * @param lineage the registry of its copy
- * @param index the index of its copy while it has no leader, else 0
+ * @param index the last index of its copy or log while it has no leader, else 0
  * @param importing true while it has definitions that the registry lacks
  * @param mayFound true if it has found enough of the nodes that it expects
  * @param objects true if no registry may be founded until it has found all of them

@@ -66,7 +66,7 @@ public final class RegistryMember {
         context = contexts.apply(this::step);
         founding = new Founding(context);
         follower = new LeaderFollower(context, founding);
-        currency = new Currency(context, follower);
+        currency = new Currency(context, follower, founding);
     }
 
     public RegistryContext context() {
@@ -76,9 +76,11 @@ public final class RegistryMember {
     /**
      * Starts the loop, after the node's stores have introduced their definitions and before the
      * cluster starts.
+     *
+     * @param setAside true if the node has set a damaged registry aside
      */
-    public void start() {
-        founding.start();
+    public void start(boolean setAside) {
+        founding.start(setAside);
         Runnable changed =
                 () -> {
                     outdated.set(true);
@@ -133,7 +135,7 @@ public final class RegistryMember {
         MemberReport now =
                 new MemberReport(
                         lineage,
-                        follower.chosen().isEmpty() ? context.copy.agreed().index() : 0,
+                        follower.chosen().isEmpty() ? founding.lastIndex() : 0,
                         context.copy.provisional() > 0,
                         found.filter(founding::mayFound).isPresent(),
                         found.filter(founding::objects).isPresent());

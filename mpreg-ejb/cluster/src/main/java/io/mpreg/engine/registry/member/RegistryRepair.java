@@ -38,9 +38,16 @@ public final class RegistryRepair {
     /** Returns the member from whose copy a recovery would go on; empty if none is needed. */
     public Optional<Member> source() {
         Neighbours neighbours = member.neighbours();
-        return member.follower.chosen().isPresent() || member.founding.hasMajority()
+        return member.follower.chosen().isPresent() || mayElect()
                 ? Optional.empty()
                 : neighbours.bestCopy().or(() -> neighbours.view().stream().findFirst());
+    }
+
+    private boolean mayElect() {
+        return member.founding.hasMajority()
+                && context.lineage()
+                        .filter(mine -> context.groups.directory().isStuck(mine.group()))
+                        .isEmpty();
     }
 
     /** Returns the nodes whose changes a recovery would miss until they return. */

@@ -1,6 +1,5 @@
 package io.mpreg.engine.registry.member;
 
-import io.mpreg.engine.cluster.spi.Member;
 import io.mpreg.engine.registry.state.NodeRecord;
 import io.mpreg.engine.registry.state.RegistryQuestions;
 import io.mpreg.wire.form.Nothing;
@@ -21,13 +20,9 @@ public final class Retirement {
     private static final Duration HAND_OVER = Duration.ofSeconds(8);
     private static final Duration ANSWER = Duration.ofSeconds(1);
 
-    /** The time without a leader after which none is expected any more. */
-    private static final long ELECTION_MS = 1_000;
-
     private final RegistryMember member;
     private final RegistryContext context;
     private final AtomicBoolean begun = new AtomicBoolean();
-    private volatile long ledAt;
 
     public Retirement(RegistryMember member) {
         this.member = member;
@@ -40,10 +35,6 @@ public final class Retirement {
             return;
         }
         context.inLoop(() -> member.follower.stage(LeaderFollower.Stage.STOPPING));
-        ledAt =
-                member.founding.hasMajority()
-                        ? context.now() + 2 * ELECTION_MS
-                        : context.now() - ELECTION_MS;
         if (Boolean.FALSE.equals(
                 context.cluster.await(context.workers.untilAnswered(this::isSpared, HAND_OVER)))) {
             LOG.log(
@@ -53,18 +44,17 @@ public final class Retirement {
     }
 
     private CompletableFuture<Boolean> isSpared() {
-        Member leader = member.follower.chosen().orElse(null);
-        if (leader == null) {
-            return CompletableFuture.completedFuture(context.now() - ledAt >= ELECTION_MS);
-        }
-        ledAt = context.now();
         // If all members stop, the voters stay as they are.
         Map<String, NodeRecord> nodes = context.copy.agreed().nodes();
         if (context.cluster.members().stream()
                 .allMatch(one -> nodes.getOrDefault(one.node(), NodeRecord.NONE).stops(one))) {
             return CompletableFuture.completedFuture(true);
         }
-        return context.ask(leader, RegistryQuestions.RETIRE, Nothing.VALUE);
+        // An election that can still succeed may need this node's vote.
+        return member.follower
+                .chosen()
+                .map(leader -> context.ask(leader, RegistryQuestions.RETIRE, Nothing.VALUE))
+                .orElseGet(() -> CompletableFuture.completedFuture(!member.founding.hasMajority()));
     }
 
     /** Takes part again after {@link #begin}. */

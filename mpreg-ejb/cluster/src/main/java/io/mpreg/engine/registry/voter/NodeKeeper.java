@@ -11,7 +11,6 @@ import io.mpreg.engine.registry.state.Proposal;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -29,15 +28,7 @@ import java.util.stream.Stream;
  * <p><b>Threads.</b> Guarded by the leader's lock.
  */
 final class NodeKeeper {
-    /** The time for which a voter that has stopped in order keeps its seat. */
-    private static final long SEAT_MS = Duration.ofMinutes(2).toMillis();
-
-    /**
-     * The times for which the cluster remembers a node that has stopped in order, and one that has
-     * not.
-     */
-    private static final long STOPPED_MS = Duration.ofMinutes(10).toMillis();
-
+    /** The time for which the cluster remembers a node that has not stopped in order. */
     private static final long AWAY_MS = Duration.ofHours(24).toMillis();
 
     /** The limit of absent nodes; those that left first go first. */
@@ -47,15 +38,17 @@ final class NodeKeeper {
     private final Definitions state;
     private final Leases leases;
     private final LongSupplier ids;
-    private final Map<String, Long> absentSince = new HashMap<>();
+    private final Departures departures;
     private List<String> voters;
 
     NodeKeeper(
             Cluster cluster,
             Definitions state,
             Leases leases,
+            Departures departures,
             LongSupplier ids,
             List<String> voters) {
+        this.departures = departures;
         this.cluster = cluster;
         this.state = state;
         this.leases = leases;
@@ -70,8 +63,8 @@ final class NodeKeeper {
     /**
      * Returns the voters that the registry should have; empty until the unlimited leases fit them.
      */
-    Optional<ElasticMachine.VoterPlan> plan(long now) {
-        ElasticMachine.VoterPlan plan = choose(now);
+    Optional<ElasticMachine.VoterPlan> plan() {
+        ElasticMachine.VoterPlan plan = choose();
         boolean fits =
                 state.nodes().containsKey(cluster.self().node())
                         && state.nodes().entrySet().stream()
@@ -83,10 +76,9 @@ final class NodeKeeper {
     }
 
     /** Returns whether the voters can do without a member that is stopping. */
-    boolean canSpare(Member member, long now) {
+    boolean canSpare(Member member) {
         return state.node(member.node()).stops(member)
-                && plan(now)
-                        .filter(
+                && plan().filter(
                                 plan ->
                                         Set.copyOf(plan.voters()).equals(Set.copyOf(voters))
                                                 && plan.leaders().contains(cluster.self().node())
@@ -95,10 +87,10 @@ final class NodeKeeper {
                         .isPresent();
     }
 
-    private ElasticMachine.VoterPlan choose(long now) {
+    private ElasticMachine.VoterPlan choose() {
         List<String> running = new ArrayList<>();
         Set<String> stopping = new HashSet<>();
-        Set<String> expected = new HashSet<>();
+
         for (Member member : cluster.members()) {
             if (state.node(member.node()).stops(member)) {
                 stopping.add(member.node());
@@ -110,14 +102,16 @@ final class NodeKeeper {
                 running.add(member.node());
             }
         }
-        state.nodes()
-                .forEach(
-                        (node, record) -> {
-                            if (!record.stopping() || absence(node, now) < SEAT_MS) {
-                                expected.add(node);
-                            }
-                        });
-        return new VoterChoice(voters, running, stopping, expected).plan();
+        long shutDown =
+                voters.stream()
+                        .filter(
+                                voter ->
+                                        !running.contains(voter)
+                                                && state.node(voter).stopping()
+                                                && departures.isRecent(voter))
+                        .count();
+        return new VoterChoice(voters, running, stopping, state.nodes().keySet(), shutDown > 1)
+                .plan();
     }
 
     /* One or two voters stay current without a leader, since no change can do without them. */
@@ -131,18 +125,9 @@ final class NodeKeeper {
 
     /** Returns the changes of the nodes' records that are due. */
     Proposal due(long now) {
-        absentSince
-                .keySet()
-                .removeIf(
-                        node ->
-                                cluster.member(node).isPresent()
-                                        || !state.nodes().containsKey(node));
-        state.nodes().keySet().stream()
-                .filter(node -> cluster.member(node).isEmpty())
-                .forEach(node -> absentSince.putIfAbsent(node, now));
         leases.tidy(state.nodes(), cluster.members()::contains, now);
-        ElasticMachine.VoterPlan plan = choose(now);
-        List<String> expired = expired(now);
+        ElasticMachine.VoterPlan plan = choose();
+        List<String> expired = expired();
         Map<DefinitionKey, Definition> writes = new LinkedHashMap<>();
         Stream.concat(
                         state.nodes().keySet().stream(),
@@ -193,9 +178,12 @@ final class NodeKeeper {
                 lease);
     }
 
-    private List<String> expired(long now) {
+    private List<String> expired() {
         List<String> absent =
-                absentSince.keySet().stream()
+                state.nodes().keySet().stream()
+                        .filter(node -> cluster.member(node).isEmpty())
+                        // Of three voters, any two must be able to serve.
+                        .filter(node -> voters.size() > 3 || !voters.contains(node))
                         .filter(node -> state.node(node).lease() == NodeRecord.Lease.NONE)
                         .sorted(
                                 Comparator.<String>comparingLong(node -> definition(node).version())
@@ -206,15 +194,11 @@ final class NodeKeeper {
                 .filter(
                         node ->
                                 absent.indexOf(node) >= MAX_ABSENT
-                                        || absence(node, now)
+                                        || departures.absence(node)
                                                 >= (state.node(node).stopping()
-                                                        ? STOPPED_MS
+                                                        ? Departures.RECENT_MS
                                                         : AWAY_MS))
                 .toList();
-    }
-
-    private long absence(String node, long now) {
-        return now - absentSince.getOrDefault(node, now);
     }
 
     private Definition definition(String node) {

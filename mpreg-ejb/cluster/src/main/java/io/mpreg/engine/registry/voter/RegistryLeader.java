@@ -102,6 +102,7 @@ public final class RegistryLeader {
             Cluster cluster,
             Platform platform,
             LongSupplier ids,
+            Departures departures,
             Leadership leadership,
             Definitions state) {
         this.cluster = cluster;
@@ -109,7 +110,7 @@ public final class RegistryLeader {
         this.leadership = leadership;
         this.state = state;
         this.leases = new Leases(now());
-        this.keeper = new NodeKeeper(cluster, state, leases, ids, leadership.nodes());
+        this.keeper = new NodeKeeper(cluster, state, leases, departures, ids, leadership.nodes());
         this.recent = new RecentChanges(state.index());
         this.announced = state.index();
     }
@@ -267,7 +268,7 @@ public final class RegistryLeader {
     /** Returns whether the voters can do without a member that is stopping. */
     public synchronized boolean canSpare(Member member) {
         leadership.review();
-        return upkeep.isEmpty() && keeper.canSpare(member, now());
+        return upkeep.isEmpty() && keeper.canSpare(member);
     }
 
     /** Returns the index that each node with a lease has. */
@@ -287,7 +288,7 @@ public final class RegistryLeader {
     synchronized Optional<ElasticMachine.VoterPlan> plan(List<String> voters) {
         keeper.voters(voters);
         keepNodes();
-        return keeper.plan(now());
+        return keeper.plan();
     }
 
     private void keepNodes() {

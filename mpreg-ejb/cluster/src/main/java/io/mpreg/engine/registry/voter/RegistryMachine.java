@@ -33,6 +33,7 @@ public final class RegistryMachine implements ElasticMachine {
     private final Platform platform;
     private final LongSupplier ids;
     private final MemoryAccount memory;
+    private final Departures departures;
     private final LeaderServices services;
     private Definitions state = new Definitions();
     private @Nullable RegistryLeader leader;
@@ -44,7 +45,9 @@ public final class RegistryMachine implements ElasticMachine {
             Platform platform,
             LongSupplier ids,
             MemoryAccount memory,
+            Departures departures,
             LeaderServices services) {
+        this.departures = departures;
         this.cluster = cluster;
         this.platform = platform;
         this.ids = ids;
@@ -82,17 +85,19 @@ public final class RegistryMachine implements ElasticMachine {
         return image(state.whole());
     }
 
+    /** Returns the content that an image has. */
+    public static Delta content(MachineImage image) {
+        BinaryReader in = BinaryReader.record(image.state());
+        int version = in.octet();
+        if (version != VERSION) {
+            throw UnknownFormat.of("registry version", version);
+        }
+        return Delta.read(in);
+    }
+
     @Override
     public void restore(@Nullable MachineImage image) {
-        state = new Definitions();
-        if (image != null) {
-            BinaryReader in = BinaryReader.record(image.state());
-            int version = in.octet();
-            if (version != VERSION) {
-                throw UnknownFormat.of("registry version", version);
-            }
-            state = new Definitions(Delta.read(in));
-        }
+        state = image == null ? new Definitions() : new Definitions(content(image));
         book(state.heapBytes());
     }
 
@@ -109,7 +114,7 @@ public final class RegistryMachine implements ElasticMachine {
 
     @Override
     public void lead(Leadership leadership) {
-        leader = new RegistryLeader(cluster, platform, ids, leadership, state);
+        leader = new RegistryLeader(cluster, platform, ids, departures, leadership, state);
         endLeadership = services.begin(leader, state);
         leadership.ready();
         leadership.review();

@@ -16,9 +16,15 @@ import java.util.stream.Stream;
  * @param running the members that are not stopping, and that vote or could
  * @param stopping the members that are stopping
  * @param expected the other nodes that may return
+ * @param shutdown true if several voters have just stopped in order. Three seats then stay, because
+ *     the next start must not depend on the last node
  */
 record VoterChoice(
-        List<String> voters, List<String> running, Set<String> stopping, Set<String> expected) {
+        List<String> voters,
+        List<String> running,
+        Set<String> stopping,
+        Set<String> expected,
+        boolean shutdown) {
     ElasticMachine.VoterPlan plan() {
         if (running.isEmpty()) {
             return new ElasticMachine.VoterPlan(voters, voters);
@@ -38,7 +44,7 @@ record VoterChoice(
         int seats =
                 Math.max(seats(running.size()), seats(Math.min(candidates.size(), voters.size())));
         if (running.size() <= seats / 2 && voters.stream().anyMatch(stopping::contains)) {
-            seats = seats(running.size());
+            seats = Math.max(seats(running.size()), shutdown ? Math.min(seats, 3) : 1);
         }
         List<String> wanted = candidates.subList(0, seats);
         return new ElasticMachine.VoterPlan(

@@ -37,7 +37,7 @@ final class IdReplicas {
     private final FederationQueues queues;
     private final Consumer<byte[]> reader;
     private final Supplier<List<byte[]>> snapshot;
-    private final int replicas;
+    private volatile int replicas;
 
     /** The gateway's term in which it has read the queue. */
     private @Nullable Object readIn;
@@ -60,8 +60,16 @@ final class IdReplicas {
         this.snapshot = snapshot;
         replicas = queues.replicas(QUEUE);
         if (host.node.cluster().isPresent()) {
-            host.storeLoop.every(host.settings.heartbeat(), this::isRead);
+            host.storeLoop.every(host.settings.heartbeat(), this::review);
         }
+    }
+
+    /* With mpreg.queue.replicas=auto, the number rises with the cluster. */
+    private void review() {
+        if (replicas == 1) {
+            replicas = queues.replicas(QUEUE);
+        }
+        var unused = isRead();
     }
 
     /** Returns whether there are no unread records; otherwise it begins to read them. */

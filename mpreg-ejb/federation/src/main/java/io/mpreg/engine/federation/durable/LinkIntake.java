@@ -53,7 +53,7 @@ final class LinkIntake {
     private final BooleanSupplier reachable;
     private final String own;
     private final String replicated;
-    private final int replicas;
+
     private final SerialLoop.Step step;
     private final AtomicInteger ownWrites = new AtomicInteger();
     private final AtomicBoolean creating = new AtomicBoolean();
@@ -62,6 +62,11 @@ final class LinkIntake {
     private long changedAt;
     private volatile State state = State.OWN;
     private volatile boolean prepared;
+
+    /**
+     * With {@code auto} it rises with the cluster, and a node that is cut off does not lower it.
+     */
+    private volatile int replicas;
 
     LinkIntake(
             FederationHost host,
@@ -73,7 +78,7 @@ final class LinkIntake {
         this.reachable = reachable;
         own = LinkQueues.PREFIX + target;
         replicated = ReplicatedLinks.name(target);
-        replicas = queues.replicas(own);
+
         step = host.storeLoop.step(this::advance);
         changedAt = host.clock.nanos();
         advance();
@@ -134,6 +139,7 @@ final class LinkIntake {
 
     /** Takes the next step towards the replicated queue. */
     synchronized void advance() {
+        replicas = Math.max(replicas, queues.replicas(own));
         boolean exists = exists();
         if (exists ? state == State.REPLICATED && prepared : replicas == 1 && state == State.OWN) {
             return;

@@ -10,7 +10,17 @@ import org.jspecify.annotations.Nullable;
 /** Creates the journal's exceptions, each with the problem, the folder and the remedy. */
 public final class JournalErrors {
 
+    /** The detail of an {@code MPREG-3002} for whole data in a format of a later release. */
+    public static final String NEWER = "newer";
+
     private JournalErrors() {}
+
+    /** Returns whether a failure reports damage, which a newer format is not. */
+    public static boolean isDamage(Throwable failure) {
+        return failure instanceof MpregException known
+                && known.code() == ErrorCode.STORAGE_CORRUPT
+                && !known.details().containsKey(NEWER);
+    }
 
     public static MpregStorageException failed(Disk disk, String doing, IOException cause) {
         if (cause instanceof MissingFileException) {
@@ -87,7 +97,9 @@ public final class JournalErrors {
         return of(
                 ErrorCode.STORAGE_CORRUPT,
                 JournalMessages.damaged(damage),
-                Map.of("file", damage.file(), "offset", damage.offset()),
+                damage.newer()
+                        ? Map.of("file", damage.file(), "offset", damage.offset(), NEWER, true)
+                        : Map.of("file", damage.file(), "offset", damage.offset()),
                 null);
     }
 

@@ -2,6 +2,7 @@ package io.mpreg.engine.journal.disk;
 
 import java.io.File;
 import java.io.IOException;
+import java.util.Set;
 
 /**
  * Error texts that the journal shares with its command line. They use no API class, because the
@@ -23,6 +24,12 @@ public final class JournalMessages {
 
     private static final String PLAIN = "[\\w./:\\\\-]+";
 
+    /**
+     * The folders of Raft logs. With a gap, or from a backup, such a log would break its promises
+     * to the others.
+     */
+    private static final Set<String> REPLICATED = Set.of("replicas", "registry");
+
     private JournalMessages() {}
 
     public static String failed(Disk disk, String doing, IOException cause) {
@@ -43,6 +50,9 @@ public final class JournalMessages {
     }
 
     static String damaged(DamageException damage) {
+        if (!damage.newer() && REPLICATED.contains(new File(damage.folder()).getName())) {
+            return damage.getMessage() + ".";
+        }
         return damage.newer()
                 ? damage.getMessage() + ". Nothing was changed."
                 : damage.getMessage()

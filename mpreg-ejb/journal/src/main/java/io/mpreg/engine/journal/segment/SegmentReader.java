@@ -173,7 +173,7 @@ public final class SegmentReader {
     }
 
     /** Returns the distance to the next record. */
-    int size() {
+    public int size() {
         return kind() == RecordFormat.GAP ? number() : RecordFormat.align(length());
     }
 

@@ -33,8 +33,8 @@ final class DamagedFiles {
                     name
                             + " "
                             + what
-                            + ". Readers skip the messages that it has lost, unless another replica has them, and all other files"
-                            + " serve. If you have a backup, stop the node and put the file back.");
+                            + ". A replicated stream fetches it again by itself. Otherwise readers skip the messages that it has lost;"
+                            + " if you have a backup, stop the node and put the file back.");
         }
     }
 
@@ -54,5 +54,18 @@ final class DamagedFiles {
         }
         ends.values().removeIf(end -> end <= first);
         return List.copyOf(ends.keySet());
+    }
+
+    /** Returns the first offset of each of those files. */
+    List<Long> offsets() {
+        return ends.keySet().stream().map(DamagedFiles::base).toList();
+    }
+
+    void mended(long from, long to) {
+        ends.keySet().removeIf(name -> base(name) >= from && base(name) < to);
+    }
+
+    private static long base(String name) {
+        return StreamFileFormat.base(name, StreamFileFormat.RECORDS);
     }
 }

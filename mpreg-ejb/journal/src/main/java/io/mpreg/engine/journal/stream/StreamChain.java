@@ -4,6 +4,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 
 /**
  * The files and bounds of one log as they are in memory, with the rules for ending and dropping a
@@ -104,6 +105,24 @@ final class StreamChain {
             next = offset;
             beginFile();
         }
+    }
+
+    /** Begins a new file if an offset is in the one that grows. */
+    synchronized void endFileOf(long offset) {
+        checkOpen();
+        if (last().base <= Math.max(offset, first) && last().base < next) {
+            beginFile();
+        }
+    }
+
+    /** Puts a finished file in the place of another, or before the first. */
+    synchronized void replace(Optional<StreamFile> old, StreamFile mended) {
+        List<StreamFile> changed = new ArrayList<>(files);
+        old.ifPresentOrElse(
+                file -> changed.set(files.indexOf(file), mended), () -> changed.add(0, mended));
+        old.ifPresent(StreamFile::drop);
+        files = List.copyOf(changed);
+        bytes += mended.recordBytes() - old.map(StreamFile::recordBytes).orElse(0L);
     }
 
     synchronized void trim(long offset) {

@@ -245,6 +245,22 @@ public final class StreamLog {
     }
 
     /** Closes the log without forcing it. */
+    /**
+     * Replaces each damaged file for which a source has all records, for one thread at a time. The
+     * log stays in use meanwhile.
+     */
+    public void mend(Source source) {
+        StreamLogRecovery.Opened open = parts;
+        new FileMending(folder, open, source).run();
+    }
+
+    /** The records of a log, from wherever they are whole. */
+    @FunctionalInterface
+    public interface Source {
+        /** Reads like {@link StreamLog#read}. */
+        long read(long from, int maxRecords, long maxBytes, Sink sink);
+    }
+
     void close() {
         parts.writer().close();
     }

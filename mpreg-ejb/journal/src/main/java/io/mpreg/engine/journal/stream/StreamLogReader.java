@@ -3,6 +3,7 @@ package io.mpreg.engine.journal.stream;
 import io.mpreg.engine.journal.stream.SparseIndex.Place;
 import io.mpreg.engine.journal.stream.StreamChain.View;
 import java.io.IOException;
+import java.util.Arrays;
 import java.util.Optional;
 
 /**
@@ -87,6 +88,10 @@ final class StreamLogReader {
             }
         }
         return new Place(best, position);
+    }
+
+    synchronized void forgetEnds() {
+        Arrays.fill(endOffsets, 0);
     }
 
     private synchronized void rememberEnd(long offset, long position) {

@@ -41,6 +41,7 @@ public final class ClusterQueues implements AutoCloseable {
     public final ClusterHolds holds;
     public final DefinitionGate gate;
     public final AbsentOwners absentOwners;
+    private final AutoReplicas autoReplicas;
     public final ConfiguredBindings bindings;
     private final QueueKeeper keeper;
     public final QueueMoves moves;
@@ -62,6 +63,7 @@ public final class ClusterQueues implements AutoCloseable {
         requests = new OwnerRequests(context, directory);
         holds = new ClusterHolds(context, directory, requests);
         keeper = new QueueKeeper(context, directory);
+        autoReplicas = new AutoReplicas(context, directory.hosts());
         absentOwners = new AbsentOwners(context, directory.hosts());
         moves = new QueueMoves(context, directory, keeper);
         directory.watch(
@@ -162,6 +164,7 @@ public final class ClusterQueues implements AutoCloseable {
             keeper.retry();
             bindings.retry();
             absentOwners.replaceOverdue();
+            autoReplicas.review();
         } catch (MpregException e) {
             LOG.log(Logger.Level.DEBUG, "the upkeep of the cluster's queues is put off", e);
         } finally {

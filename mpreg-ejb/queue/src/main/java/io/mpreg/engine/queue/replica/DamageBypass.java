@@ -12,10 +12,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The reads of a leader's stream log, which take its damaged records from the other replicas. An
+ * The reads of a replica's stream log, which take its damaged records from the other replicas. An
  * offset is skipped only when each of them has answered that it lacks the record too.
- *
- * <p>The file stays as it is: to cut and refill it could destroy the last copy of a later record.
  *
  * <p><b>Threads.</b> Thread-safe. A read of damaged records waits for the other nodes.
  */

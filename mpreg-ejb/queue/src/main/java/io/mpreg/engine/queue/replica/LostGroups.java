@@ -43,7 +43,7 @@ public record LostGroups(ReplicatedQueues replicas) {
                         .mapToInt(known -> known.status().members().size())
                         .findFirst()
                         .orElseGet(() -> replicas.sizeOf(group));
-        return directory.holders(group).size() <= members / 2;
+        return directory.holders(group).size() <= members / 2 || directory.isStuck(group);
     }
 
     /**

@@ -53,6 +53,7 @@ public final class ReplicatedQueues implements QueueReplication {
     private final Cluster cluster;
     private final MemoryAccount memory;
     private final ReplicaDisk disk;
+    private final Newcomer newcomer;
     private final ConsensusGroups groups;
     private final QueueDefinitions definitions;
     private final List<Consumer<String>> listeners = new CopyOnWriteArrayList<>();
@@ -83,6 +84,8 @@ public final class ReplicatedQueues implements QueueReplication {
                         shared.settings.replication().replaceAfter(),
                         this::machine);
         this.definitions = definitions;
+        this.newcomer =
+                new Newcomer(this, cluster, !shared.settings.replication().replaceAfter().isZero());
         this.previews = definitions.registry().isFresh();
         definitions.watch(
                 (name, replicated) -> {
@@ -95,8 +98,24 @@ public final class ReplicatedQueues implements QueueReplication {
 
     /** Restores this node's replicas. Call it before the cluster starts. */
     public void start() {
-        groups.start();
+        groups.start(group -> !queuesOf(group).isEmpty());
         ReplicaStreamLogs.setAsideAllBut(disk, groups.hosted());
+        definitions.registry().onCurrent(newcomer::review);
+        Duration second = Duration.ofSeconds(1);
+        cluster.workers().repeat(second, newcomer::review);
+        cluster.workers().repeat(second, new OrphanedGroups(this, cluster)::tick);
+        cluster.workers()
+                .repeat(
+                        second,
+                        new StreamHealing(groups, cluster.self().node(), streamFiles)::tick);
+    }
+
+    /**
+     * Returns false while a node that has joined with an empty disk lacks the replicas that are
+     * due.
+     */
+    public boolean isFilled() {
+        return newcomer.review();
     }
 
     private void report(String name) {
@@ -285,7 +304,16 @@ public final class ReplicatedQueues implements QueueReplication {
 
     @Override
     public int nodes() {
-        return cluster.members().size();
+        int members = cluster.members().size();
+        // A group goes on taking queues while one of its three nodes is away.
+        return members == 2
+                        && groups.directory().all().stream()
+                                .anyMatch(
+                                        group ->
+                                                group.status().size() == 3
+                                                        && group.leader().isPresent())
+                ? 3
+                : members;
     }
 
     @Override

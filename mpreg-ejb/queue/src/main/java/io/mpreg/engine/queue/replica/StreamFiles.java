@@ -32,7 +32,7 @@ final class StreamFiles implements MachineFiles, StreamStates.Changes {
     private static final int TICKS_PER_FORCE = 4;
 
     final ReplicaStreamLogs logs;
-    private final String group;
+    final String group;
     private final AttachmentSource attachments;
     private final Executor background;
     private final Map<Integer, StreamCopier> copiers = new TreeMap<>();
@@ -47,6 +47,7 @@ final class StreamFiles implements MachineFiles, StreamStates.Changes {
     private boolean complete = true;
     private volatile boolean full;
     private volatile Condition condition = Condition.SOUND;
+    private volatile Map<Integer, StreamLog> open = Map.of();
     private int ticks;
 
     /**
@@ -186,6 +187,16 @@ final class StreamFiles implements MachineFiles, StreamStates.Changes {
         }
         review();
         condition = examine();
+        if (forces) {
+            Map<Integer, StreamLog> all = new TreeMap<>();
+            copiers.forEach((queue, copier) -> all.put(queue, copier.log));
+            open = all;
+        }
+    }
+
+    /** Returns the logs of a recent tick by the numbers of their streams, on any thread. */
+    Map<Integer, StreamLog> openLogs() {
+        return open;
     }
 
     /** Returns the troubles of the logs, on any thread. */

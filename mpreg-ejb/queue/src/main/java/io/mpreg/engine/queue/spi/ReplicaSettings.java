@@ -11,9 +11,10 @@ import java.util.OptionalInt;
  * The settings of replicated queues.
  *
  * @param defaults {@code mpreg.queue.replicas}: the nodes that store a new durable queue,
- *     persistent name or federation queue: 1, 3, 5 or 7, or rules such as {@code scratch.#=1,
- *     orders.#=3}. The first match applies. See {@code docs/how-to/replication.md}. Default: 1, but
- *     3 for an {@code @MpregSchedule} queue while three nodes run.
+ *     persistent name or federation queue: 1, 3, 5 or 7; {@code auto} for 3 from three nodes on,
+ *     also for existing queues; or rules such as {@code scratch.#=1, orders.#=3}. The first match
+ *     applies. See {@code docs/how-to/replication.md}. Default: 1, but 3 for an
+ *     {@code @MpregSchedule} queue from three nodes on.
  * @param replaceAfter {@code mpreg.queue.replace-after}: the time after which a silent node's
  *     replicas move to other nodes, and its unreplicated queues start empty elsewhere. 0 means
  *     never.
@@ -23,6 +24,12 @@ public record ReplicaSettings(List<Rule> defaults, Duration replaceAfter) {
     public static final ReplicaSettings PRESET =
             new ReplicaSettings(List.of(), Duration.ofMinutes(10));
 
+    /**
+     * The number in a rule that means three as soon as the cluster can store that many, and until
+     * then one.
+     */
+    public static final int AUTO = -1;
+
     public ReplicaSettings {
         defaults = List.copyOf(defaults);
     }
@@ -30,7 +37,9 @@ public record ReplicaSettings(List<Rule> defaults, Duration replaceAfter) {
     /** The number of replicas for the queues whose names match a pattern. */
     public record Rule(TopicPattern pattern, int replicas) {
         public Rule {
-            check(replicas);
+            if (replicas != AUTO) {
+                check(replicas);
+            }
         }
     }
 
@@ -43,9 +52,9 @@ public record ReplicaSettings(List<Rule> defaults, Duration replaceAfter) {
         return replicas;
     }
 
-    /** Returns the default number of replicas of a queue. */
-    public int replicas(String queue) {
-        return byRule(queue).orElse(1);
+    /** Returns whether the replicas of a queue follow the size of the cluster. */
+    public boolean isAuto(String queue) {
+        return byRule(queue).orElse(1) == AUTO;
     }
 
     /**
@@ -53,7 +62,11 @@ public record ReplicaSettings(List<Rule> defaults, Duration replaceAfter) {
      * remembers a due time, so it gets replicas unasked.
      */
     public int replicas(String queue, int nodes) {
-        return byRule(queue).orElse(nodes >= 3 && queue.startsWith(MpregSchedule.QUEUES) ? 3 : 1);
+        int rule = byRule(queue).orElse(queue.startsWith(MpregSchedule.QUEUES) ? AUTO : 1);
+        if (rule != AUTO) {
+            return rule;
+        }
+        return nodes >= 3 ? 3 : 1;
     }
 
     private OptionalInt byRule(String queue) {

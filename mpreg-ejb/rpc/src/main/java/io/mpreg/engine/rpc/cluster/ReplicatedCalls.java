@@ -58,7 +58,7 @@ final class ReplicatedCalls implements CallStore {
     private final QueueLeaders leaders;
     private final KeptCalls kept;
     private final RpcHost host;
-    private final int replicas;
+
     private final Executor storing;
     private final CallKeeper keeper;
 
@@ -70,7 +70,7 @@ final class ReplicatedCalls implements CallStore {
         this.leaders = leaders;
         this.kept = kept;
         host = kept.services().host();
-        replicas = leaders.configuredReplicas(CallQueue.OWN);
+
         // Serial, to keep the order of submissions; their senders' memory bounds it.
         storing = cluster.workers().loop();
         keeper = new CallKeeper(cluster, leaders, kept.services());
@@ -79,9 +79,15 @@ final class ReplicatedCalls implements CallStore {
                 .answerLater(
                         RequestQuery.REPLICATED,
                         new QueryAnswers(kept.services().requests(), () -> keeper.calls(1), own));
-        if (replicas > 1) {
-            kept.storeIn(this, keeper::millis);
-        }
+        kept.storeIn(this, () -> replicas() > 1, keeper::millis);
+    }
+
+    /* A node that loses its cluster must not go back to its own disk, where a repeated request would run again. */
+    private int replicas() {
+        int configured = leaders.configuredReplicas(CallQueue.OWN);
+        return leaders.isAuto(CallQueue.OWN) && leaders.isReplicated(CallQueue.REPLICATED)
+                ? 3
+                : configured;
     }
 
     private CompletableFuture<Nothing> store(Submission submission) {
@@ -99,7 +105,7 @@ final class ReplicatedCalls implements CallStore {
         if (!memory.reserve(call.length)) {
             throw host.memory().refusal("request '" + id + "'");
         }
-        return ask(STORE, new Submission(replicas, call))
+        return ask(STORE, new Submission(Math.max(3, replicas()), call))
                 .whenComplete((stored, failure) -> memory.release(call.length))
                 .thenApply(stored -> id);
     }

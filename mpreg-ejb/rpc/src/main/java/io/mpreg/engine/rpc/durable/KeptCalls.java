@@ -14,7 +14,9 @@ import io.mpreg.engine.rpc.workflow.EndSender;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 
 /**
  * The durable requests of a node. It validates new ones and passes them to its own queues, or to
@@ -25,7 +27,7 @@ import java.util.function.LongSupplier;
 public final class KeptCalls {
     private final CallServices services;
     private final QueuedCalls own;
-    private volatile CallStore store;
+    private volatile Supplier<CallStore> store;
     private volatile LongSupplier clock;
 
     /**
@@ -35,7 +37,7 @@ public final class KeptCalls {
     public KeptCalls(CallServices services) {
         this.services = services;
         own = new QueuedCalls(CallQueue.own(services));
-        store = own;
+        store = () -> own;
         clock = services.host().platform().clock()::millis;
         if (services.queues().info(CallQueue.OWN).isPresent()) {
             own.resume();
@@ -53,13 +55,17 @@ public final class KeptCalls {
 
     /** Returns the place for a request; this node's queues if they have it already. */
     public CallStore storeOf(CallDraft draft) {
-        return own.has(draft.id()) ? own : store;
+        return own.has(draft.id()) ? own : store.get();
     }
 
-    /** Sends new requests to replicated queues, dated by the clock that their nodes share. */
-    public void storeIn(CallStore replicated, LongSupplier sharedClock) {
-        clock = sharedClock;
-        store = replicated;
+    /**
+     * Sends new requests to replicated queues while that is wanted, dated by the clock that their
+     * nodes share.
+     */
+    public void storeIn(CallStore replicated, BooleanSupplier wanted, LongSupplier sharedClock) {
+        LongSupplier ownClock = clock;
+        clock = () -> (wanted.getAsBoolean() ? sharedClock : ownClock).getAsLong();
+        store = () -> wanted.getAsBoolean() ? replicated : own;
     }
 
     /** Validates and encodes a request. */

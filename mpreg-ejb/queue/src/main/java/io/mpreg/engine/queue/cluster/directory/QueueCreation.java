@@ -195,6 +195,13 @@ public final class QueueCreation {
                     "replicas",
                     "the node decides on those of queue '" + name + "'; see mpreg.queue.replicas");
         }
+        if (replicas == 1 && context.shared().settings.replication().isAuto(name)) {
+            throw MpregRequestException.field(
+                    "replicas",
+                    "mpreg.queue.replicas=auto gives the queue three; put the rule '"
+                            + name
+                            + "=1' before it");
+        }
         ServedQueues.checkDurability(replicas, queue.definition().settings().durability());
         if (!context.registry().isWritable()) {
             throw notCurrent(name);

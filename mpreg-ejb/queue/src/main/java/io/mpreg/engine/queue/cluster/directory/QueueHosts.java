@@ -11,7 +11,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 
 /**
- * The members that take the queues of others, which are those that are not stopping.
+ * The members that take the queues of others, which are those that have space and are not stopping.
  *
  * <p><b>Threads.</b> Thread-safe.
  */
@@ -27,6 +27,7 @@ public final class QueueHosts {
     private final Map<Member, Boolean> others = new ConcurrentHashMap<>();
 
     private volatile boolean leaving;
+    private volatile boolean full;
 
     QueueHosts(Cluster cluster) {
         this.cluster = cluster;
@@ -82,7 +83,7 @@ public final class QueueHosts {
                         .filter(
                                 member ->
                                         member.equals(cluster.self())
-                                                ? !leaving
+                                                ? !leaving && !full
                                                 : !others.getOrDefault(member, true))
                         .toList();
         return all.isEmpty() ? cluster.self() : all.get(Math.floorMod(name.hashCode(), all.size()));
@@ -109,10 +110,22 @@ public final class QueueHosts {
     /** Announces whether this node refuses the queues of others. */
     public void leaving(boolean value) {
         leaving = value;
-        cluster.catalog().put(KIND, "leaving", new byte[] {(byte) (value ? 1 : 0)});
+        announce();
         if (value) {
             // Sends it at once, for the members that stop at the same moment.
             var unused = cluster.catalog().propagated();
         }
+    }
+
+    /** Announces whether this node's disk takes nothing more. */
+    public void full(boolean value) {
+        if (full != value) {
+            full = value;
+            announce();
+        }
+    }
+
+    private synchronized void announce() {
+        cluster.catalog().put(KIND, "leaving", new byte[] {(byte) (leaving || full ? 1 : 0)});
     }
 }

@@ -74,11 +74,13 @@ public record QueueLocation(
                     case SERVED ->
                             "its node '" + node + "' does not answer or is moving it; try again";
                     case ELECTING ->
-                            "this node reaches no majority of its replicas; start the missing nodes, or use a node that reaches them";
+                            "this node reaches no majority of its replicas; start the missing nodes, or use a node that reaches them. If they are gone for good, run 'mpreg cluster recover'";
                     case AWAY ->
                             "its owner, node '"
                                     + node
-                                    + "', is away; try again when that node is back, send with park, or use a queue with replicas";
+                                    + "', is away; try again when that node is back, send with park, or use a queue with replicas. If the node is gone for good, run 'mpreg node forget "
+                                    + node
+                                    + "'";
                     case REHOMING ->
                             "its owner, node '"
                                     + node

@@ -1,0 +1,83 @@
+package io.mpreg.engine.consensus;
+
+import io.mpreg.engine.journal.disk.DiskFile;
+import io.mpreg.engine.journal.disk.DiskTree;
+import io.mpreg.engine.journal.disk.JournalErrors;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.stream.IntStream;
+
+/**
+ * The folder of a journal of replicas within the data folder, with its stamp and its damaged
+ * predecessors.
+ */
+public record StoreFolder(DiskTree data, String name) {
+    private static final String STAMP = "stamp";
+    private static final String DAMAGED = ".damaged-";
+    private static final int MAX_STAMP_BYTES = 64 << 10;
+
+    private interface Access<T> {
+        T run() throws IOException;
+    }
+
+    /** Gives the folder a free name, and returns its path. */
+    String setAside() {
+        return access(
+                "being set aside",
+                () -> {
+                    List<String> taken = data.folders();
+                    String free =
+                            IntStream.iterate(1, number -> number + 1)
+                                    .mapToObj(number -> name + DAMAGED + number)
+                                    .filter(one -> !taken.contains(one))
+                                    .findFirst()
+                                    .orElseThrow();
+                    data.renameFolder(name, free);
+                    data.forceNames();
+                    return data.folder(free).name();
+                });
+    }
+
+    boolean hasSetAside() {
+        try {
+            return data.folders().stream().anyMatch(one -> one.startsWith(name + DAMAGED));
+        } catch (IOException withoutADataFolder) {
+            return false;
+        }
+    }
+
+    byte[] stamp() {
+        try (DiskFile file = data.folder(name).open(STAMP)) {
+            ByteBuffer bytes = ByteBuffer.allocate((int) Math.min(file.size(), MAX_STAMP_BYTES));
+            file.read(bytes, 0);
+            return bytes.array();
+        } catch (IOException withoutAStamp) {
+            return new byte[0];
+        }
+    }
+
+    void stamp(byte[] bytes) {
+        DiskTree folder = data.folder(name);
+        access(
+                "writing its stamp",
+                () -> {
+                    try (DiskFile file =
+                            folder.list().contains(STAMP)
+                                    ? folder.open(STAMP)
+                                    : folder.create(STAMP)) {
+                        file.write(ByteBuffer.wrap(bytes), 0);
+                        file.force();
+                    }
+                    return true;
+                });
+    }
+
+    private <T> T access(String doing, Access<T> access) {
+        try {
+            return access.run();
+        } catch (IOException e) {
+            throw JournalErrors.failed(data.folder(name), doing, e);
+        }
+    }
+}

@@ -1,0 +1,272 @@
+package io.mpreg.engine.consensus.raft;
+
+import io.mpreg.engine.cluster.Cluster;
+import io.mpreg.engine.cluster.spi.BodyCodec;
+import io.mpreg.engine.cluster.spi.Member;
+import io.mpreg.engine.consensus.spi.ReplicaDisk;
+import io.mpreg.engine.memory.RecentMap;
+import io.mpreg.wire.bin.BinaryReader;
+import io.mpreg.wire.bin.BinaryWriter;
+import java.lang.System.Logger;
+import java.nio.ByteBuffer;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.zip.CRC32C;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Notices that a node has started from an old copy of a store, as after a restore of its machine.
+ *
+ * <p>The store has a stamp, whose count rises in each second with writes, on the disk first. The
+ * members remember each other's stamps, and show a returning node its last one. If that is higher
+ * than the one it has started with, the store is outdated. Its count then stands still until its
+ * replicas have caught up, so that a restart does not hide this.
+ *
+ * <p><b>Threads.</b> Thread-safe, with one thread at a time in {@link #tick}.
+ */
+public final class StoreAge {
+    private static final Logger LOG = System.getLogger(StoreAge.class.getName());
+    private static final int REMEMBERED = 64;
+
+    /** The key of a member's own stamp. The others are ids of nodes. */
+    private static final String OWN = "";
+
+    private static final BodyCodec<Entry> ENTRY = BodyCodec.of(Entry.class);
+
+    /**
+     * The state of a store.
+     *
+     * @param store the incarnation of the node that has stamped it first
+     * @param run the incarnation that has reached the count
+     */
+    private record Stamp(long store, long run, long count) {
+        static final Stamp NONE = new Stamp(0, 0, 0);
+    }
+
+    /** A stamp in the catalog, for an incarnation of its node. */
+    private record Entry(long incarnation, Stamp stamp) {}
+
+    private final Cluster cluster;
+    private final ReplicaDisk disk;
+    private final String name;
+    private final String groups;
+    private final String kind;
+
+    // Guarded by this.
+    private final Map<String, Stamp> others = RecentMap.lastAdded(REMEMBERED);
+    private final Set<Member> greeted = new HashSet<>();
+    private Stamp own = Stamp.NONE;
+    private boolean unstored;
+    private long writes;
+
+    /**
+     * The count up to which the store is known to be complete, and the highest of an earlier run.
+     */
+    private volatile long complete;
+
+    private volatile long reported;
+    private volatile boolean wasOutdated;
+
+    /** Watches the store with a name, whose replicas speak a protocol. */
+    public StoreAge(Cluster cluster, ReplicaDisk disk, String name, ConsensusProtocol frames) {
+        this.cluster = cluster;
+        this.disk = disk;
+        this.name = name;
+        this.groups = frames.catalogKind();
+        this.kind = groups + "-stamp";
+    }
+
+    /** Reads the stamp, before the cluster starts. */
+    public void start() {
+        announce(OWN, cluster.self(), load());
+        cluster.catalog().watch(kind, this::changed);
+    }
+
+    public boolean isOutdated() {
+        return reported > complete;
+    }
+
+    /**
+     * Returns whether the node has started from an old copy, even if its replicas have caught up
+     * since.
+     */
+    public boolean wasOutdated() {
+        return wasOutdated;
+    }
+
+    /**
+     * Returns whether a node has told what it remembers of this store. One of 0.3.0 remembers
+     * nothing.
+     */
+    boolean isJudgedBy(String node) {
+        Member member = cluster.member(node).orElse(null);
+        if (complete == 0 || member == null) {
+            return complete == 0;
+        }
+        if (cluster.catalog().entries(member, groups).isEmpty()) {
+            return false;
+        }
+        Map<String, byte[]> entries = cluster.catalog().entries(member, kind);
+        byte[] mine = entries.get(cluster.self().node());
+        return mine == null
+                ? entries.isEmpty()
+                : ENTRY.read(mine).incarnation == cluster.self().incarnation();
+    }
+
+    private void changed(Member member, String key, byte @Nullable [] value) {
+        if (key.equals(OWN)) {
+            if (value == null) {
+                synchronized (this) {
+                    greeted.remove(member);
+                }
+            } else {
+                remember(member, ENTRY.read(value).stamp)
+                        .ifPresent(
+                                last ->
+                                        cluster.workers()
+                                                .execute(
+                                                        () -> {
+                                                            announce(member.node(), member, last);
+                                                            var unused =
+                                                                    cluster.catalog().propagated();
+                                                        }));
+            }
+        } else if (value != null && key.equals(cluster.self().node())) {
+            judge(member, ENTRY.read(value).stamp);
+        }
+    }
+
+    /** Notes a member's stamp, and returns its last one if it has just come. */
+    private synchronized Optional<Stamp> remember(Member member, Stamp stamp) {
+        Stamp last = others.getOrDefault(member.node(), Stamp.NONE);
+        if (stamp.count > (stamp.store == last.store ? last.count : 0)) {
+            others.put(member.node(), stamp);
+            unstored = true;
+        }
+        return Optional.of(last).filter(any -> greeted.add(member));
+    }
+
+    private synchronized void judge(Member witness, Stamp last) {
+        if (last.store != own.store
+                || last.run == cluster.self().incarnation()
+                || last.count <= complete) {
+            return;
+        }
+        reported = Math.max(reported, last.count);
+        if (!wasOutdated) {
+            wasOutdated = true;
+            LOG.log(
+                    Logger.Level.WARNING,
+                    "the folder ''{0}'' of this node is older than node ''{1}'' knows it to be, as after a restore. Until its replicas have caught up, they elect a leader only when all their nodes run",
+                    name,
+                    witness.node());
+        }
+    }
+
+    /**
+     * Advances and stores the stamp. It is called every second.
+     *
+     * @param caughtUp true if no replica here lacks what it has once confirmed
+     */
+    public void tick(boolean caughtUp) {
+        for (String node : cluster.catalog().entries(cluster.self(), kind).keySet()) {
+            if (!node.equals(OWN) && !remembers(node)) {
+                cluster.catalog().remove(kind, node);
+            }
+        }
+        long now = disk.writes();
+        Stamp next;
+        byte[] bytes;
+        synchronized (this) {
+            boolean advances = caughtUp && (now != writes || isOutdated());
+            if (!advances && (!unstored || own.count == 0)) {
+                return;
+            }
+            if (advances) {
+                long run = cluster.self().incarnation();
+                own =
+                        new Stamp(
+                                own.count == 0 ? run : own.store,
+                                run,
+                                Math.max(own.count, reported) + 1);
+                complete = Math.max(complete, reported);
+                writes = now;
+            }
+            unstored = false;
+            next = own;
+            bytes = encode();
+        }
+        disk.stamp(bytes);
+        announce(OWN, cluster.self(), next);
+    }
+
+    private synchronized boolean remembers(String node) {
+        return greeted.stream().anyMatch(member -> member.node().equals(node))
+                || others.containsKey(node);
+    }
+
+    private void announce(String key, Member subject, Stamp stamp) {
+        cluster.catalog().put(kind, key, ENTRY.write(new Entry(subject.incarnation(), stamp)));
+    }
+
+    /* The length, the CRC32C, and the stamps by node. */
+    private byte[] encode() {
+        Map<String, Stamp> all = new TreeMap<>(others);
+        all.put(OWN, own);
+        byte[] body =
+                BinaryWriter.record(
+                        out ->
+                                out.list(
+                                        List.copyOf(all.entrySet()),
+                                        (one, to) ->
+                                                to.text(one.getKey())
+                                                        .fixed(one.getValue().store)
+                                                        .fixed(one.getValue().run)
+                                                        .number(one.getValue().count)));
+        return ByteBuffer.allocate(2 * Integer.BYTES + body.length)
+                .putInt(body.length)
+                .putInt(checksum(body, 0, body.length))
+                .put(body)
+                .array();
+    }
+
+    /* A torn or missing stamp makes a new store, of which nobody remembers anything. */
+    private synchronized Stamp load() {
+        byte[] bytes = disk.stamp();
+        ByteBuffer head = ByteBuffer.wrap(bytes);
+        int start = 2 * Integer.BYTES;
+        int length = bytes.length < start ? 0 : head.getInt();
+        if (length > 0
+                && length <= bytes.length - start
+                && head.getInt() == checksum(bytes, start, length)) {
+            for (var one :
+                    BinaryReader.record(bytes, start, length)
+                            .list(
+                                    in ->
+                                            Map.entry(
+                                                    in.text(),
+                                                    new Stamp(
+                                                            in.fixed(),
+                                                            in.fixed(),
+                                                            in.number())))) {
+                if (one.getKey().equals(OWN)) {
+                    own = one.getValue();
+                } else {
+                    others.put(one.getKey(), one.getValue());
+                }
+            }
+        }
+        complete = own.count;
+        return own;
+    }
+
+    private static int checksum(byte[] bytes, int from, int length) {
+        CRC32C crc = new CRC32C();
+        crc.update(bytes, from, length);
+        return (int) crc.getValue();
+    }
+}
