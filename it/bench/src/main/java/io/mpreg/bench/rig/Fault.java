@@ -24,11 +24,21 @@ public enum Fault {
     /** The node loses the next node, and both still reach the others. */
     CUT_PAIR,
     /** The whole cluster loses its link to the federated one. */
-    CUT_LINK;
+    CUT_LINK,
+    /** A flipped bit or a short file in a replicated store of a running node. */
+    DAMAGE,
+    /** The same in a killed node. */
+    DAMAGE_DOWN,
+    /** A kill, and copies of the replicated stores from some seconds before. */
+    OLD_COPY;
 
     /** Returns whether the node has to be started again. */
     public boolean endsProcess() {
-        return this == KILL || this == STOP || this == WIPE;
+        return this == KILL
+                || this == STOP
+                || this == WIPE
+                || this == DAMAGE_DOWN
+                || this == OLD_COPY;
     }
 
     /** Returns whether clients still reach the node. */
@@ -41,7 +51,7 @@ public enum Fault {
         return switch (this) {
             case KILL, STOP, PAUSE -> true;
             case WIPE, CUT, CUT_OUT, CUT_IN -> plan.nodes() > 1;
-            case CUT_PAIR -> plan.nodes() > 2;
+            case CUT_PAIR, DAMAGE, DAMAGE_DOWN, OLD_COPY -> plan.nodes() > 2;
             case CUT_LINK -> plan.federated();
         };
     }

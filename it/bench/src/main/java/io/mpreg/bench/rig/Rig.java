@@ -26,6 +26,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BiPredicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -45,6 +46,8 @@ public final class Rig implements Closeable {
 
     /** The start of the names that may cross from the federated cluster. */
     public static final String NEAR_PREFIX = "near.";
+
+    private final DiskFaults disks = new DiskFaults();
 
     private final Servers servers;
     private final RigPlan plan;
@@ -344,6 +347,19 @@ public final class Rig implements Closeable {
             case STOP -> beginStop(node);
             case PAUSE -> suspend(node, true);
             case WIPE -> wipe(List.of(node));
+            case DAMAGE -> disks.damage(node.spec.data());
+            case DAMAGE_DOWN -> {
+                kill(node);
+                disks.damage(node.spec.data());
+            }
+            case OLD_COPY -> {
+                suspend(node, true);
+                DiskFaults.copy(node.spec.data());
+                suspend(node, false);
+                TimeUnit.SECONDS.sleep(8);
+                kill(node);
+                DiskFaults.restore(node.spec.data());
+            }
             case CUT -> isolate(node, (from, to) -> from.equals(id) || to.equals(id));
             case CUT_OUT -> isolate(node, (from, to) -> from.equals(id));
             case CUT_IN -> isolate(node, (from, to) -> to.equals(id));
@@ -389,6 +405,7 @@ public final class Rig implements Closeable {
     /** Mends the rig, and waits until the next node may fail without harm. */
     public void makeWhole() throws IOException, InterruptedException {
         mend();
+        Await.cleared(disks::unhealed);
         awaitCurrent(nodes);
         Await.cleared(() -> nodes.stream().flatMap(Rig::unhealthyGroups).findFirst());
     }

@@ -231,14 +231,23 @@ final class MajorityScenarios {
     /** Pods with new ids and empty disks replace the nodes, one by one and then all at once. */
     private static void disklessPods(Stage stage) throws IOException, InterruptedException {
         Feed feed = stage.feed(stage.first(), "orders");
+        List<Receiver> replicated =
+                stage.queue(stage.first(), "invoices", stage.rig.plan().replicas(), Map.of());
+        stage.send(stage.first(), replicated);
         for (RigNode node : stage.rig.nodes()) {
             stage.rig.stop(node);
             stage.rig.replace(node);
             stage.rig.start(node);
             stage.rig.awaitCurrent(stage.rig.nodes());
+            for (int polls = 0; !stage.rig.isReady(node); polls++) {
+                expect(polls < 600, node + " does not become ready");
+                TimeUnit.MILLISECONDS.sleep(100);
+            }
             stage.publish(node, feed);
         }
         stage.collect(stage.first(), feed.receivers());
+        stage.collect(stage.first(), replicated);
+
         stage.rig.kill(stage.rig.nodes());
         for (RigNode node : stage.rig.nodes()) {
             stage.rig.replace(node);
