@@ -16,7 +16,7 @@ clusterDomain: cluster.local
 # The number of nodes. Read "Scale" in the manual before you lower it.
 replicas: 3
 
-# Keys of docs/reference/configuration.md. From three nodes on, mpreg.queue.replicas is 3 unless it is set here.
+# Keys of docs/reference/configuration.md. From three nodes on, mpreg.queue.replicas is auto unless it is set here.
 #   mpreg.queue.max-depth: 50000
 config: {}
 

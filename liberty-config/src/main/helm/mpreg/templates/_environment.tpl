@@ -10,7 +10,7 @@
 {{/* The variables that follow from the values, as entries of a container's env. */}}
 {{- define "mpreg.environment" -}}
 {{- $env := dict "MPREG_NODE_CLUSTER" (include "mpreg.name" .) -}}
-{{- if ge (int .Values.replicas) 3 }}{{ $_ := set $env "MPREG_QUEUE_REPLICAS" "3" }}{{ end -}}
+{{- if ge (int .Values.replicas) 3 }}{{ $_ := set $env "MPREG_QUEUE_REPLICAS" "auto" }}{{ end -}}
 
 {{- $own := dict
       "MPREG_TRANSPORT_SECURED" "auth.enabled" "MPREG_USERS" "auth.users" "MPREG_TLS" "tls.enabled"

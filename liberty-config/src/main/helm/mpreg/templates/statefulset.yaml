@@ -10,6 +10,8 @@ spec:
   podManagementPolicy: Parallel
   updateStrategy:
     type: RollingUpdate
+    # Without it, a deleted pod with a low number returns in the old revision.
+    rollingUpdate: {partition: 0}
   minReadySeconds: 5
   selector:
     matchLabels:
