@@ -162,6 +162,7 @@ class ReplicaHealingTest {
     void oneFullDiskStopsNothingAndTakesNothing(String full) {
         create(false);
         disk(full).capacity(0);
+        send("c", 5);
         lab.pass(2_000);
         long before = disk(full).liveBytes();
         send("c", 300);

@@ -68,6 +68,12 @@ final class LeaderTerm implements Leadership {
     private boolean transferred;
     private volatile boolean leaving;
 
+    /**
+     * Whether the others could go on without this disk. If it fills up, its reserve takes the sends
+     * until they do.
+     */
+    private volatile boolean dispensable;
+
     LeaderTerm(
             ReplicaHost host,
             RaftNodeImpl node,
@@ -126,6 +132,8 @@ final class LeaderTerm implements Leadership {
             if (node.replicate(new EntryHandle(entry)).isCompletedExceptionally()) {
                 // No later entry may pass this one.
                 stepDown();
+            } else if (dispensable && isFull()) {
+                handOver(any -> true);
             }
         }
     }
@@ -148,6 +156,8 @@ final class LeaderTerm implements Leadership {
             }
         }
         keepMembers(placement);
+        dispensable =
+                followers.canSpareLeader() && followers.successors().anyMatch(followers::isSound);
         if (hasBetterSuccessor()) {
             handOver(any -> true);
         }
@@ -163,9 +173,7 @@ final class LeaderTerm implements Leadership {
                                             || node.getClock().millis() - electedAt
                                                     > DAMAGED_TURN_MS);
         }
-        return isFull()
-                && followers.canSpareLeader()
-                && followers.successors().anyMatch(followers::isSound);
+        return dispensable && isFull();
     }
 
     private boolean isFull() {
@@ -194,7 +202,9 @@ final class LeaderTerm implements Leadership {
             return;
         }
         long passed = node.getClock().millis() - began;
-        boolean quiet = (!begun || machine.quiesce(passed < PATIENCE_MS)) && uncommitted() == 0;
+        boolean quiet =
+                (!begun || machine.quiesce(passed < PATIENCE_MS && !isFull()))
+                        && uncommitted() == 0;
         if (passed > HAND_OVER_MS || (quiet && successors(eligible).findAny().isEmpty())) {
             stepDown();
             return;
@@ -290,7 +300,9 @@ final class LeaderTerm implements Leadership {
 
     @Override
     public Optional<String> fullNode() {
-        return isFull() ? Optional.of(log.identity().self().node()) : followers.fullNode();
+        return !dispensable && isFull()
+                ? Optional.of(log.identity().self().node())
+                : followers.fullNode();
     }
 
     @Override
