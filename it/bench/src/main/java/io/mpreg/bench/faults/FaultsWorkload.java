@@ -10,6 +10,7 @@ import io.mpreg.bench.rig.Fault;
 import io.mpreg.bench.rig.Rig;
 import io.mpreg.bench.rig.RigNode;
 import io.mpreg.bench.rig.RigPlan;
+import io.mpreg.bench.server.Build;
 import io.mpreg.history.DeliveryAudit.Findings;
 import io.mpreg.history.DeliveryAudit.Kind;
 import io.mpreg.history.StreamAudit;
@@ -96,6 +97,10 @@ public final class FaultsWorkload implements Workload {
         try (Rig rig = new Rig(root, plan)) {
             if (rounds.size() >= ARCHIVE_FROM) {
                 rig.archiveClasses();
+            }
+            String from = options.settings().get("from");
+            if (from != null) {
+                rig.beginWith(Build.ofEar(Path.of(from)));
             }
             lines.progress("starting " + plan.nodes() + " nodes on " + plan.on());
             try (FaultRun run = new FaultRun(rig, options.number("rate", 15), seed)) {

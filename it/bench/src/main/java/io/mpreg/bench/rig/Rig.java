@@ -20,6 +20,7 @@ import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -47,6 +48,7 @@ public final class Rig implements Closeable {
     /** The start of the names that may cross from the federated cluster. */
     public static final String NEAR_PREFIX = "near.";
 
+    private final Set<RigNode> outdated = new HashSet<>();
     private final DiskFaults disks = new DiskFaults();
 
     private final Servers servers;
@@ -330,6 +332,14 @@ public final class Rig implements Closeable {
         servers.deploy(node.spec, build.or(plan::build).orElseGet(servers::build));
     }
 
+    /** Gives the nodes another build until each has its first {@link Fault#STOP}. */
+    public void beginWith(Build older) throws IOException {
+        for (RigNode node : nodes) {
+            deploy(node, Optional.of(older));
+            outdated.add(node);
+        }
+    }
+
     private static void suspend(RigNode node, boolean paused)
             throws IOException, InterruptedException {
         String command = "kill " + (paused ? "-STOP " : "-CONT ") + process(node).pid();
@@ -344,7 +354,14 @@ public final class Rig implements Closeable {
         String id = node.id();
         switch (fault) {
             case KILL -> kill(node);
-            case STOP -> beginStop(node);
+            case STOP -> {
+                if (outdated.remove(node)) {
+                    stop(node);
+                    deploy(node, Optional.empty());
+                } else {
+                    beginStop(node);
+                }
+            }
             case PAUSE -> suspend(node, true);
             case WIPE -> wipe(List.of(node));
             case DAMAGE -> disks.damage(node.spec.data());
@@ -372,6 +389,12 @@ public final class Rig implements Closeable {
                 cut((from, to) -> from.equals(gateway) || to.equals(gateway));
             }
         }
+    }
+
+    /** Cuts some nodes off from all others. */
+    public void partition(List<RigNode> side) {
+        Set<String> ids = side.stream().map(RigNode::id).collect(Collectors.toSet());
+        cut((from, to) -> ids.contains(from) != ids.contains(to));
     }
 
     private void isolate(RigNode node, BiPredicate<String, String> directions) {

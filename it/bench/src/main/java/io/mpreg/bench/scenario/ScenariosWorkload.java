@@ -23,6 +23,7 @@ public final class ScenariosWorkload implements Workload {
                             MoveScenarios.ALL,
                             AbsenceScenarios.ALL,
                             MajorityScenarios.ALL,
+                            AnyTwoScenarios.ALL,
                             FederationScenarios.ALL)
                     .flatMap(List::stream)
                     .toList();
