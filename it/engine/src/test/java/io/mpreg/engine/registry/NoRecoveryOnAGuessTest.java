@@ -13,7 +13,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** When a registry goes on without an operator, and when it must not. */
+/** The cases in which a registry goes on without an operator, and those in which it must not. */
 class NoRecoveryOnAGuessTest {
     private final RegistrySteps lab = new RegistrySteps(1);
 

@@ -1,7 +1,7 @@
 package io.mpreg.engine.consensus.raft;
 
 /**
- * What the upkeep of a node needs to know of one of its replicas.
+ * The state of a replica, as the upkeep of its node needs it.
  *
  * @param lastIndex the end of its log
  * @param caughtUp true once it has had all that a leader had
