@@ -182,4 +182,14 @@ class NoRecoveryOnAGuessTest {
         lab.leave("b");
         lab.assertCanDoEverything("a");
     }
+
+    @Test
+    void theSurvivorOfAPairSaysHowToFreeTheOthersQueues() {
+        lab.form("a", "b").create("a", "orders");
+        lab.cutPower("a");
+        lab.pass(10_000);
+
+        assertThatThrownBy(() -> lab.at("b").send("orders", 1))
+                .hasMessageContaining("mpreg node forget a");
+    }
 }

@@ -6,8 +6,7 @@ import io.mpreg.api.MpregStorageException;
 import io.mpreg.engine.consensus.spi.ReplicaDisk;
 import io.mpreg.engine.consensus.spi.ScrubPace;
 import io.mpreg.engine.journal.Journal;
-import io.mpreg.engine.journal.disk.FolderDisk;
-import io.mpreg.engine.journal.disk.JournalErrors;
+import io.mpreg.engine.journal.StoreFolder;
 import io.mpreg.engine.journal.spi.AppendListener;
 import io.mpreg.engine.journal.spi.JournalRecord;
 import io.mpreg.engine.journal.spi.JournalSettings;
@@ -16,6 +15,7 @@ import io.mpreg.engine.journal.spi.MovedRecords;
 import io.mpreg.engine.journal.spi.RecordSink;
 import io.mpreg.engine.journal.spi.Relocation;
 import io.mpreg.engine.journal.spi.ReplayListener;
+import io.mpreg.engine.journal.spi.StorageDamage;
 import io.mpreg.engine.journal.spi.SyncLevel;
 import io.mpreg.engine.journal.stream.StreamLogs;
 import io.mpreg.engine.time.Platform;
@@ -86,9 +86,7 @@ public final class JournalDisk implements ReplicaDisk {
 
         @Override
         public StoreFolder folder() {
-            return new StoreFolder(
-                    new FolderDisk(path.toAbsolutePath().resolveSibling("")),
-                    String.valueOf(path.getFileName()));
+            return StoreFolder.of(path);
         }
 
         @Override
@@ -185,7 +183,7 @@ public final class JournalDisk implements ReplicaDisk {
     }
 
     private MpregException noted(MpregException failure) {
-        if (damage.isEmpty() && JournalErrors.isDamage(failure)) {
+        if (damage.isEmpty() && StorageDamage.is(failure)) {
             damage = Optional.of(String.valueOf(failure.getMessage()));
         }
         return failure;

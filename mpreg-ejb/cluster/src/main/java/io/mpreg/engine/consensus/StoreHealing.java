@@ -9,7 +9,7 @@ import io.mpreg.engine.consensus.raft.ReplicaCondition;
 import io.mpreg.engine.consensus.raft.ReplicaHost;
 import io.mpreg.engine.consensus.spi.ReplicaDisk;
 import io.mpreg.engine.consensus.spi.StoreCondition;
-import io.mpreg.engine.journal.disk.JournalErrors;
+import io.mpreg.engine.journal.spi.StorageDamage;
 import java.lang.System.Logger;
 import java.time.Duration;
 import java.util.List;
@@ -61,7 +61,7 @@ public final class StoreHealing {
         try {
             return reading.get();
         } catch (MpregException e) {
-            if (!JournalErrors.isDamage(e)) {
+            if (!StorageDamage.is(e)) {
                 throw e;
             }
             setAside(disk, String.valueOf(e.getMessage()));

@@ -162,10 +162,8 @@ final class ClusterPlacement implements QueuePlacement {
         int copies =
                 Math.max(
                         least,
-                        served.shared()
-                                .settings
-                                .replication()
-                                .replicas(name, served.replication().nodes()));
+                        served.replication()
+                                .replicas(served.shared().settings.replication(), name));
         return cluster.creation.create(StoredQueue.fresh(name, subscription, copies), null);
     }
 

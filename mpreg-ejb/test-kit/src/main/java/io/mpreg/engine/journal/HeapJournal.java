@@ -1,7 +1,6 @@
 package io.mpreg.engine.journal;
 
 import io.mpreg.engine.consensus.JournalDisk;
-import io.mpreg.engine.consensus.StoreFolder;
 import io.mpreg.engine.journal.spi.JournalSettings;
 import io.mpreg.engine.journal.spi.Relocation;
 import io.mpreg.engine.journal.spi.ReplayListener;

@@ -7,8 +7,8 @@ import io.mpreg.engine.consensus.spi.EntryContent;
 import io.mpreg.engine.consensus.spi.ReplicaDisk;
 import io.mpreg.engine.consensus.spi.ReplicaId;
 import io.mpreg.engine.consensus.spi.ReplicaIdentity;
-import io.mpreg.engine.journal.disk.JournalErrors;
 import io.mpreg.engine.journal.spi.JournalRecord;
+import io.mpreg.engine.journal.spi.StorageDamage;
 import io.mpreg.wire.bin.BinaryWriter;
 import java.io.ByteArrayOutputStream;
 import java.util.ArrayDeque;
@@ -352,7 +352,7 @@ public final class ReplicaLog implements AttachmentSource {
         try {
             return readAlone(ref);
         } catch (MpregException e) {
-            if (JournalErrors.isDamage(e)) {
+            if (StorageDamage.is(e)) {
                 return null;
             }
             throw e;
@@ -497,7 +497,7 @@ public final class ReplicaLog implements AttachmentSource {
         try {
             return disk.read(position);
         } catch (MpregException e) {
-            if (JournalErrors.isDamage(e)) {
+            if (StorageDamage.is(e)) {
                 damaged = true;
             }
             throw e;

@@ -13,7 +13,7 @@ import io.mpreg.engine.consensus.spi.EntryContent;
 import io.mpreg.engine.consensus.spi.Leadership;
 import io.mpreg.engine.consensus.spi.Placement;
 import io.mpreg.engine.consensus.spi.ReplicatedMachine;
-import io.mpreg.engine.journal.disk.JournalErrors;
+import io.mpreg.engine.journal.spi.StorageDamage;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -326,7 +326,7 @@ final class LeaderTerm implements Leadership {
             return log.read(refs);
         } catch (MpregException e) {
             // One disk's damage must not be taken for the loss of the message.
-            throw !JournalErrors.isDamage(e)
+            throw !StorageDamage.is(e)
                     ? e
                     : MpregException.of(
                             ErrorCode.STORAGE,

@@ -19,7 +19,7 @@ import io.mpreg.engine.consensus.log.EntryHandle;
 import io.mpreg.engine.consensus.log.ReplicaLog;
 import io.mpreg.engine.consensus.spi.MachineFiles;
 import io.mpreg.engine.consensus.spi.ReplicaId;
-import io.mpreg.engine.journal.disk.JournalErrors;
+import io.mpreg.engine.journal.spi.StorageDamage;
 import io.mpreg.wire.bin.BinaryWriter;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -141,7 +141,7 @@ final class RaftLinks implements Transport {
                                         : message);
                     } catch (MpregException e) {
                         // The leader hands over, and its successor sends what it cannot read.
-                        if (!JournalErrors.isDamage(e)) {
+                        if (!StorageDamage.is(e)) {
                             throw e;
                         }
                     }

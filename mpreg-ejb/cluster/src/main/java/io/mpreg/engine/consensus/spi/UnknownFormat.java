@@ -2,7 +2,7 @@ package io.mpreg.engine.consensus.spi;
 
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
-import io.mpreg.engine.journal.disk.JournalErrors;
+import io.mpreg.engine.journal.spi.StorageDamage;
 import java.util.Map;
 
 /** The failure for replicated data in a format that this version does not know. */
@@ -17,6 +17,6 @@ public final class UnknownFormat {
                         + " "
                         + found
                         + ", which this node does not know; start the version of MPREG that wrote it",
-                Map.of(JournalErrors.NEWER, true));
+                Map.of(StorageDamage.NEWER, true));
     }
 }

@@ -3,7 +3,7 @@ package io.mpreg.engine.registry.copy;
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.NodeInfo;
-import io.mpreg.engine.journal.disk.JournalErrors;
+import io.mpreg.engine.journal.spi.StorageDamage;
 import io.mpreg.engine.registry.state.Definitions;
 import io.mpreg.engine.registry.state.Delta;
 import java.util.List;
@@ -50,7 +50,7 @@ record StoredCopy(CopyContent content, long lapsedAt) {
         try {
             return log.map(CopyLog::replay).orElse(List.of());
         } catch (MpregException e) {
-            throw shared || !JournalErrors.isDamage(e) ? e : withRemedy(e);
+            throw shared || !StorageDamage.is(e) ? e : withRemedy(e);
         }
     }
 

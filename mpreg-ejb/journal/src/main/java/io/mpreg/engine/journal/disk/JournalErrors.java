@@ -3,6 +3,7 @@ package io.mpreg.engine.journal.disk;
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.MpregStorageException;
+import io.mpreg.engine.journal.spi.StorageDamage;
 import java.io.IOException;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -10,17 +11,7 @@ import org.jspecify.annotations.Nullable;
 /** Creates the journal's exceptions, each with the problem, the folder and the remedy. */
 public final class JournalErrors {
 
-    /** The detail of an {@code MPREG-3002} for whole data in a format of a later release. */
-    public static final String NEWER = "newer";
-
     private JournalErrors() {}
-
-    /** Returns whether a failure reports damage, which a newer format is not. */
-    public static boolean isDamage(Throwable failure) {
-        return failure instanceof MpregException known
-                && known.code() == ErrorCode.STORAGE_CORRUPT
-                && !known.details().containsKey(NEWER);
-    }
 
     public static MpregStorageException failed(Disk disk, String doing, IOException cause) {
         if (cause instanceof MissingFileException) {
@@ -98,7 +89,13 @@ public final class JournalErrors {
                 ErrorCode.STORAGE_CORRUPT,
                 JournalMessages.damaged(damage),
                 damage.newer()
-                        ? Map.of("file", damage.file(), "offset", damage.offset(), NEWER, true)
+                        ? Map.of(
+                                "file",
+                                damage.file(),
+                                "offset",
+                                damage.offset(),
+                                StorageDamage.NEWER,
+                                true)
                         : Map.of("file", damage.file(), "offset", damage.offset()),
                 null);
     }

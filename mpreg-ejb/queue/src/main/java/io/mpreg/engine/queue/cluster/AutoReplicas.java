@@ -35,7 +35,7 @@ final class AutoReplicas {
                 || !asking.isDone()
                 || hosts.isLeaving()
                 || !context.registry().isWritable()
-                || context.host().replication().nodes() < REPLICAS) {
+                || !context.host().replication().takesThree()) {
             return;
         }
         hosts.checkAllCopy();

@@ -89,7 +89,7 @@ public record ServedQueues(QueueContext shared, OwnQueues own, QueueReplication 
     private int replicas(QueueSpec spec, Durability durability) {
         int preset =
                 durability == Durability.DISK
-                        ? shared.settings.replication().replicas(spec.name(), replication.nodes())
+                        ? replication.replicas(shared.settings.replication(), spec.name())
                         : 1;
         int replicas = ReplicaSettings.check(spec.replicas().orElse(preset));
         checkDurability(replicas, durability);

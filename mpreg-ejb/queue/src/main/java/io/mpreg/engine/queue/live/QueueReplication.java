@@ -2,6 +2,7 @@ package io.mpreg.engine.queue.live;
 
 import io.mpreg.api.MpregRequestException;
 import io.mpreg.engine.cluster.spi.Member;
+import io.mpreg.engine.queue.spi.ReplicaSettings;
 import io.mpreg.engine.queue.spi.StoredQueue;
 import java.util.Collection;
 import java.util.List;
@@ -99,4 +100,17 @@ public interface QueueReplication {
 
     /** Puts a queue in the place of the closed one that it was rebuilt from. */
     default void reopen(String group, LiveQueue rebuilt) {}
+
+    /**
+     * Returns whether a new queue can get three replicas, as it can in a group that misses one
+     * node.
+     */
+    default boolean takesThree() {
+        return false;
+    }
+
+    /** Returns the number of replicas that the settings give a new queue now. */
+    default int replicas(ReplicaSettings settings, String queue) {
+        return settings.isAuto(queue) && takesThree() ? 3 : settings.replicas(queue, nodes());
+    }
 }

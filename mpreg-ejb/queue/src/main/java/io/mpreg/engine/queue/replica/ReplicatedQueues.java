@@ -304,16 +304,15 @@ public final class ReplicatedQueues implements QueueReplication {
 
     @Override
     public int nodes() {
-        int members = cluster.members().size();
-        // A group goes on taking queues while one of its three nodes is away.
-        return members == 2
-                        && groups.directory().all().stream()
-                                .anyMatch(
-                                        group ->
-                                                group.status().size() == 3
-                                                        && group.leader().isPresent())
-                ? 3
-                : members;
+        return cluster.members().size();
+    }
+
+    @Override
+    public boolean takesThree() {
+        return nodes() >= 3
+                || groups.directory().all().stream()
+                        .anyMatch(
+                                group -> group.status().size() == 3 && group.leader().isPresent());
     }
 
     @Override

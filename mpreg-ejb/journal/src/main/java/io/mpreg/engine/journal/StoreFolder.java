@@ -1,10 +1,12 @@
-package io.mpreg.engine.consensus;
+package io.mpreg.engine.journal;
 
 import io.mpreg.engine.journal.disk.DiskFile;
 import io.mpreg.engine.journal.disk.DiskTree;
+import io.mpreg.engine.journal.disk.FolderDisk;
 import io.mpreg.engine.journal.disk.JournalErrors;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.IntStream;
 
@@ -21,8 +23,14 @@ public record StoreFolder(DiskTree data, String name) {
         T run() throws IOException;
     }
 
+    public static StoreFolder of(Path folder) {
+        return new StoreFolder(
+                new FolderDisk(folder.toAbsolutePath().resolveSibling("")),
+                String.valueOf(folder.getFileName()));
+    }
+
     /** Gives the folder a free name, and returns its path. */
-    String setAside() {
+    public String setAside() {
         return access(
                 "being set aside",
                 () -> {
@@ -39,7 +47,7 @@ public record StoreFolder(DiskTree data, String name) {
                 });
     }
 
-    boolean hasSetAside() {
+    public boolean hasSetAside() {
         try {
             return data.folders().stream().anyMatch(one -> one.startsWith(name + DAMAGED));
         } catch (IOException withoutADataFolder) {
@@ -47,7 +55,7 @@ public record StoreFolder(DiskTree data, String name) {
         }
     }
 
-    byte[] stamp() {
+    public byte[] stamp() {
         try (DiskFile file = data.folder(name).open(STAMP)) {
             ByteBuffer bytes = ByteBuffer.allocate((int) Math.min(file.size(), MAX_STAMP_BYTES));
             file.read(bytes, 0);
@@ -57,7 +65,7 @@ public record StoreFolder(DiskTree data, String name) {
         }
     }
 
-    void stamp(byte[] bytes) {
+    public void stamp(byte[] bytes) {
         DiskTree folder = data.folder(name);
         access(
                 "writing its stamp",
