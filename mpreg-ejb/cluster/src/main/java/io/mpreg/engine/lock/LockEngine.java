@@ -29,6 +29,7 @@ import io.mpreg.wire.lock.LeaseThreads;
 import io.mpreg.wire.lock.LeasingClient;
 import io.mpreg.wire.lock.LockForms;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -67,7 +68,15 @@ public final class LockEngine implements AutoCloseable {
     private final LongAdder failed = new LongAdder();
     private final LongAdder added = new LongAdder();
     private final LongAdder notAdded = new LongAdder();
+
+    /**
+     * The waiting requests from this server. Those over the bridge lose their connection at the
+     * stop too.
+     */
+    private final Map<LeaseId, LockRequest> inServer = new ConcurrentHashMap<>();
+
     private volatile boolean leaving;
+    private volatile boolean stopping;
     private volatile boolean closed;
 
     /**
@@ -212,17 +221,18 @@ public final class LockEngine implements AutoCloseable {
     }
 
     CompletableFuture<LockForms.Grant> acquire(Caller caller, Claim claim, Duration wait) {
-        boolean moves = caller.origin() == Caller.Origin.REMOTE && !wait.isZero();
-        if (moves && leaving) {
+        boolean remote = caller.origin() == Caller.Origin.REMOTE;
+        if (!wait.isZero() && sendsAway(remote)) {
             failed.increment();
             return CompletableFuture.failedFuture(stopping());
         }
         LockRequest request = new LockRequest(leader, context.platform().clock(), claim, wait);
         CompletableFuture<LockForms.Grant> result = request.run();
-        if (moves) {
-            movable.put(claim.id(), request);
-            request.over().thenRun(() -> movable.remove(claim.id()));
-            if (leaving) {
+        if (!wait.isZero()) {
+            Map<LeaseId, LockRequest> waiters = remote ? movable : inServer;
+            waiters.put(claim.id(), request);
+            request.over().thenRun(() -> waiters.remove(claim.id()));
+            if (sendsAway(remote)) {
                 request.fail(stopping());
             }
         }
@@ -298,9 +308,16 @@ public final class LockEngine implements AutoCloseable {
      */
     private void sendWaitersAway() {
         leaving = true;
-        List<LockRequest> waiting = List.copyOf(movable.values());
+        List<LockRequest> waiting = new ArrayList<>(movable.values());
+        if (stopping) {
+            waiting.addAll(inServer.values());
+        }
         waiting.forEach(request -> request.fail(stopping()));
         awaitBriefly(Futures.forAll(waiting, LockRequest::over));
+    }
+
+    private boolean sendsAway(boolean remote) {
+        return stopping || (remote && leaving);
     }
 
     /** Undoes {@link #leave}. */
@@ -325,6 +342,7 @@ public final class LockEngine implements AutoCloseable {
      * Tells the holders in this process of their loss, while their releases still find a leader.
      */
     public void beginStop() {
+        stopping = true;
         sendWaitersAway();
         awaitBriefly(held.close());
         held.abandon();
