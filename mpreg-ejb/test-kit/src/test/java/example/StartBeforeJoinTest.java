@@ -6,14 +6,18 @@ import io.mpreg.api.Guarantee;
 import io.mpreg.api.MpregClient;
 import io.mpreg.api.codec.Codecs;
 import io.mpreg.api.queue.ConsumerSpec;
+import io.mpreg.api.queue.MpregConsumer;
 import io.mpreg.api.queue.QueueBinding;
 import io.mpreg.api.queue.QueueMessage;
 import io.mpreg.api.queue.QueueSpec;
+import io.mpreg.api.route.MpregBinding;
 import io.mpreg.api.spi.EarlyDeclarer;
 import io.mpreg.api.topic.Publication;
 import io.mpreg.api.topic.SubscriptionSpec;
 import io.mpreg.api.transaction.DeferredOperation;
 import io.mpreg.api.transaction.DeferredOperations;
+import io.mpreg.api.transaction.EarlyOperations;
+import io.mpreg.api.transaction.TransactionWork;
 import io.mpreg.test.ClusterNode;
 import io.mpreg.test.TestCluster;
 import jakarta.inject.Inject;
@@ -22,6 +26,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
@@ -38,6 +43,13 @@ class StartBeforeJoinTest {
     @Singleton
     public static class Shop {
         @Inject MpregClient mpreg;
+    }
+
+    @Singleton
+    @MpregBinding(queue = "audit", patterns = "shop.#")
+    public static class Audit {
+        @MpregConsumer(queue = "mail", maxRetries = 17)
+        public void mail(String text) {}
     }
 
     private final TestCluster cluster =
@@ -136,6 +148,56 @@ class StartBeforeJoinTest {
         assertThat(waiting("copies")).containsExactly("\"shop.opened\"", "\"sent\"");
         assertThat(mpreg.queues().info("copies").orElseThrow().settings().maxRetries())
                 .isEqualTo(17);
+    }
+
+    @Test
+    void annotationsOutliveTheirApplicationAndNode() {
+        first.kill();
+        first.restartWith(Shop.class, Audit.class);
+        mpreg = first.bean(Shop.class).mpreg;
+        publish("shop.opened");
+        mpreg.queues().send("mail", 1);
+
+        first.kill();
+        first.restartWith(Shop.class);
+        join();
+
+        mpreg = first.bean(Shop.class).mpreg;
+        assertThat(waiting("audit")).containsExactly("\"shop.opened\"");
+        assertThat(waiting("mail")).containsExactly("1");
+        assertThat(mpreg.queues().info("mail").orElseThrow().settings().maxRetries()).isEqualTo(17);
+    }
+
+    @Test
+    void aMarkedSendFollowsAMarkedPublicationThatHasToWait() {
+        mpreg.queues().create(QueueSpec.named("mail"));
+        mpreg.queues().create(QueueSpec.builder("orders").replicas(3).build());
+        List.of("mail", "orders")
+                .forEach(queue -> mpreg.queues().bind(QueueBinding.of(queue, "shop.#")));
+        DeferredOperations operations = new DeferredOperations(Codecs.plain(), Clock.systemUTC());
+
+        commitMarked(
+                operations.publish(
+                        Publication.on("shop.opened")
+                                .payload(1)
+                                .guarantee(Guarantee.AT_LEAST_ONCE)));
+        commitMarked(operations.send("mail", QueueMessage.of(2)));
+        cluster.node("b").restart();
+        cluster.advance(Duration.ofMinutes(1));
+        commitMarked(operations.send("mail", QueueMessage.of(3)));
+        cluster.node("c").restart();
+        cluster.advance(Duration.ofSeconds(30));
+
+        assertThat(waiting("mail")).containsExactly("1", "2", "3");
+    }
+
+    private void commitMarked(DeferredOperation operation) {
+        mpreg.transactions()
+                .execute(
+                        operation.id(),
+                        new TransactionWork(
+                                List.of(EarlyOperations.mark(operation, Optional.empty())),
+                                List.of()));
     }
 
     @Test

@@ -37,7 +37,7 @@ public final class EarlyOperations {
 
     private static final String ANY_TYPE = "true";
 
-    private static final String BOUND = "bound ";
+    private static final String BOUND = "bound";
 
     /** The length of the patterns in a mark beyond which one for all topics takes their place. */
     private static final int MAX_PATTERNS_LENGTH = 1000;
@@ -58,23 +58,33 @@ public final class EarlyOperations {
     /**
      * Marks an operation whose application has yet to make some bindings. The node may refuse them.
      * So a guaranteed publication that matches one of their patterns, but finds no bound queue,
-     * becomes a dead letter.
+     * becomes a dead letter. Unlike with {@link #mark}, a send waits only for earlier operations on
+     * its own queue.
      *
      * @since 0.4
      */
     public static DeferredOperation markBeforeBindings(
             DeferredOperation operation, Collection<String> patterns) {
-        if (patterns.isEmpty()
-                || !(operation instanceof DeferredOperation.Publish publish)
-                || publish.publication().guarantee() == Guarantee.FIRE_AND_FORGET) {
-            return mark(operation, Optional.empty());
-        }
-        String all = String.join(" ", patterns);
-        return withHeaders(
-                operation,
-                headers ->
-                        headers.with(
-                                HEADER, BOUND + (all.length() > MAX_PATTERNS_LENGTH ? "#" : all)));
+        boolean guaranteed =
+                operation instanceof DeferredOperation.Publish publish
+                        && publish.publication().guarantee() != Guarantee.FIRE_AND_FORGET;
+        String all = guaranteed ? String.join(" ", patterns) : "";
+        String value = (BOUND + " " + (all.length() > MAX_PATTERNS_LENGTH ? "#" : all)).strip();
+        return withHeaders(operation, headers -> headers.with(HEADER, value));
+    }
+
+    /**
+     * Returns whether an operation has its mark from {@link #mark}, and so follows all earlier ones
+     * that have.
+     *
+     * @since 0.4
+     */
+    public static boolean isStrictlyOrdered(DeferredOperation operation) {
+        return headers(operation).get(HEADER).filter(value -> !isBound(value)).isPresent();
+    }
+
+    private static boolean isBound(String mark) {
+        return mark.equals(BOUND) || mark.startsWith(BOUND + " ");
     }
 
     /**
@@ -85,8 +95,8 @@ public final class EarlyOperations {
     public static List<String> boundPatterns(DeferredOperation operation) {
         return headers(operation)
                 .get(HEADER)
-                .filter(value -> value.startsWith(BOUND))
-                .map(value -> List.of(value.substring(BOUND.length()).split(" ")))
+                .filter(EarlyOperations::isBound)
+                .map(value -> Arrays.stream(value.split(" ")).skip(1).toList())
                 .orElse(List.of());
     }
 
@@ -110,7 +120,7 @@ public final class EarlyOperations {
     public static Optional<QueueType> created(DeferredOperation operation) {
         return headers(operation)
                 .get(HEADER)
-                .filter(value -> !value.equals(ANY_TYPE) && !value.startsWith(BOUND))
+                .filter(value -> !value.equals(ANY_TYPE) && !isBound(value))
                 .map(EarlyOperations::type);
     }
 

@@ -25,13 +25,16 @@ import java.util.stream.Collectors;
  *
  * <p>Two things can wait much longer: a declaration, as for more nodes, and a message by topic on a
  * node that serves alone. They hold back only what may depend on them: later operations for the
- * same queue, and later messages by topic.
+ * same queue, later messages by topic, and strictly ordered messages behind one of their kind.
  *
  * <p><b>Threads.</b> Thread-safe. Locks are taken in the order {@link #forwarding}, a transaction,
  * this.
  */
 final class EarlyCommits {
     private static final Logger LOG = System.getLogger(EarlyCommits.class.getName());
+
+    /** A further target, which all strictly ordered messages share. No queue has this name. */
+    private static final String STRICT = "strict order";
 
     private final DeferredSends queues;
     private final ReentrantLock forwarding = new ReentrantLock();
@@ -64,6 +67,9 @@ final class EarlyCommits {
                     }
                 } else {
                     target(operation).ifPresent(targets::add);
+                    if (EarlyOperations.isStrictlyOrdered(operation)) {
+                        targets.add(STRICT);
+                    }
                 }
             }
             return new Entry(transaction, targets, declares);
@@ -94,6 +100,9 @@ final class EarlyCommits {
 
     /** Returns whether a marked operation has to wait. */
     boolean delays(DeferredOperation marked) {
+        if (EarlyOperations.isStrictlyOrdered(marked) && delays(STRICT)) {
+            return true;
+        }
         return marked instanceof DeferredOperation.Send
                 ? delays(marked.target())
                 : delays(TOPICS) || lacksBindings();
