@@ -69,4 +69,12 @@ class AutoReplicasTest {
                                         .configure(QueueSpec.builder("orders").replicas(1).build()))
                 .hasMessageContaining("'orders=1'");
     }
+
+    @Test
+    void aCreationWithOneCopyWarnsOfTheKey() {
+        Stream.of("orders", "orders", "scratch")
+                .forEach(name -> lab.at("a").create(QueueSpec.builder(name).replicas(1).build()));
+
+        assertThat(lab.log.warnings).singleElement().asString().contains("asks for one replica");
+    }
 }

@@ -7,8 +7,10 @@ import io.mpreg.engine.cluster.spi.Member;
 import io.mpreg.engine.cluster.spi.MemberQuestion;
 import io.mpreg.engine.consensus.raft.ConsensusProtocol;
 import io.mpreg.engine.consensus.raft.RaftReplica;
+import io.mpreg.wire.Sha256;
 import io.mpreg.wire.form.FieldTypes;
 import io.mpreg.wire.form.Nothing;
+import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -63,15 +65,35 @@ public final class GroupRecovery {
                 .map(Map.Entry::getKey);
     }
 
+    /** Returns a new id for the continuation of a group, from which {@link #origin} finds it. */
+    public String successorOf(String group) {
+        return ConsensusGroups.groupId(
+                        group.substring(0, group.lastIndexOf('-') + 1), tokens.getAsLong())
+                + tag(group);
+    }
+
+    private static String tag(String group) {
+        return Sha256.hex(group.getBytes(StandardCharsets.UTF_8)).substring(0, 8);
+    }
+
     /**
-     * Makes a member's replica the first of a new group, and returns that group's id. It blocks.
+     * Returns the group that still has the replicas for a successor which has none; for any other
+     * group, itself.
      */
-    public String continueAt(Member survivor, String group) {
-        String successor =
-                ConsensusGroups.groupId(
-                        group.substring(0, group.lastIndexOf('-') + 1), tokens.getAsLong());
+    public String origin(String group) {
+        return !directory.holders(group).isEmpty()
+                ? group
+                : directory.all().stream()
+                        .filter(known -> known.leader().isEmpty())
+                        .map(known -> known.status().id())
+                        .filter(id -> group.endsWith(tag(id)))
+                        .findFirst()
+                        .orElse(group);
+    }
+
+    /** Makes a member's replica of a group the first of its successor. It blocks. */
+    public void continueAt(Member survivor, String group, String successor) {
         questions.await(questions.ask(survivor, SECEDE, new Secession(group, successor)));
-        return successor;
     }
 
     /** Answers the members from now on. */

@@ -89,15 +89,15 @@ final class HostedReplicas {
                                 Objects.requireNonNull(
                                                 byToken.get(wanted.token()), "the replica is gone")
                                         .fetch(wanted.refs()));
-        if (disk.exists()) {
-            open();
-        }
+        // In place of a damaged store, the first replica opens a new one; there may be no room yet.
+        StoreHealing.open(disk, () -> disk.exists() ? open() : List.<ReplicaLog>of())
+                .forEach(this::run);
         host.age().start();
         directory.start(this::observe);
     }
 
-    private synchronized void open() {
-        List<ReplicaLog> logs = StoreHealing.open(disk, () -> LogRecovery.open(disk));
+    private synchronized List<ReplicaLog> open() {
+        List<ReplicaLog> logs = LogRecovery.open(disk);
         opened = true;
         for (ReplicaLog log : logs) {
             String node = log.identity().self().node();
@@ -111,7 +111,7 @@ final class HostedReplicas {
                                 + "'; set mpreg.node.id back, or move the folder 'replicas' away");
             }
         }
-        logs.forEach(this::run);
+        return logs;
     }
 
     private void run(ReplicaLog log) {
@@ -243,7 +243,7 @@ final class HostedReplicas {
                     ErrorCode.UNAVAILABLE, "node '" + cluster.self().node() + "' is stopping");
         }
         if (!opened) {
-            open();
+            open().forEach(this::run);
         }
         if (of(group).isEmpty()) {
             run(stored.get());

@@ -27,6 +27,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -46,6 +47,9 @@ public final class JournalDisk implements ReplicaDisk {
     private volatile MovedRecords moves = new MovedRecords();
     private volatile Optional<String> damage = Optional.empty();
     private volatile @Nullable Journal journal;
+
+    /** True if the last opening has found no space. */
+    private volatile boolean noRoomToOpen;
 
     // Guarded by this.
     private @Nullable StreamLogs streams;
@@ -118,7 +122,13 @@ public final class JournalDisk implements ReplicaDisk {
 
     @Override
     public void open(ReplayListener replay) {
-        journal = location.openJournal(settings, replay, moves::put);
+        try {
+            journal = location.openJournal(settings, replay, moves::put);
+            noRoomToOpen = false;
+        } catch (MpregException e) {
+            noRoomToOpen = e.code() == ErrorCode.STORAGE_FULL;
+            throw e;
+        }
     }
 
     @Override
@@ -218,6 +228,17 @@ public final class JournalDisk implements ReplicaDisk {
     @Override
     public boolean hasSetAside() {
         return location.folder().hasSetAside();
+    }
+
+    @Override
+    public void makeRoom(BooleanSupplier dispensable) {
+        if ((noRoomToOpen || isFull()) && hasSetAside() && dispensable.getAsBoolean()) {
+            System.getLogger(JournalDisk.class.getName())
+                    .log(
+                            System.Logger.Level.WARNING,
+                            "this node has deleted the damaged stores {0}, because its disk is full and other nodes have their contents",
+                            location.folder().deleteSetAside());
+        }
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.mpreg.engine.queue;
 
+import io.mpreg.api.queue.Durability;
 import io.mpreg.api.queue.QueueSettings;
 import io.mpreg.api.queue.QueueSpec;
 import io.mpreg.api.queue.SendReceipt;
@@ -154,7 +155,22 @@ final class ClusterPlacement implements QueuePlacement {
         QueueSettings settings = served.settings(spec, by);
         boolean inRegistry =
                 (settings.replicas() > 1 && served.own().find(name) == null) || isShared(name);
-        return inRegistry ? cluster.creation.create(name, settings, by) : lone.create(spec, by);
+        if (!inRegistry) {
+            return lone.create(spec, by);
+        }
+        boolean created = cluster.creation.create(name, settings, by);
+        // A refusal would stop a program that works without the key.
+        if (created
+                && spec.replicas().orElse(0) == 1
+                && settings.durability() == Durability.DISK
+                && served.shared().settings.replication().isAuto(name)) {
+            System.getLogger(ClusterPlacement.class.getName())
+                    .log(
+                            System.Logger.Level.WARNING,
+                            "queue ''{0}'' asks for one replica, but mpreg.queue.replicas=auto gives it three; to keep one, put the rule ''{0}=1'' before it",
+                            name);
+        }
+        return created;
     }
 
     @Override
@@ -359,6 +375,11 @@ final class ClusterPlacement implements QueuePlacement {
     @Override
     public List<String> ownerless() {
         return cluster.directory.ownerless();
+    }
+
+    @Override
+    public String whyOwnerless(String queue) {
+        return cluster.directory.locate(queue).cause();
     }
 
     @Override

@@ -25,6 +25,11 @@ public interface QueueOwnership {
         return List.of();
     }
 
+    /** Returns the reason why no node serves one of these, with the remedy. */
+    default String whyOwnerless(String queue) {
+        return "";
+    }
+
     /** Returns the queues without replicas that a member owns, sorted. */
     default List<String> ownedBy(String node) {
         return List.of();

@@ -3,6 +3,7 @@ package io.mpreg.engine.queue.replica;
 import static io.mpreg.engine.queue.replica.ReplicaSteps.QUEUE;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.mpreg.api.Ulid;
 import io.mpreg.api.queue.ConsumerSpec;
 import io.mpreg.api.queue.QueueMessage;
 import io.mpreg.api.queue.QueueSpec;
@@ -14,6 +15,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -108,6 +110,47 @@ class ReplicaHealingTest {
 
         lab.cutPower("c");
         lab.leader();
+        assertAllArrive("a");
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1, 2, 3, 4, 5, 6})
+    void aRecoveryThatIsCutShortIsCompleted(int writes) {
+        create(false);
+        lab.cutPower("a", "b");
+        List.of("a", "b").forEach(lab.disks().replicas::remove);
+        lab.start("a", "b");
+        AtomicBoolean dead = new AtomicBoolean();
+        disk("c")
+                .losePowerAfter(
+                        writes,
+                        () -> {
+                            dead.set(true);
+                            lab.network().kill("c");
+                        });
+        lab.until("the recovery", 60, dead::get);
+
+        lab.cutPower("c");
+        lab.start("c").pass(60_000);
+
+        lab.awaitHealth();
+        assertAllArrive("a");
+    }
+
+    @Test
+    void aMessageThatIsDamagedEverywhereWaitsUntilItIsRemoved() {
+        create(false);
+        Ulid id = lab.queues("a").browse(QUEUE, 1).get(0).messageId();
+        lab.lead("b");
+        lab.running().forEach(node -> disk(node).damage("order 0;"));
+        lab.pass(120_000);
+        assertThat(lab.application("a").monitor().alerts().items())
+                .anyMatch(alert -> alert.type().equals("damaged_store"));
+
+        assertThat(lab.queues("a").remove(QUEUE, List.of(id))).containsExactly(id);
+        sent.remove(0);
+
+        awaitWholeDisks();
         assertAllArrive("a");
     }
 

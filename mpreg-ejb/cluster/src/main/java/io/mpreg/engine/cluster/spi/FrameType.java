@@ -44,6 +44,7 @@ public enum FrameType {
     CALL_QUERY(36),
     REPLICATED_CALL_STORE(110),
     REPLICATED_CALL_QUERY(111),
+    REPLICATED_CALL_MOVE(38),
 
     // Sessions, administration and monitoring.
     SESSION_LIST(48),

@@ -1,7 +1,7 @@
 package io.mpreg.engine.queue.replica;
 
-import io.mpreg.engine.consensus.ConsensusGroups;
 import io.mpreg.engine.consensus.GroupDirectory;
+import io.mpreg.engine.consensus.GroupRecovery;
 import io.mpreg.engine.consensus.spi.LostGroup;
 import io.mpreg.engine.queue.definition.KnownQueue;
 import io.mpreg.engine.queue.definition.QueueHome;
@@ -18,17 +18,17 @@ public record LostGroups(ReplicatedQueues replicas) {
 
     /** Returns the groups that need a recovery. */
     public List<LostGroup> find() {
-        ConsensusGroups groups = replicas.groups();
         return replicas.groupsInUse().stream()
                 .sorted()
                 .filter(this::lacksMajority)
-                .map(
-                        group ->
-                                new LostGroup(
-                                        group,
-                                        groups.recovery().best(group),
-                                        replicas.queuesOf(group)))
+                .map(this::describe)
                 .toList();
+    }
+
+    LostGroup describe(String group) {
+        GroupRecovery recovery = replicas.groups().recovery();
+        return new LostGroup(
+                group, recovery.best(recovery.origin(group)), replicas.queuesOf(group));
     }
 
     /* A leader goes on announcing itself for some seconds after its followers have gone. */
@@ -51,23 +51,23 @@ public record LostGroups(ReplicatedQueues replicas) {
      * group.
      */
     public void recover(LostGroup group) {
+        GroupRecovery recovery = replicas.groups().recovery();
+        String origin = recovery.origin(group.id());
         List<KnownQueue> queues =
-                replicas.definitions().queuesAt(QueueHome.group(group.id())).toList();
+                replicas.groupsRelyingOn(origin).stream()
+                        .flatMap(one -> replicas.definitions().queuesAt(QueueHome.group(one)))
+                        .toList();
         if (queues.isEmpty()) {
             return;
         }
+
         String successor =
-                group.source()
-                        .map(
-                                survivor ->
-                                        replicas.groups()
-                                                .recovery()
-                                                .continueAt(survivor, group.id()))
-                        .orElseGet(
-                                () ->
-                                        replicas.chooseGroup(
-                                                queues.get(0).name(), replicas.sizeOf(group.id())));
+                group.source().isPresent()
+                        ? recovery.successorOf(origin)
+                        : replicas.chooseGroup(queues.get(0).name(), replicas.sizeOf(group.id()));
+        // The registry comes first, so that any node can complete a recovery that is cut short.
         replicas.definitions().moveAll(queues, queue -> QueueHome.group(successor));
+        group.source().ifPresent(survivor -> recovery.continueAt(survivor, origin, successor));
         LOG.log(
                 Logger.Level.WARNING,
                 "replica group {0} has lost its majority; its {1} queues continue in group {2}, {3}",

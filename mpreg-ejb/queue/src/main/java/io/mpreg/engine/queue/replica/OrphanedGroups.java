@@ -1,7 +1,6 @@
 package io.mpreg.engine.queue.replica;
 
 import io.mpreg.engine.cluster.Cluster;
-import io.mpreg.engine.cluster.spi.Member;
 import io.mpreg.engine.consensus.spi.LostGroup;
 import java.util.HashMap;
 import java.util.List;
@@ -9,9 +8,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Recovers the groups most of whose voters have themselves answered that their disks are empty. The
- * registry's leader does so, and only while all nodes are members, because an absent one could hold
- * a later replica.
+ * Recovers the groups most of whose voters have themselves answered that their disks are empty, and
+ * those whose recovery was cut short. The registry's leader does so, and only while all nodes are
+ * members, because an absent one could hold a later replica.
  *
  * <p><b>Threads.</b> For one worker at a time, which it may block.
  */
@@ -33,21 +32,22 @@ final class OrphanedGroups {
                 replicas.definitions().registry().decider().equals(Optional.of(cluster.self()))
                         && cluster.standing().away().isEmpty();
         List<String> orphaned =
-                decides
-                        ? replicas.groupsInUse().stream()
-                                .filter(replicas.groups().directory()::isOrphaned)
-                                .toList()
-                        : List.of();
+                decides ? replicas.groupsInUse().stream().filter(this::isDue).toList() : List.of();
         ticks.keySet().retainAll(orphaned);
         for (String group : orphaned) {
             if (ticks.merge(group, 1, Integer::sum) > SETTLE_TICKS) {
                 ticks.remove(group);
-                Optional<Member> best = replicas.groups().recovery().best(group);
-                if (best.isPresent() && cluster.standing().away().isEmpty()) {
-                    new LostGroups(replicas)
-                            .recover(new LostGroup(group, best, replicas.queuesOf(group)));
+                LostGroups lost = new LostGroups(replicas);
+                LostGroup found = lost.describe(group);
+                if (found.source().isPresent() && cluster.standing().away().isEmpty()) {
+                    lost.recover(found);
                 }
             }
         }
+    }
+
+    private boolean isDue(String group) {
+        return replicas.groups().directory().isOrphaned(group)
+                || !replicas.groups().recovery().origin(group).equals(group);
     }
 }

@@ -49,6 +49,9 @@ public final class ReplicatedQueues implements QueueReplication {
 
     private static final Duration CREATION = Duration.ofSeconds(20);
 
+    /** The catalog entry for {@link #allTakeBacklogs}. */
+    private static final String BACKLOGS = "replica-backlogs";
+
     private final QueueContext shared;
     private final Cluster cluster;
     private final MemoryAccount memory;
@@ -98,11 +101,13 @@ public final class ReplicatedQueues implements QueueReplication {
 
     /** Restores this node's replicas. Call it before the cluster starts. */
     public void start() {
-        groups.start(group -> !queuesOf(group).isEmpty());
+        cluster.catalog().names(BACKLOGS).accept("", true);
+        groups.start(group -> !groupsRelyingOn(group).isEmpty());
         ReplicaStreamLogs.setAsideAllBut(disk, groups.hosted());
         definitions.registry().onCurrent(newcomer::review);
         Duration second = Duration.ofSeconds(1);
         cluster.workers().repeat(second, newcomer::review);
+        cluster.workers().repeat(second, () -> disk.makeRoom(this::allGroupsServe));
         cluster.workers().repeat(second, new OrphanedGroups(this, cluster)::tick);
         cluster.workers()
                 .repeat(
@@ -116,6 +121,14 @@ public final class ReplicatedQueues implements QueueReplication {
      */
     public boolean isFilled() {
         return newcomer.review();
+    }
+
+    /* A damaged store may be the last trace of a group without a leader. */
+    private boolean allGroupsServe() {
+        List<String> used = groupsInUse();
+        return cluster.standing().isCurrent()
+                && !used.isEmpty()
+                && used.stream().allMatch(group -> leaderOf(group).isPresent());
     }
 
     private void report(String name) {
@@ -217,6 +230,13 @@ public final class ReplicatedQueues implements QueueReplication {
                 .toList();
     }
 
+    /** Returns the groups in use whose data is in the replicas of a group. */
+    List<String> groupsRelyingOn(String group) {
+        return groupsInUse().stream()
+                .filter(one -> groups.recovery().origin(one).equals(group))
+                .toList();
+    }
+
     List<String> queuesOf(String group) {
         return definitions.at(QueueHome.group(group));
     }
@@ -305,6 +325,12 @@ public final class ReplicatedQueues implements QueueReplication {
     @Override
     public int nodes() {
         return cluster.members().size();
+    }
+
+    @Override
+    public boolean allTakeBacklogs() {
+        return cluster.members().stream()
+                .noneMatch(member -> cluster.catalog().entries(member, BACKLOGS).isEmpty());
     }
 
     @Override

@@ -69,31 +69,13 @@ public record QueueLocation(
      * @param uncertain true if an attempt may have taken effect
      */
     public MpregException refusal(String queue, boolean uncertain) {
-        String cause =
-                switch (state) {
-                    case SERVED ->
-                            "its node '" + node + "' does not answer or is moving it; try again";
-                    case ELECTING ->
-                            "this node reaches no majority of its replicas; start the missing nodes, or use a node that reaches them. If they are gone for good, run 'mpreg cluster recover'";
-                    case AWAY ->
-                            "its owner, node '"
-                                    + node
-                                    + "', is away; try again when that node is back, send with park, or use a queue with replicas. If the node is gone for good, run 'mpreg node forget "
-                                    + node
-                                    + "'";
-                    case REHOMING ->
-                            "its owner, node '"
-                                    + node
-                                    + "', is away, and no other node has taken its place yet; try again";
-                    case ABSENT -> "it is being created or deleted; try again";
-                    case UNKNOWN -> "this node is not current: " + obstacle;
-                };
+
         return MpregException.of(
                 ErrorCode.UNAVAILABLE,
                 "queue '"
                         + queue
                         + "' is unavailable: "
-                        + cause
+                        + cause()
                         + (uncertain ? ". The request may or may not have taken effect" : ""),
                 Map.of(
                         "queue",
@@ -104,5 +86,26 @@ public record QueueLocation(
                         uncertain,
                         "retryAfterMs",
                         RETRY_AFTER_MS));
+    }
+
+    /** Returns the reason why a request reaches no owner, with the remedy. */
+    public String cause() {
+        return switch (state) {
+            case SERVED -> "its node '" + node + "' does not answer or is moving it; try again";
+            case ELECTING ->
+                    "this node reaches no majority of its replicas; start the missing nodes, or use a node that reaches them. If they are gone for good, run 'mpreg cluster recover'";
+            case AWAY ->
+                    "its owner, node '"
+                            + node
+                            + "', is away; try again when that node is back, send with park, or use a queue with replicas. If the node is gone for good, run 'mpreg node forget "
+                            + node
+                            + "'";
+            case REHOMING ->
+                    "its owner, node '"
+                            + node
+                            + "', is away, and no other node has taken its place yet; try again";
+            case ABSENT -> "it is being created or deleted; try again";
+            case UNKNOWN -> "this node is not current: " + obstacle;
+        };
     }
 }
