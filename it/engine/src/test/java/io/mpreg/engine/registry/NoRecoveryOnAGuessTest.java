@@ -7,6 +7,7 @@ import io.mpreg.api.MpregUnavailableException;
 import io.mpreg.engine.session.spi.SessionClient;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -191,5 +192,11 @@ class NoRecoveryOnAGuessTest {
 
         assertThatThrownBy(() -> lab.at("b").send("orders", 1))
                 .hasMessageContaining("mpreg node forget a");
+        lab.pass(20_000);
+        assertThat(lab.application("b").monitor().alerts().items())
+                .filteredOn(
+                        alert -> Set.of("owner_missing", "member_missing").contains(alert.type()))
+                .hasSize(2)
+                .allMatch(alert -> alert.message().contains("mpreg node forget a"));
     }
 }

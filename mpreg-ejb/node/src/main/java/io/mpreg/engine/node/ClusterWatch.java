@@ -4,13 +4,19 @@ import io.mpreg.engine.alert.AlertType;
 import io.mpreg.engine.alert.Alerts;
 import io.mpreg.engine.metric.Metric;
 import io.mpreg.engine.metric.MetricSink;
+import io.mpreg.engine.queue.QueueOwnership;
 import io.mpreg.engine.registry.ClusterRegistry;
 import io.mpreg.engine.registry.spi.RegistryStatus;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Feeds health, alerts and metrics with the state of the registry, the nodes and the queues'
@@ -58,30 +64,60 @@ final class ClusterWatch {
 
     private void feed(Alerts alerts, Duration memberAlertLimit) {
         String self = systems.info().node();
-        alerts.watchDuration(AlertType.MEMBER_MISSING, this::away, memberAlertLimit);
-        alerts.watchDuration(
+        alerts.watchNamed(
+                AlertType.MEMBER_MISSING,
+                () -> explain(away().stream(), ClusterWatch::remedyForAbsent),
+                memberAlertLimit);
+        QueueOwnership queues = systems.queues().ownership();
+        alerts.watchNamed(
                 AlertType.OWNER_MISSING,
                 () ->
-                        systems.queues().ownership().ownerless().stream()
-                                .limit(MAX_QUEUE_ALERTS)
-                                .toList());
+                        explain(
+                                queues.ownerless().stream().limit(MAX_QUEUE_ALERTS),
+                                queues::whyOwnerless));
         watch(
                 alerts,
                 AlertType.REGISTRY_LEADER_MISSING,
                 systems.info().cluster(),
-                () -> status(systems).leader().isEmpty());
-        watch(alerts, AlertType.NOT_CURRENT, self, () -> !status(systems).current());
-        watch(alerts, AlertType.ID_TAKEN, self, () -> isIdTaken(systems));
+                () -> status(systems).leader().isEmpty(),
+                () -> "start its voters; if most are gone for good, run 'mpreg cluster recover'");
+        watch(
+                alerts,
+                AlertType.NOT_CURRENT,
+                self,
+                () -> !status(systems).current(),
+                () -> status(systems).obstacle());
+        watch(
+                alerts,
+                AlertType.ID_TAKEN,
+                self,
+                () -> isIdTaken(systems),
+                () -> "give each its own mpreg.node.id");
         watch(
                 alerts,
                 AlertType.PROVISIONAL_DEFINITIONS,
                 self,
-                () -> status(systems).provisional() > 0);
+                () -> status(systems).provisional() > 0,
+                () -> "start the missing nodes, and keep this node's folder until then");
     }
 
     private static void watch(
-            Alerts alerts, AlertType type, String subject, BooleanSupplier faulty) {
-        alerts.watchDuration(type, () -> faulty.getAsBoolean() ? List.of(subject) : List.of());
+            Alerts alerts,
+            AlertType type,
+            String subject,
+            BooleanSupplier faulty,
+            Supplier<String> remedy) {
+        alerts.watchNamed(
+                type, () -> faulty.getAsBoolean() ? Map.of(subject, remedy.get()) : Map.of());
+    }
+
+    private static Map<String, String> explain(
+            Stream<String> subjects, UnaryOperator<String> remedy) {
+        return subjects.distinct().collect(Collectors.toMap(subject -> subject, remedy));
+    }
+
+    private static String remedyForAbsent(String node) {
+        return "start it; if it is gone for good, run 'mpreg node forget " + node + "'";
     }
 
     private List<String> away() {

@@ -137,7 +137,11 @@ final class NodeAlerts implements AutoCloseable {
             boolean secured = systems.settings().gate().access().secured();
             systems.replicas().inUse().stream()
                     .filter(group -> groups.contains(group.id()))
-                    .forEach(group -> texts.put(group.id(), describe(group, secured)));
+                    .forEach(
+                            group ->
+                                    texts.put(
+                                            group.id(),
+                                            describe(group, secured) + ". " + remedy(group)));
         }
         return texts;
     }
@@ -153,6 +157,30 @@ final class NodeAlerts implements AutoCloseable {
                 + (named > 0 && named < queues.size()
                         ? " and " + (queues.size() - named) + " more"
                         : "");
+    }
+
+    private String remedy(ReplicaGroup group) {
+        if (group.leader().isEmpty()) {
+            return "Start its nodes; if most are gone for good, run 'mpreg cluster recover'";
+        }
+        if (group.behind().isEmpty()) {
+            return "Add a node";
+        }
+        return group.behind().stream()
+                .filter(
+                        node ->
+                                systems.cluster()
+                                        .flatMap(cluster -> cluster.member(node))
+                                        .isEmpty())
+                .findFirst()
+                .map(
+                        node ->
+                                "Start "
+                                        + node
+                                        + "; if it is gone for good, run 'mpreg node forget "
+                                        + node
+                                        + "'")
+                .orElse("If this lasts, check the disk and the network there");
     }
 
     private void reviewLater() {
