@@ -8,12 +8,15 @@ import io.mpreg.engine.gate.Action;
 import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.gate.Permissions;
 import io.mpreg.engine.rpc.cluster.ClusterRpc;
+import io.mpreg.engine.rpc.cluster.RemoteRequests;
 import io.mpreg.engine.rpc.durable.QueuedCalls;
 import io.mpreg.engine.rpc.history.WorkflowCursor;
 import io.mpreg.engine.rpc.spi.KnownRequest;
 import io.mpreg.wire.Fields;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,22 +31,55 @@ record ClientWorkflows(QueuedCalls own, @Nullable ClusterRpc cluster, ClientCont
     }
 
     CompletableFuture<Optional<WorkflowStatus>> status(String id) {
-        return cluster == null || own.has(id)
-                ? own.status(id, caller.permissions())
-                : cluster.requests().status(id, caller);
+        return ask(
+                id,
+                Optional.empty(),
+                () -> own.status(id, caller.permissions()),
+                others -> others.status(id, caller));
+    }
+
+    CompletableFuture<Boolean> cancel(String id) {
+        return ask(
+                id,
+                false,
+                () -> own.cancel(id, caller.permissions()),
+                others -> others.cancel(id, caller));
     }
 
     CompletableFuture<Boolean> retry(String id) {
-        return cluster == null || own.has(id)
-                ? own.retry(id, caller.permissions())
-                : cluster.requests().retry(id, caller);
+        return ask(
+                id,
+                false,
+                () -> own.retry(id, caller.permissions()),
+                others -> others.retry(id, caller));
     }
 
     CompletableFuture<Boolean> skip(String id, String command) {
         requireShort("command", command);
-        return cluster == null || own.has(id)
-                ? own.skip(id, command, caller.permissions())
-                : cluster.requests().skip(id, command, caller);
+        return ask(
+                id,
+                false,
+                () -> own.skip(id, command, caller.permissions()),
+                others -> others.skip(id, command, caller));
+    }
+
+    private <T> CompletableFuture<T> ask(
+            String id,
+            T ifUnknown,
+            Supplier<CompletableFuture<T>> here,
+            Function<RemoteRequests, CompletableFuture<T>> elsewhere) {
+        if (cluster == null) {
+            return here.get();
+        }
+        RemoteRequests others = cluster.requests();
+        return own.has(id)
+                ? here.get()
+                        .thenCompose(
+                                answer ->
+                                        answer.equals(ifUnknown) && own.hasLeft(id)
+                                                ? elsewhere.apply(others)
+                                                : CompletableFuture.completedFuture(answer))
+                : elsewhere.apply(others);
     }
 
     CompletableFuture<WorkflowPage> list(WorkflowQuery query) {

@@ -217,7 +217,7 @@ final class NodeRpcClient implements SessionRpc {
     public CompletableFuture<Boolean> cancelAsync(String requestId) {
         boolean here = requests.cancel(requestId, context.permissions());
         if (!here && durable.isPresent() && durable().own().has(requestId)) {
-            return durable().cancel(requestId, context.permissions());
+            return submitted().cancel(requestId);
         }
         return here || cluster == null
                 ? CompletableFuture.completedFuture(here)

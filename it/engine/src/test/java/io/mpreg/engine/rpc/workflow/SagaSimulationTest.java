@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -102,6 +103,48 @@ class SagaSimulationTest {
                             }
                         });
         assertVaried(totals);
+    }
+
+    @Test
+    void sagasOutlastFaultsWhileTheyMoveToReplicas() {
+        Map<String, String> keys = Map.of("mpreg.queue.replicas", "auto");
+        assertVaried(
+                SeedRun.all(
+                        "moving sagas",
+                        6,
+                        (seed, report) -> {
+                            try (WorkflowSteps nodes = new WorkflowSteps(seed, keys, "a")) {
+                                Run lab = new Run(nodes);
+                                lab.load(6_000, () -> false);
+                                lab.undeploy("a");
+                                lab.load(12_000, () -> false);
+                                nodes.start("b", "c");
+                                LongSupplier own =
+                                        () ->
+                                                nodes.application("a")
+                                                        .queues()
+                                                        .info("mpreg.rpc.calls")
+                                                        .orElseThrow()
+                                                        .stats()
+                                                        .depth();
+                                long before = own.getAsLong();
+                                for (int ms = 0;
+                                        ms < 20_000 && own.getAsLong() == before;
+                                        ms += 2) {
+                                    nodes.pass(2);
+                                }
+                                for (int i = 0; i < 3; i++) {
+                                    nodes.pass(lab.random.nextInt(30));
+                                    strike(
+                                            lab,
+                                            Fault.values()[
+                                                    lab.random.nextInt(Fault.values().length)]);
+                                    nodes.pass(lab.random.nextInt(7_000));
+                                    repair(lab);
+                                }
+                                lab.finish(report);
+                            }
+                        }));
     }
 
     private static void strike(Run lab, Fault fault) {

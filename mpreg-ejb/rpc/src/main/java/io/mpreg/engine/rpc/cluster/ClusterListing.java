@@ -15,6 +15,7 @@ import io.mpreg.wire.rpc.WorkflowForms;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.EnumMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -97,6 +98,9 @@ public final class ClusterListing {
             stuck += page.stuck();
             more |= page.next().isPresent();
         }
+        // A request that is moving is in two stores for a moment.
+        Set<WorkflowCursor> seen = new HashSet<>();
+        all.removeIf(one -> !seen.add(WorkflowCursor.of(one)));
         all.sort(WorkflowCursor.NEWEST_FIRST);
         return new WorkflowPage(
                 all.subList(0, Math.min(limit, all.size())),

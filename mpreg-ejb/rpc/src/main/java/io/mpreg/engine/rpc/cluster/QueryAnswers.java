@@ -77,8 +77,11 @@ final class QueryAnswers implements Questions.Handler<RequestQuery, Fields> {
                                                     query.detail()
                                                             .getBytes(StandardCharsets.UTF_8)),
                                             by)));
-            case RETRY -> durable.has(id) ? decision(durable.retry(id, by)) : now(NO);
-            case SKIP -> durable.has(id) ? decision(durable.skip(id, query.detail(), by)) : now(NO);
+            case RETRY -> durable.has(id) ? decision(durable, id, durable.retry(id, by)) : now(NO);
+            case SKIP ->
+                    durable.has(id)
+                            ? decision(durable, id, durable.skip(id, query.detail(), by))
+                            : now(NO);
             case STORED ->
                     durable.repeat(id, query.detail(), caller)
                             .thenCompose(stored -> now(stored ? YES : NO));
@@ -93,12 +96,14 @@ final class QueryAnswers implements Questions.Handler<RequestQuery, Fields> {
             QueuedCalls durable, RequestQuery query, Permissions by) {
         CompletableFuture<Boolean> cancelled = durable.cancel(query.id(), by);
         return query.detail().equals(RequestQuery.DONE) && durable.has(query.id())
-                ? decision(cancelled)
+                ? decision(durable, query.id(), cancelled)
                 : cancelled.thenCompose(done -> now(done ? YES : NO));
     }
 
-    private static CompletableFuture<Fields> decision(CompletableFuture<Boolean> made) {
-        return made.thenCompose(done -> now(Map.of(RequestQuery.DONE, done)));
+    private static CompletableFuture<Fields> decision(
+            QueuedCalls durable, String id, CompletableFuture<Boolean> made) {
+        return made.thenCompose(
+                done -> now(!done && durable.hasLeft(id) ? NO : Map.of(RequestQuery.DONE, done)));
     }
 
     private static CompletableFuture<Fields> now(Map<String, ?> answer) {

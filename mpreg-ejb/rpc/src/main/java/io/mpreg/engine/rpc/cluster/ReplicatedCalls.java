@@ -14,13 +14,15 @@ import io.mpreg.engine.memory.MemoryAccount;
 import io.mpreg.engine.queue.QueueLeaders;
 import io.mpreg.engine.rpc.durable.CallDraft;
 import io.mpreg.engine.rpc.durable.CallQueue;
-import io.mpreg.engine.rpc.durable.CallStore;
 import io.mpreg.engine.rpc.durable.KeptCalls;
+import io.mpreg.engine.rpc.durable.Successor;
 import io.mpreg.engine.rpc.run.OpenRequest;
 import io.mpreg.engine.rpc.run.OpenRequests;
 import io.mpreg.engine.rpc.spi.RpcHost;
+import io.mpreg.engine.rpc.workflow.MoveStep;
 import io.mpreg.engine.time.Timers;
 import io.mpreg.wire.Fields;
+import io.mpreg.wire.form.FieldTypes;
 import io.mpreg.wire.form.Nothing;
 import io.mpreg.wire.rpc.ResultForm;
 import java.time.Duration;
@@ -36,9 +38,16 @@ import java.util.concurrent.Executor;
  *
  * <p><b>Threads.</b> Thread-safe; no method blocks.
  */
-final class ReplicatedCalls implements CallStore {
+final class ReplicatedCalls implements Successor {
     private static final Duration PATIENCE = Duration.ofSeconds(15);
     private static final Duration PAUSE = Duration.ofMillis(100);
+    private static final Duration BETWEEN_MOVES = Duration.ofSeconds(5);
+
+    /**
+     * The longest wait for the result of a request that has moved. Its caller has a timer of its
+     * own.
+     */
+    private static final Duration MOVED_WAIT = Duration.ofDays(1);
 
     /** A request in its stored format, and the number of replicas for its queues. */
     @SuppressWarnings("ArrayRecordComponent") // It is neither copied nor compared.
@@ -54,6 +63,15 @@ final class ReplicatedCalls implements CallStore {
                     .in(Lane.CALLS)
                     .within(PATIENCE);
 
+    private static final MemberQuestion<MoveStep, MoveStep.Answer> MOVE =
+            MemberQuestion.of(
+                            FrameType.REPLICATED_CALL_MOVE,
+                            BodyCodec.binary(MoveStep::write, MoveStep::read),
+                            BodyCodec.of(FieldTypes.TEXT)
+                                    .convert(MoveStep.Answer::valueOf, MoveStep.Answer::name))
+                    .in(Lane.BULK)
+                    .within(PATIENCE);
+
     private final Cluster cluster;
     private final QueueLeaders leaders;
     private final KeptCalls kept;
@@ -63,6 +81,7 @@ final class ReplicatedCalls implements CallStore {
     private final CallKeeper keeper;
 
     private final Set<Asking<?, ?>> open = ConcurrentHashMap.newKeySet();
+    private volatile CompletableFuture<?> moving = CompletableFuture.completedFuture(true);
     private volatile boolean closed;
 
     ReplicatedCalls(Cluster cluster, QueueLeaders leaders, KeptCalls kept, ClientContext own) {
@@ -80,6 +99,46 @@ final class ReplicatedCalls implements CallStore {
                         RequestQuery.REPLICATED,
                         new QueryAnswers(kept.services().requests(), () -> keeper.calls(1), own));
         kept.storeIn(this, () -> replicas() > 1, keeper::millis);
+        cluster.questions()
+                .answerLater(
+                        MOVE,
+                        (from, step) ->
+                                CompletableFuture.completedFuture(step)
+                                        .thenComposeAsync(
+                                                one ->
+                                                        keeper.calls(Math.max(3, replicas()))
+                                                                .take(one),
+                                                storing));
+        cluster.workers().repeat(BETWEEN_MOVES, this::moveOwn);
+    }
+
+    /* An absent node may be of 0.3.0, and could not read the records of a move. */
+    private void moveOwn() {
+        if (moving.isDone() && cluster.standing().isCurrent()) {
+            moving =
+                    kept.own()
+                            .moveTo(
+                                    this,
+                                    leaders.isAuto(CallQueue.OWN)
+                                            && replicas() > 1
+                                            && leaders.allTakeBacklogs()
+                                            && cluster.standing().away().isEmpty());
+        }
+    }
+
+    @Override
+    public CompletableFuture<MoveStep.Answer> send(MoveStep step) {
+        return cluster.questions().ask(keeperNode(), MOVE, step);
+    }
+
+    @Override
+    public CompletableFuture<RpcResult> awaitResult(String id, ClientContext caller) {
+        return result(id, caller, MOVED_WAIT, MOVED_WAIT);
+    }
+
+    /* The first member creates the queues. */
+    private Member keeperNode() {
+        return leaders.leader(CallQueue.REPLICATED).orElse(cluster.members().get(0));
     }
 
     /* A node that loses its cluster must not go back to its own disk, where a repeated request would run again. */
@@ -183,11 +242,9 @@ final class ReplicatedCalls implements CallStore {
             if (answer.isDone()) {
                 return;
             }
-            // The first member creates the queues.
-            Member to = leaders.leader(CallQueue.REPLICATED).orElse(cluster.members().get(0));
             var unused =
                     cluster.questions()
-                            .ask(to, question, request)
+                            .ask(keeperNode(), question, request)
                             .thenApply(answer::complete)
                             .exceptionally(this::failed);
         }

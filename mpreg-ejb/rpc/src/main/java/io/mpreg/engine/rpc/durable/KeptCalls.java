@@ -6,7 +6,6 @@ import io.mpreg.api.Payload;
 import io.mpreg.api.rpc.RpcRequest;
 import io.mpreg.api.rpc.RpcResult;
 import io.mpreg.engine.gate.ClientContext;
-import io.mpreg.engine.gate.Permissions;
 import io.mpreg.engine.rpc.history.ResultPublication;
 import io.mpreg.engine.rpc.history.StoredCall;
 import io.mpreg.engine.rpc.run.OpenRequests;
@@ -120,11 +119,6 @@ public final class KeptCalls {
     /** Fails as {@link #submit} would fail now, and stores nothing. */
     public void check(RpcRequest request, ClientContext caller) {
         own.check(draft(request, caller, Optional.empty()));
-    }
-
-    /** Cancels a request; yields false if no open request has that id. */
-    public CompletableFuture<Boolean> cancel(String requestId, Permissions by) {
-        return own.cancel(requestId, by);
     }
 
     /** Stops running requests; open requests resume at the next start. */

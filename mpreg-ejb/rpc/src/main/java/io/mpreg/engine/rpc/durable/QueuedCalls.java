@@ -16,6 +16,7 @@ import io.mpreg.engine.rpc.history.StoredCall;
 import io.mpreg.engine.rpc.run.OpenRequests;
 import io.mpreg.engine.rpc.spi.KnownRequest;
 import io.mpreg.engine.rpc.spi.RpcHost;
+import io.mpreg.engine.rpc.workflow.MoveStep;
 import io.mpreg.engine.rpc.workflow.Workflows;
 import io.mpreg.engine.time.Scheduler;
 import io.mpreg.engine.time.Timers;
@@ -23,6 +24,7 @@ import java.lang.System.Logger;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
@@ -46,6 +48,7 @@ public final class QueuedCalls implements CallStore {
     private @Nullable Workflows opening;
 
     private volatile @Nullable Workflows workflows;
+    private volatile @Nullable Successor successor;
     private volatile boolean closed;
 
     /** The reason why stored requests could not be opened at the start; empty if there is none. */
@@ -156,7 +159,41 @@ public final class QueuedCalls implements CallStore {
     public CompletableFuture<String> submit(CallDraft draft) {
         return created()
                 .submit(draft.call(), draft.caller().permissions(), () -> record(draft.call()))
-                .thenApply(stored -> draft.id());
+                .thenApply(stored -> draft.id())
+                .exceptionallyCompose(
+                        failure -> follow(draft.id(), failure, next -> next.submit(draft)));
+    }
+
+    private <T> CompletableFuture<T> follow(
+            String id, Throwable failure, Function<Successor, CompletableFuture<T>> question) {
+        return hasLeft(id)
+                ? question.apply(Objects.requireNonNull(successor))
+                : CompletableFuture.failedFuture(failure);
+    }
+
+    /** Returns whether a request has just moved to the successor. */
+    public boolean hasLeft(String id) {
+        Workflows open = workflows;
+        return open != null && open.outgoing().hasLeft(id);
+    }
+
+    /**
+     * Completes the moves that were cut short, and with {@code all} tries to move all other
+     * requests.
+     */
+    public CompletableFuture<?> moveTo(Successor next, boolean all) {
+        successor = next;
+        Workflows open = workflows;
+        if (open == null) {
+            return CompletableFuture.completedFuture(true);
+        }
+        CompletableFuture<?> finished = open.outgoing().finish(next);
+        return all ? finished.thenCompose(any -> open.outgoing().moveAll(next)) : finished;
+    }
+
+    /** Takes a step of a request that moves here. */
+    public CompletableFuture<MoveStep.Answer> take(MoveStep step) {
+        return created().take(step);
     }
 
     private void record(StoredCall call) {
@@ -217,7 +254,11 @@ public final class QueuedCalls implements CallStore {
 
     /** Yields the result of a request that {@link #repeat} has found. */
     public CompletableFuture<RpcResult> awaitResult(String id, ClientContext caller) {
-        return created().queries().awaitResult(id, caller);
+        return created()
+                .queries()
+                .awaitResult(id, caller)
+                .exceptionallyCompose(
+                        failure -> follow(id, failure, next -> next.awaitResult(id, caller)));
     }
 
     /** Fails as {@link #submit} would fail now. */

@@ -133,6 +133,12 @@ public sealed interface Fact {
             List<WorkflowStatus.Step> steps)
             implements Fact {}
 
+    /** The request may have moved to another store. It is no part of its history. */
+    record Departure(long at) implements Fact {}
+
+    /** The request has come from a store that may still have it. It is no part of its history. */
+    record Receipt(long at) implements Fact {}
+
     static CommandOutcome.Error shortened(CommandOutcome.Error error) {
         return error.message().length() <= MAX_MESSAGE
                 ? error

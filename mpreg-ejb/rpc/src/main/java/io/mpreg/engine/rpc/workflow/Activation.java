@@ -70,6 +70,13 @@ final class Activation implements SerialExecutor.Handler<Runnable> {
         expected++;
     }
 
+    /** Returns whether a further task will follow, which may bring an event. */
+    boolean expectsMore() {
+        synchronized (resident) {
+            return expected > 0 || resident.storing != null;
+        }
+    }
+
     /** Runs a task that was announced. */
     void post(Runnable task) {
         serial.offer(
@@ -84,7 +91,7 @@ final class Activation implements SerialExecutor.Handler<Runnable> {
     /** Returns the workflow, which it loads at first; null if the request has ended. */
     @Nullable Workflow workflow() {
         store.requireOpen();
-        if (resident.state.isFinal()) {
+        if (resident.state.isFinal() || resident.moved) {
             return null;
         }
         if (workflow == null) {

@@ -6,6 +6,7 @@ import io.mpreg.engine.rpc.history.Waits;
 import io.mpreg.engine.rpc.history.WorkflowView;
 import java.util.Collection;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -51,18 +52,41 @@ final class Activations {
      */
     <T> CompletableFuture<T> ask(
             Resident resident, Function<Workflow, CompletableFuture<T>> question, T ifEnded) {
-        return resident.stored()
-                .handle((stored, refusal) -> refusal == null)
-                .thenCompose(
-                        stored ->
-                                stored
-                                        ? askStored(resident, question, ifEnded)
-                                        : CompletableFuture.completedFuture(ifEnded));
+        CompletableFuture<T> answer = new CompletableFuture<>();
+        PendingStore pending = resident.storing;
+        if (pending == null) {
+            askStored(resident, question, ifEnded, answer);
+        } else {
+            pending.then(
+                    stored -> {
+                        if (stored) {
+                            askStored(resident, question, ifEnded, answer);
+                        } else {
+                            answer.complete(ifEnded);
+                        }
+                    });
+        }
+        return answer;
     }
 
-    private <T> CompletableFuture<T> askStored(
-            Resident resident, Function<Workflow, CompletableFuture<T>> question, T ifEnded) {
-        CompletableFuture<T> answer = new CompletableFuture<>();
+    /**
+     * Starts a request whose record has just been stored, behind the tasks that have waited for
+     * that.
+     */
+    void begin(Resident resident, long ref, @Nullable LoadedCall fresh) {
+        PendingStore pending = Objects.requireNonNull(resident.storing);
+        resident.ref = ref;
+        pending.decide(true);
+        resident.storing = null;
+        lineUp(resident, fresh);
+        pending.stored.complete(null);
+    }
+
+    private <T> void askStored(
+            Resident resident,
+            Function<Workflow, CompletableFuture<T>> question,
+            T ifEnded,
+            CompletableFuture<T> answer) {
         post(
                 resident,
                 null,
@@ -81,7 +105,6 @@ final class Activations {
                         answer.completeExceptionally(e);
                     }
                 });
-        return answer;
     }
 
     private void post(Resident resident, @Nullable LoadedCall fresh, Consumer<Activation> task) {
@@ -180,11 +203,7 @@ final class Activations {
     }
 
     private void rouse(Resident resident) {
-        boolean active;
-        synchronized (resident) {
-            active = resident.activation != null;
-        }
-        if (active) {
+        if (resident.isActive()) {
             post(resident, null, activation -> {});
         } else {
             lineUp(resident, null);
@@ -196,11 +215,7 @@ final class Activations {
         calls.clear();
         alarms.close();
         for (Resident resident : residents) {
-            Activation activation;
-            synchronized (resident) {
-                activation = resident.activation;
-            }
-            if (activation != null) {
+            if (resident.isActive()) {
                 post(resident, null, any -> {});
             }
         }

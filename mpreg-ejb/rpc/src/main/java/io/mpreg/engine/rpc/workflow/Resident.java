@@ -69,8 +69,14 @@ final class Resident {
     boolean inLine;
     private String obstacle = "";
 
-    /** Completes when the request is stored; null afterwards. */
-    volatile @Nullable CompletableFuture<Void> storing;
+    /** Null once the request is stored. */
+    volatile @Nullable PendingStore storing;
+
+    /** The end of the move during which it starts nothing; failed while that move is in doubt. */
+    volatile @Nullable CompletableFuture<?> halt;
+
+    /** True once another store has it. */
+    volatile boolean moved;
 
     /** Yields the result; null until somebody waits for it. Guarded by this. */
     private @Nullable CompletableFuture<Payload> result;
@@ -95,8 +101,12 @@ final class Resident {
     }
 
     CompletableFuture<Void> stored() {
-        CompletableFuture<Void> pending = storing;
-        return pending == null ? CompletableFuture.completedFuture(null) : pending;
+        PendingStore pending = storing;
+        return pending == null ? CompletableFuture.completedFuture(null) : pending.stored;
+    }
+
+    synchronized boolean isActive() {
+        return activation != null;
     }
 
     void addFact(long added) {
@@ -110,7 +120,7 @@ final class Resident {
 
     /** Returns the future result; null if the request has ended, so that its result is stored. */
     synchronized @Nullable CompletableFuture<Payload> awaitResult() {
-        if (result == null && !state.isFinal()) {
+        if (result == null && !state.isFinal() && !moved) {
             result = new CompletableFuture<>();
         }
         return result;

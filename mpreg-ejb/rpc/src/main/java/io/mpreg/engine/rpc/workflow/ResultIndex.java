@@ -9,12 +9,15 @@ import io.mpreg.engine.rpc.history.Waits;
 import io.mpreg.engine.rpc.spi.DurableSettings;
 import io.mpreg.engine.time.Timers;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -48,6 +51,12 @@ final class ResultIndex {
     // Guarded by this.
     private final LinkedHashMap<String, Entry> entries = new LinkedHashMap<>();
     private final Set<String> pinned = new HashSet<>();
+
+    /**
+     * The receipts of the requests that another store may still have, which pin their results too.
+     */
+    private final Map<String, Long> receipts = new HashMap<>();
+
     private long bytes;
     private Timers.@Nullable Timer sweep;
 
@@ -93,6 +102,35 @@ final class ResultIndex {
         trim();
     }
 
+    synchronized boolean isPinned(String id) {
+        return pinned.contains(id) || receipts.containsKey(id);
+    }
+
+    /** Keeps the present or future result of a request until {@link #release}. */
+    synchronized void retain(String id, long receipt) {
+        Optional.ofNullable(receipts.put(id, receipt)).ifPresent(store::discard);
+    }
+
+    /** Removes a request's receipt; the future completes when that is durable. */
+    synchronized CompletableFuture<?> release(String id) {
+        Long receipt = receipts.remove(id);
+        return receipt == null
+                ? CompletableFuture.completedFuture(true)
+                : store.records.remove(receipt);
+    }
+
+    /** Returns whether a further result would displace none. */
+    synchronized boolean hasRoom(int size) {
+        return entries.size() < settings.maxResults() && bytes + size <= store.records.capacity();
+    }
+
+    /** Removes a result that another store has. */
+    synchronized void remove(Entry moved) {
+        if (entries.remove(moved.id, moved)) {
+            discard(moved);
+        }
+    }
+
     private long expiry(Entry entry) {
         return Waits.after(entry.endedAt, settings.resultTime());
     }
@@ -110,7 +148,7 @@ final class ResultIndex {
                 sweepAfter(Duration.ofMillis(expiry(entry) - now));
                 return;
             }
-            if (!pinned.contains(entry.id)) {
+            if (!isPinned(entry.id)) {
                 oldest.remove();
                 discard(entry);
                 store.services.counts().droppedResults.add(expired ? 0 : 1);
@@ -148,7 +186,7 @@ final class ResultIndex {
     }
 
     private boolean isKept(Entry entry, long now) {
-        return expiry(entry) > now || pinned.contains(entry.id);
+        return expiry(entry) > now || isPinned(entry.id);
     }
 
     synchronized List<Entry> all() {

@@ -38,6 +38,16 @@ final class StoreRecovery {
     /** The later requests under an id that is taken. */
     private final List<Resident> doubles = new ArrayList<>();
 
+    /** The records of moves that were under way, by their references. */
+    final Map<Long, FactRecord> departures = new LinkedHashMap<>();
+
+    final Map<Long, FactRecord> receipts = new LinkedHashMap<>();
+
+    /** The facts without a request so far. One that has moved here follows its facts. */
+    private final Map<Key, List<Long>> ahead = new LinkedHashMap<>();
+
+    private record Key(String id, long since) {}
+
     private final long[] refs;
     private int next;
 
@@ -61,6 +71,8 @@ final class StoreRecovery {
                 add(record, ref);
             }
         }
+        ahead.values().forEach(litter -> litter.forEach(store::discard));
+        ahead.clear();
         doubles.removeIf(this::discardIfRepeated);
         return requests.values();
     }
@@ -91,6 +103,8 @@ final class StoreRecovery {
         Resident resident =
                 new Resident(call, store.origin(call.caller().owner(), call.functions()));
         resident.ref = ref;
+        Optional.ofNullable(ahead.remove(new Key(resident.id, resident.since)))
+                .ifPresent(facts -> facts.forEach(resident::addFact));
         if (requests.putIfAbsent(resident.id, resident) != null) {
             doubles.add(resident);
         }
@@ -116,9 +130,16 @@ final class StoreRecovery {
     private void add(FactRecord record, long ref, int size) {
         if (record.fact() instanceof Fact.End end) {
             results.add(record.requestId(), record.since(), end, ref, size);
+        } else if (record.fact() instanceof Fact.Departure) {
+            departures.put(ref, record);
+        } else if (record.fact() instanceof Fact.Receipt) {
+            receipts.put(ref, record);
         } else {
+            Key key = new Key(record.requestId(), record.since());
             requestOf(record)
-                    .ifPresentOrElse(resident -> resident.addFact(ref), () -> store.discard(ref));
+                    .ifPresentOrElse(
+                            resident -> resident.addFact(ref),
+                            () -> ahead.computeIfAbsent(key, any -> new ArrayList<>()).add(ref));
         }
     }
 

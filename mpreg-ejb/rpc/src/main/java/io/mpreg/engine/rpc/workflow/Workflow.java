@@ -18,6 +18,7 @@ import io.mpreg.engine.rpc.history.WorkflowView;
 import io.mpreg.engine.rpc.run.TryEnd;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The course of one submitted request. After each task, {@link #advance} looks at the stored facts
@@ -50,6 +51,7 @@ final class Workflow {
 
     private final Stopping stopping;
 
+    private @Nullable CompletableFuture<Boolean> idle;
     private boolean finishing;
     private long wakeAt;
 
@@ -82,15 +84,23 @@ final class Workflow {
     long advance() {
         wakeAt = Waits.NEVER;
         long now = store.now();
-        if (!finishing && history.isComplete() && isIdle()) {
+        if (!finishing && resident.halt == null && history.isComplete() && isIdle()) {
             finish(now);
+        }
+        CompletableFuture<Boolean> awaited = idle;
+        if (awaited != null && (finishing || isIdle())) {
+            idle = null;
+            awaited.complete(!finishing);
+        }
+        if (resident.halt != null) {
+            return wakeAt;
         }
         if (!finishing) {
             calls.report();
             dueAt(stopping.beginIfDue(now));
             all.watches.retain(resident, waits::isOpen);
             if (!stopping.isBeingStored()) {
-                dueAt(arrivals.expire(now));
+                dueAt(activation.expectsMore() ? Waits.NEVER : arrivals.expire(now));
                 graph.commands().forEach(command -> advance(command, now));
                 history.dueCompensations().forEach(undo -> startIfDue(undo, 0, now));
             }
@@ -218,6 +228,15 @@ final class Workflow {
 
     boolean isIdle() {
         return calls.running() == 0 && writer.isIdle();
+    }
+
+    /**
+     * Yields true on this executor when no call or write is under way; false if the request ends
+     * first.
+     */
+    CompletableFuture<Boolean> whenIdle() {
+        idle = new CompletableFuture<>();
+        return idle;
     }
 
     void suspend() {

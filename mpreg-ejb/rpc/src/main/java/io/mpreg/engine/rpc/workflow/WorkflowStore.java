@@ -5,6 +5,7 @@ import io.mpreg.api.MpregException;
 import io.mpreg.api.Payload;
 import io.mpreg.engine.memory.RecentMap;
 import io.mpreg.engine.queue.spi.client.RecordQueue;
+import io.mpreg.engine.rpc.history.Fact;
 import io.mpreg.engine.rpc.history.FactRecord;
 import io.mpreg.engine.rpc.history.Origin;
 import io.mpreg.engine.rpc.history.StoredCall;
@@ -61,6 +62,11 @@ final class WorkflowStore {
                 ? CompletableFuture.failedFuture(OpenRequests.stopping())
                 : records.append(
                         new RecordQueue.Item(services.host().ulids().next(), Headers.NONE, record));
+    }
+
+    /** Stores a fact without a value, and tries only once. */
+    CompletableFuture<Long> append(Resident resident, Fact fact) {
+        return append(new FactRecord(resident.id, resident.since, fact, Payload.NULL).encode());
     }
 
     /**

@@ -17,6 +17,7 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
@@ -50,6 +51,8 @@ public final class Workflows {
     private final Endings endings;
     private final Activations activations;
     private final WorkflowQueries queries;
+    private final OutgoingMoves outgoing;
+    private final IncomingMoves incoming;
     private final Object submissions = new Object();
 
     /** The requests that wait for the end of another with their id, after a merge of clusters. */
@@ -75,6 +78,17 @@ public final class Workflows {
         endings = new Endings(store, results, watches, this::gone);
         activations = new Activations(store, watches, endings);
         queries = new WorkflowQueries(open, results, activations);
+        outgoing = new OutgoingMoves(open, results, activations, this::gone);
+        incoming = new IncomingMoves(open, results, activations, submissions, this::refuse);
+    }
+
+    public OutgoingMoves outgoing() {
+        return outgoing;
+    }
+
+    /** Takes a step of a request that moves here. It may wait for room in the store. */
+    public CompletableFuture<MoveStep.Answer> take(MoveStep step) {
+        return incoming.take(step);
     }
 
     public WorkflowQueries queries() {
@@ -100,6 +114,8 @@ public final class Workflows {
         recovery = null;
         doubles.addAll(reading.doubles());
         found.forEach(open::add);
+        reading.departures.forEach(outgoing::recover);
+        reading.receipts.forEach(incoming::recover);
         List<Resident> unfinished = found.stream().filter(one -> !ended.containsKey(one)).toList();
         CompletableFuture<Void> listening = Futures.forAll(unfinished, activations::recover);
         results.pinOnly(
@@ -145,12 +161,15 @@ public final class Workflows {
         Resident resident =
                 new Resident(call, store.origin(call.caller().owner(), call.functions()));
         List<Watch> waiting = activations.watchesOf(resident, loaded, any -> true);
-        CompletableFuture<Void> stored = new CompletableFuture<>();
-        resident.storing = stored;
+        resident.storing = new PendingStore();
+        CompletableFuture<Void> stored = resident.stored();
         synchronized (submissions) {
             Optional<CompletableFuture<Void>> first = first(call.requestId(), call.digest(), by);
             if (first.isPresent()) {
                 return first.get();
+            }
+            if (outgoing.hasLeft(call.requestId())) {
+                return CompletableFuture.failedFuture(OpenRequests.stopping());
             }
             open.admit(resident, waiting.stream().mapToLong(Watch::bytes).sum(), by.limits());
         }
@@ -162,15 +181,10 @@ public final class Workflows {
                         .whenComplete(
                                 (ref, failure) -> {
                                     if (failure == null) {
-                                        resident.ref = ref;
-                                        resident.storing = null;
                                         kept.run();
-                                        activations.lineUp(resident, loaded);
-                                        stored.complete(null);
+                                        activations.begin(resident, ref, loaded);
                                     } else {
-                                        MpregException refusal = OpenRequest.failure(failure);
-                                        forget(resident, refusal);
-                                        stored.completeExceptionally(refusal);
+                                        refuse(resident, OpenRequest.failure(failure));
                                     }
                                 });
         return stored;
@@ -251,7 +265,15 @@ public final class Workflows {
         }
         if (endings.obstacle(id).isEmpty()) {
             return activations.ask(
-                    resident, workflow -> decision.apply(workflow.decisions(by)), false);
+                    resident,
+                    workflow -> {
+                        Decisions decisions = workflow.decisions(by);
+                        CompletableFuture<?> move = resident.halt;
+                        return move == null
+                                ? decision.apply(decisions)
+                                : move.thenCompose(over -> decide(id, by, decision, ifEnded));
+                    },
+                    false);
         }
         return CompletableFuture.supplyAsync(() -> store.request(resident.ref), store::onWorker)
                 .thenCompose(
@@ -283,6 +305,13 @@ public final class Workflows {
         activations.close(residents);
         residents.forEach(resident -> forget(resident, OpenRequests.stopping()));
         results.close();
+    }
+
+    private void refuse(Resident unstored, MpregException reason) {
+        PendingStore pending = Objects.requireNonNull(unstored.storing);
+        forget(unstored, reason);
+        pending.decide(false);
+        pending.stored.completeExceptionally(reason);
     }
 
     private void forget(Resident resident, MpregException reason) {

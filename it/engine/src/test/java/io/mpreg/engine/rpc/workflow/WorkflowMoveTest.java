@@ -1,0 +1,212 @@
+package io.mpreg.engine.rpc.workflow;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.mpreg.api.Guarantee;
+import io.mpreg.api.rpc.Command;
+import io.mpreg.api.rpc.FunctionSpec;
+import io.mpreg.api.rpc.Ref;
+import io.mpreg.api.rpc.RpcClient;
+import io.mpreg.api.rpc.RpcRequest;
+import io.mpreg.api.topic.Publication;
+import io.mpreg.api.workflow.WorkflowQuery;
+import io.mpreg.api.workflow.WorkflowState;
+import io.mpreg.engine.rpc.spi.SessionRpc;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletionStage;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The workflows of node a, when its cluster grows to three nodes with {@code replicas=auto}. */
+@Tag("slow")
+class WorkflowMoveTest {
+
+    private static final String OWN = "mpreg.rpc.calls";
+
+    private final WorkflowSteps lab =
+            new WorkflowSteps(
+                    1,
+                    Map.of(
+                            "mpreg.queue.replicas",
+                            "auto",
+                            "mpreg.rpc.durable-result-time",
+                            "2m",
+                            "mpreg.rpc.key-time",
+                            "1s"),
+                    "a");
+    private final List<String> calls = new ArrayList<>();
+
+    @BeforeEach
+    void deploy() {
+        provide("a");
+    }
+
+    @AfterEach
+    void stop() {
+        lab.close();
+    }
+
+    private RpcClient rpc(String node) {
+        return lab.application(node).rpc();
+    }
+
+    private void provide(String node) {
+        rpc(node)
+                .register(FunctionSpec.named("note"), call -> calls.add(call.arg(0, String.class)));
+    }
+
+    private static RpcRequest order(String id) {
+        return RpcRequest.inOrder(
+                        Command.of("reserve", "note", id + " reserved"),
+                        Command.of(
+                                "ship",
+                                "note",
+                                Ref.event("orders." + id).within(Duration.ofDays(3))))
+                .requestId(id);
+    }
+
+    private void submit(String node, String id) {
+        lab.await(rpc(node).submitAsync(order(id)));
+    }
+
+    private CompletionStage<?> publish(String node, String id, String text) {
+        return lab.application(node)
+                .topics()
+                .publishAsync(
+                        Publication.on("orders." + id)
+                                .payload(id + " " + text)
+                                .guarantee(Guarantee.AT_LEAST_ONCE));
+    }
+
+    private void grow() {
+        lab.start("b", "c");
+        List.of("b", "c").forEach(this::provide);
+    }
+
+    private long own() {
+        return lab.application("a").queues().info(OWN).orElseThrow().stats().depth();
+    }
+
+    private WorkflowState state(String node, String id) {
+        return lab.blocking(() -> rpc(node).status(id)).orElseThrow().info().state();
+    }
+
+    @Test
+    void waitsAndResultsOutliveTheirFirstNode() {
+        List.of("open", "ended").forEach(id -> submit("a", id));
+        lab.await(publish("a", "ended", "paid"));
+        grow();
+        lab.pass(20_000);
+
+        lab.crash("a");
+        lab.pass(10_000);
+        List.of("open", "ended").forEach(id -> submit("b", id));
+        lab.await(publish("b", "open", "paid"));
+        lab.pass(5_000);
+
+        assertThat(calls)
+                .containsExactlyInAnyOrder(
+                        "open reserved", "ended reserved", "ended paid", "open paid");
+        assertThat(state("c", "open"))
+                .isEqualTo(state("c", "ended"))
+                .isEqualTo(WorkflowState.SUCCEEDED);
+    }
+
+    @Test
+    void aCallerGoesOnWaiting() {
+        var result =
+                rpc("a").executeAsync(
+                                order("x")
+                                        .delivery(Guarantee.AT_LEAST_ONCE)
+                                        .timeout(Duration.ofMinutes(5)));
+        lab.pass(1_000);
+        grow();
+        lab.pass(20_000);
+        assertThat(own()).isZero();
+
+        lab.await(publish("b", "x", "paid"));
+
+        assertThat(lab.await(result).state()).isEqualTo(WorkflowState.SUCCEEDED);
+    }
+
+    /** Submits orders, and returns them when the first has left. */
+    private List<String> beginToMove(int count) {
+        List<String> ids = IntStream.range(0, count).mapToObj(n -> "o" + n).toList();
+        ids.forEach(id -> submit("a", id));
+        grow();
+        for (int ms = 0; own() == count; ms++) {
+            assertThat(ms).isLessThan(30_000);
+            lab.pass(1);
+        }
+        return ids;
+    }
+
+    private void assertEachRanOnce(List<String> ids) {
+        assertThat(calls)
+                .containsExactlyInAnyOrderElementsOf(
+                        ids.stream()
+                                .flatMap(id -> Stream.of(id + " reserved", id + " paid"))
+                                .toList());
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 8, 16, 24, 32, 40})
+    void theFirstEventWinsAtAnyMoment(int millis) {
+        List<String> ids = beginToMove(48);
+        lab.pass(millis);
+
+        ids.forEach(id -> List.of("paid", "paid again").forEach(text -> publish("b", id, text)));
+        lab.pass(20_000);
+
+        assertEachRanOnce(ids);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"a", "b"})
+    void aCancellationFollowsItsRequest(String node) {
+        List<String> ids = beginToMove(48);
+        lab.pass(15);
+
+        var answers = ids.stream().map(((SessionRpc) rpc(node))::cancelAsync).toList();
+        lab.pass(20_000);
+
+        assertThat(answers).allMatch(lab::await);
+        assertThat(ids).allMatch(id -> state("c", id) == WorkflowState.CANCELLED);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"a,0", "a,9", "a,18", "a,27", "b,0", "b,18", "c,0", "c,18", "abc,0", "abc,27"})
+    void nothingRunsTwiceAfterAnAbsenceThatOutlastsTheResults(String nodes, int millis) {
+        List<String> ids = beginToMove(48);
+        List<String> victims = List.of(nodes.split(""));
+        lab.pass(millis);
+
+        victims.forEach(lab::crash);
+        lab.pass(40_000);
+        lab.running().stream()
+                .limit(1)
+                .forEach(node -> ids.forEach(id -> lab.await(publish(node, id, "paid"))));
+        lab.pass(200_000);
+        assertThat(calls.stream().anyMatch(call -> call.endsWith("paid")))
+                .isEqualTo(victims.size() == 1);
+        lab.start(nodes.split(""));
+        victims.forEach(this::provide);
+        lab.pass(20_000);
+        ids.forEach(id -> lab.await(publish("b", id, "paid")));
+        lab.pass(200_000);
+
+        assertEachRanOnce(ids);
+        assertThat(lab.blocking(() -> rpc("a").workflows(WorkflowQuery.all())).workflows())
+                .isEmpty();
+    }
+}

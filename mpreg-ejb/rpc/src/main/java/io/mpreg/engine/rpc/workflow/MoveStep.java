@@ -1,0 +1,66 @@
+package io.mpreg.engine.rpc.workflow;
+
+import io.mpreg.api.Payload;
+import io.mpreg.wire.bin.BinaryReader;
+import io.mpreg.wire.bin.BinaryWriter;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * One step of a request's move to another store, as its source sends it.
+ *
+ * @param attempt the number that the steps of one try share
+ * @param uncertainUntil the time until which a former owner may have started commands
+ * @param record the request, one of its facts or its result; JSON null for the other kinds
+ */
+public record MoveStep(
+        Kind kind, String requestId, long attempt, long uncertainUntil, Payload record) {
+
+    /** The steps in their order. Their names are part of the protocol. */
+    public enum Kind {
+        /** The target begins to collect the events of a request, and gives up any earlier try. */
+        OFFER,
+        /** The target stores a fact, which is litter without its request. */
+        FACT,
+        /** The target stores the request, and runs it. */
+        ADOPT,
+        /** The source has removed the request, so the target may forget it in its turn. */
+        RELEASE,
+        /** The only step for a request that has ended. */
+        RESULT
+    }
+
+    /** The answers. Their names are part of the protocol. */
+    public enum Answer {
+        /** The target does not have the request, and takes the next step. */
+        CONTINUE,
+        /** The target has the request. */
+        TAKEN,
+        /** The target does not have the request, and is full or has another of its id. */
+        REFUSED
+    }
+
+    /** The store to which requests move. */
+    @FunctionalInterface
+    public interface Target {
+        /** Sends a step once. After a failure its effect is unknown. */
+        CompletableFuture<Answer> send(MoveStep step);
+    }
+
+    public void write(BinaryWriter out) {
+        out.text(kind.name())
+                .text(requestId)
+                .fixed(attempt)
+                .number(uncertainUntil)
+                .text(record.contentType())
+                .sized(record.bytes());
+    }
+
+    public static MoveStep read(BinaryReader in) {
+        return new MoveStep(
+                Kind.valueOf(in.text()),
+                in.text(),
+                in.fixed(),
+                in.number(),
+                new Payload(in.text(), in.sized()));
+    }
+}
