@@ -178,6 +178,40 @@ class ReplicatedFederationTest extends FederationFixture {
         assertThat(got).isEqualTo(upTo(sent));
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void withAutoABacklogIsReplicatedAndWhatHadArrivedDoesNotComeTwice(boolean nodeIsLost) {
+        world.replicate("#", ReplicaSettings.AUTO);
+        start("a-1", "b", QUAKES);
+        start("b", "a-1 a-2 a-3");
+        world.advance(6_000);
+        List<Integer> got = subscribe("b", "quakes.#");
+        world.client("a-1").topics().publishAsync(sure(0));
+        while (got.isEmpty()) {
+            world.advance(1);
+        }
+        world.cut("a", "b");
+        publish("a-1", 1, 900);
+        assertThat(queued("a-1", "b")).isEqualTo(900);
+
+        List.of("a-2", "a-3").forEach(node -> start(node, "b", QUAKES));
+        world.cut("a", "b");
+        for (int i = 900; i < 980; i++) {
+            publish("a-1", i, i + 1);
+            world.advance(250);
+        }
+        assertThat(world.client("a-2").queues().info(LINK).orElseThrow().stats().sent())
+                .isEqualTo(980);
+        if (nodeIsLost) {
+            world.kill("a-1");
+        }
+        world.heal();
+
+        world.until(() -> got.contains(979));
+        assertThat(got).isEqualTo(upTo(980));
+        assertThat(world.link("b", "a").dropped()).containsKey("duplicate");
+    }
+
     @Test
     void aSingleGatewayThatLosesItsDiskStillKnowsWhatHasArrived() {
         MpregClient a = startTarget("b-1");
@@ -234,6 +268,29 @@ class ReplicatedFederationTest extends FederationFixture {
                                 .stats()
                                 .depth())
                 .isBetween(200L, 250L);
+    }
+
+    @Test
+    void withAutoHeldMessagesAreReplicatedInTheirOrder() {
+        world.replicate("#", ReplicaSettings.AUTO);
+        startAtTarget("b-1", true);
+        MpregClient a = start("a", "b-1", QUAKES);
+        world.client("b-1").queues().create(QueueSpec.builder("quakes.small").maxDepth(20).build());
+        world.advance(30_000);
+        upTo(300).forEach(i -> a.queues().send("quakes.small", i));
+        world.until(() -> queued("a", "b") == 0);
+
+        List.of("b-2", "b-3").forEach(node -> startAtTarget(node, false));
+        for (int i = 300; i < 400; i++) {
+            a.queues().send("quakes.small", i);
+            world.advance(200);
+        }
+        world.until(() -> queued("a", "b") == 0);
+        world.kill("b-1");
+
+        List<Integer> got = consume("b-3", "quakes.small");
+        world.until(() -> got.size() >= 400);
+        assertThat(got).isEqualTo(upTo(400));
     }
 
     @Test

@@ -321,7 +321,10 @@ final class ArrivalLine {
         drainPolls = draining && drainPolls < DRAIN_POLLS ? drainPolls + 1 : 0;
         counted = depth != 0 && drainPolls == 0;
         if (depth == 0) {
-            holds.remove();
+            // The messages of the own holding queue may have moved to the replicated one.
+            if (holds.remove().equals(holding.own()) && queues.exists(holding.replicated())) {
+                holds.add(holding.replicated());
+            }
             progressAt = countedAt;
         } else if (drainPolls > 0) {
             pause(Scheduler.POLL);

@@ -1,6 +1,7 @@
 package io.mpreg.engine.federation.durable;
 
 import io.mpreg.api.MpregException;
+import io.mpreg.api.queue.QueueSpec;
 import io.mpreg.api.queue.SendReceipt;
 import io.mpreg.engine.federation.core.FederationHost;
 import io.mpreg.engine.federation.relay.Relay;
@@ -13,6 +14,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -108,6 +110,7 @@ public final class HeldArrivals {
                 .forEach(one -> line(one.holding));
         lines.values().removeIf(ArrivalLine::retire);
         forwarders.values().forEach(Forwarder::deleteIfOrphaned);
+        forwarders.values().forEach(Forwarder::createSuccessor);
     }
 
     /** Returns the held messages of the clusters behind a link, by queue. */
@@ -154,6 +157,7 @@ public final class HeldArrivals {
         private final SerialLoop.Step step = host.storeLoop.step(this::forward);
         private Duration pause = Scheduler.POLL;
         private boolean busy;
+        private CompletableFuture<?> creation = CompletableFuture.completedFuture(true);
 
         Forwarder(String name, Holding holding) {
             this.name = name;
@@ -164,7 +168,40 @@ public final class HeldArrivals {
             // A timer may outlive a deleted queue, whose successor has another forwarder.
             if (!busy && equals(forwarders.get(name))) {
                 busy = true;
-                queues.ordered.forward(name).whenCompleteAsync(this::forwarded, host.storeLoop);
+                queues.ordered
+                        .forward(
+                                name,
+                                Optional.of(holding.replicated())
+                                        .filter(next -> followsAuto() && queues.exists(next)))
+                        .whenCompleteAsync(this::forwarded, host.storeLoop);
+            }
+        }
+
+        /** Returns whether the messages move to a replicated holding queue once there is one. */
+        private boolean followsAuto() {
+            return name.equals(holding.own()) && queues.leaders.isAuto(name);
+        }
+
+        void createSuccessor() {
+            int replicas = followsAuto() ? queues.replicas(name) : 1;
+            if (replicas > 1
+                    && creation.isDone()
+                    && !queues.exists(holding.replicated())
+                    && queues.canCreate(replicas)
+                    && LinkQueues.depth(queues.client, name) > 0) {
+                QueueSpec spec =
+                        FederationHost.queue(
+                                holding.replicated(), host.settings.queueDepth(), replicas);
+                creation =
+                        CompletableFuture.supplyAsync(
+                                        () -> queues.client.create(spec), host.replicaLoop)
+                                .exceptionally(
+                                        failure -> {
+                                            host.events.warn(
+                                                    "queue '" + name + "' is not replicated yet",
+                                                    FederationHost.typed(failure));
+                                            return false;
+                                        });
             }
         }
 

@@ -50,7 +50,7 @@ final class LinkIntake {
 
     private final FederationHost host;
     private final FederationQueues queues;
-    private final BooleanSupplier reachable;
+    private final BooleanSupplier flowing;
     private final String own;
     private final String replicated;
 
@@ -69,13 +69,10 @@ final class LinkIntake {
     private volatile int replicas;
 
     LinkIntake(
-            FederationHost host,
-            FederationQueues queues,
-            String target,
-            BooleanSupplier reachable) {
+            FederationHost host, FederationQueues queues, String target, BooleanSupplier flowing) {
         this.host = host;
         this.queues = queues;
-        this.reachable = reachable;
+        this.flowing = flowing;
         own = LinkQueues.PREFIX + target;
         replicated = ReplicatedLinks.name(target);
 
@@ -185,7 +182,7 @@ final class LinkIntake {
                 release(State.OWN);
             }
         } else if (host.elapsed(changedAt, BETWEEN_DRAINS)) {
-            if (exists && backlog <= ReliableSender.WINDOW && reachable.getAsBoolean()) {
+            if (exists && backlog <= ReliableSender.WINDOW && flowing.getAsBoolean()) {
                 state = State.DRAINING;
                 changedAt = host.clock.nanos();
             } else {

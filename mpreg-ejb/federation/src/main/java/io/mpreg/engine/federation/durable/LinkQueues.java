@@ -111,9 +111,8 @@ public final class LinkQueues {
     }
 
     private void tell(Envelope answer, Consumer<ReliableSender> action) {
-        if (answer.reference().node().equals(Relay.REPLICAS)) {
-            replicated.tell(action);
-        } else {
+        replicated.tell(action);
+        if (answer.reference().node().equals(host.node.info().node())) {
             host.storeLoop.execute(
                     () -> links.values().forEach(link -> action.accept(link.sender)));
         }
@@ -175,13 +174,15 @@ public final class LinkQueues {
         } else {
             queues.client.create(spec);
         }
+        BacklogReplication replication = new BacklogReplication(host, queues, cluster);
         ReliableSender.Source source =
                 new ReliableSender.Source(
                         spec.name(),
                         host.node.info().node(),
                         host.storeLoop,
                         message -> quorums.acknowledged(message.messageId(), cluster),
-                        () -> deleted(cluster));
+                        () -> deleted(cluster),
+                        Optional.of(replication));
         Link link =
                 new Link(
                         new ReliableSender(host, cluster, directory, relay, source),
@@ -189,7 +190,12 @@ public final class LinkQueues {
                                 host,
                                 queues,
                                 cluster,
-                                () -> directory.table().cluster(cluster).isReachable()));
+                                () ->
+                                        replication.applies()
+                                                || directory
+                                                        .table()
+                                                        .cluster(cluster)
+                                                        .isReachable()));
         links.put(cluster, link);
         host.storeLoop.execute(link.sender::heartbeat);
         return link;

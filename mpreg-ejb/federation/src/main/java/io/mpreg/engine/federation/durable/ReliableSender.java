@@ -15,6 +15,7 @@ import io.mpreg.engine.federation.protocol.FederationMessage;
 import io.mpreg.engine.federation.relay.Relay;
 import io.mpreg.engine.federation.rule.ClusterDirectory;
 import io.mpreg.engine.monitor.Activity;
+import io.mpreg.engine.queue.spi.client.OrderedSends;
 import io.mpreg.engine.time.SerialLoop;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -60,13 +61,15 @@ final class ReliableSender {
      *
      * @param node the name under which the target remembers the ids of its messages
      * @param onAcknowledged takes each message that the target has acknowledged
+     * @param replication empty for a queue that has replicas
      */
     record Source(
             String queue,
             String node,
             SerialLoop loop,
             Consumer<Delivery<Payload>> onAcknowledged,
-            Runnable onDeleted) {}
+            Runnable onDeleted,
+            Optional<BacklogReplication> replication) {}
 
     private final FederationHost host;
     private final String target;
@@ -83,6 +86,9 @@ final class ReliableSender {
     private List<String> path = List.of();
     private HopStrategy strategy = HopStrategy.SHORTEST_PATH;
     private long epoch;
+
+    /** The node in whose name this epoch is sent. */
+    private String node;
 
     /** The acknowledged messages of this epoch. The window grows with them (slow start). */
     private long acknowledged;
@@ -108,6 +114,7 @@ final class ReliableSender {
         this.source = source;
         queues = host.ownQueues(source.loop);
         epoch = host.newSeries();
+        node = source.node;
     }
 
     /** Returns whether a refusal makes a message a dead letter. */
@@ -124,8 +131,8 @@ final class ReliableSender {
                 && host.elapsed(progressAt, host.timeout().multipliedBy(patience))) {
             patience = Math.min(MAX_PATIENCE, 2 * patience);
             rewind();
-            send();
         }
+        send();
     }
 
     /* Released deliveries return to their places in the queue. */
@@ -203,6 +210,11 @@ final class ReliableSender {
 
     /** Sends as many messages as the window allows. */
     void send() {
+        if (source.replication.filter(BacklogReplication::applies).isPresent()) {
+            replicate(source.replication.orElseThrow());
+            return;
+        }
+
         List<String> now = directory.table().cluster(target).path();
         if (!now.equals(path)) {
             path = now;
@@ -213,7 +225,8 @@ final class ReliableSender {
                 && !path.isEmpty()
                 && !unsent.isEmpty()
                 && sent.size() <= acknowledged
-                && sent.size() + settling < WINDOW) {
+                && sent.size() + settling < WINDOW
+                && takesNameOf(unsent.element())) {
             Delivery<Payload> next = unsent.remove();
             if (sent.isEmpty()) {
                 // Messages in flight share one route, which keeps their order.
@@ -226,14 +239,59 @@ final class ReliableSender {
                     new Envelope(
                             Envelope.Type.STORED,
                             List.of(host.self, target),
-                            new Envelope.Reference(source.node, epoch, acknowledged + sent.size()),
-                            Math.max(0, host.clock.millis() - next.timestamp().toEpochMilli()),
+                            new Envelope.Reference(node, epoch, acknowledged + sent.size()),
+                            BacklogReplication.age(next, host.clock.millis()),
                             next.headers().get(LinkQueues.SHARED).isPresent(),
                             body,
                             FederationMessage.of(body)),
                     strategy);
             sent.add(next);
         }
+    }
+
+    /* The target keeps the order within one name only, so another waits for all acknowledgements. */
+    private boolean takesNameOf(Delivery<Payload> next) {
+        String name = next.headers().get(BacklogReplication.SENDER).orElse(source.node);
+        if (sent.isEmpty() && !name.equals(node)) {
+            node = name;
+            rewind();
+        }
+        return name.equals(node);
+    }
+
+    /* A batch waits until the last is settled, so that a crash repeats one at most. */
+    private void replicate(BacklogReplication replication) {
+        if (!sent.isEmpty()) {
+            rewind();
+        }
+        if (paused || settling > 0 || unsent.isEmpty()) {
+            return;
+        }
+        paused = true;
+        List<Delivery<Payload>> batch = unsent.stream().limit(OrderedSends.MAX_BATCH).toList();
+        var unused =
+                replication
+                        .copy(batch)
+                        .thenAcceptAsync(
+                                copied -> {
+                                    for (Delivery<Payload> one : batch.subList(0, copied)) {
+                                        if (unsent.remove(one)) {
+                                            settle(one, one.ack());
+                                        }
+                                    }
+                                    pause(copied == 0 ? PAUSE : Duration.ZERO);
+                                },
+                                source.loop);
+    }
+
+    private void pause(Duration time) {
+        paused = true;
+        source.loop.after(
+                time,
+                () -> {
+                    paused = false;
+                    send();
+                });
     }
 
     void acknowledged(String by, Envelope.Reference upTo) {
@@ -270,13 +328,7 @@ final class ReliableSender {
             if (error.code() != ErrorCode.UNAVAILABLE) {
                 host.events.warn("the messages for cluster '" + target + "' wait", error);
             }
-            paused = true;
-            source.loop.after(
-                    PAUSE,
-                    () -> {
-                        paused = false;
-                        send();
-                    });
+            pause(PAUSE);
         }
     }
 

@@ -13,6 +13,7 @@ import io.mpreg.wire.bin.BinaryReader;
 import io.mpreg.wire.bin.BinaryWriter;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
@@ -104,7 +105,8 @@ final class ReplicatedLinks {
                                         Relay.REPLICAS,
                                         loop,
                                         message -> acknowledged(target, message),
-                                        followLater));
+                                        followLater,
+                                        Optional.empty()));
                 led.put(target, new Led(term, sender));
                 sender.heartbeat();
             }

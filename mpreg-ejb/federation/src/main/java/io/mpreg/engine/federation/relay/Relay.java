@@ -20,6 +20,7 @@ import io.mpreg.wire.bin.BinaryReader;
 import io.mpreg.wire.bin.BinaryWriter;
 import java.time.Duration;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -29,6 +30,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
  * A node's access to the other clusters, through its own links or those of the active gateway.
@@ -61,7 +63,13 @@ public final class Relay {
      */
     private final AtomicLong waiting = new AtomicLong();
 
-    /** The members that have sent as {@link #REPLICAS}, with the last time. Used by the loop. */
+    /**
+     * The names under which leaders of replicated link queues have sent, with the last time. Used
+     * by the loop.
+     */
+    private final Map<String, Long> borrowed = new HashMap<>();
+
+    /** The other members that have sent under such a name, likewise. */
     private final Map<Member, Long> leaders = new LinkedHashMap<>();
 
     private volatile Runnable frameEnded = () -> {};
@@ -78,6 +86,7 @@ public final class Relay {
                 () -> {
                     election.elect();
                     leaders.values().removeIf(at -> host.elapsed(at, FORGET_SENDER));
+                    borrowed.values().removeIf(at -> host.elapsed(at, FORGET_SENDER));
                     gateway.heartbeat();
                 });
     }
@@ -92,7 +101,7 @@ public final class Relay {
                     enqueue(
                             envelope,
                             () -> {
-                                if (envelope.reference().node().equals(REPLICAS)) {
+                                if (noteBorrowed(from.node(), envelope)) {
                                     leaders.put(from, host.clock.nanos());
                                 }
                                 gateway.send(envelope, strategy);
@@ -163,6 +172,7 @@ public final class Relay {
                 () -> {
                     Member other = election.other();
                     if (other == null) {
+                        noteBorrowed(host.node.info().node(), envelope);
                         gateway.send(envelope, strategy);
                     } else {
                         SendResult result =
@@ -209,19 +219,35 @@ public final class Relay {
                                                 strategy)));
     }
 
+    /** Notes and returns whether a node sends a stored message under another name than its own. */
+    private boolean noteBorrowed(String sender, Envelope envelope) {
+        boolean borrows =
+                envelope.type() == Envelope.Type.STORED
+                        && !envelope.reference().node().equals(sender);
+        if (borrows) {
+            borrowed.put(envelope.reference().node(), host.clock.nanos());
+        }
+        return borrows;
+    }
+
     private void arrived(Envelope envelope) {
         String node = envelope.reference().node();
-        if (!envelope.type().isAnswer() || node.equals(host.node.info().node())) {
-            handle(envelope);
-        } else if (node.equals(REPLICAS)) {
+        boolean here = !envelope.type().isAnswer() || node.equals(host.node.info().node());
+        Optional<Member> named =
+                here
+                        ? Optional.empty()
+                        : host.node.cluster().flatMap(cluster -> cluster.member(node));
+        if ((envelope.type() == Envelope.Type.ACK || envelope.type() == Envelope.Type.NACK)
+                && borrowed.containsKey(node)) {
             // Only the sender knows the number of its epoch; the others ignore the answer.
-            audience(envelope).forEach(member -> answer(member, envelope));
+            Stream.concat(audience(envelope).stream(), named.stream())
+                    .distinct()
+                    .forEach(member -> answer(member, envelope));
+            handle(envelope);
+        } else if (here) {
             handle(envelope);
         } else {
-            host.node
-                    .cluster()
-                    .flatMap(cluster -> cluster.member(node))
-                    .ifPresent(member -> answer(member, envelope));
+            named.ifPresent(member -> answer(member, envelope));
         }
     }
 

@@ -261,11 +261,12 @@ public final class OrderedSender implements OrderedSends {
     }
 
     @Override
-    public CompletableFuture<Integer> forward(String holdingQueue) {
-        return CompletableFuture.completedFuture(holdingQueue).thenCompose(this::forwardOldest);
+    public CompletableFuture<Integer> forward(String holdingQueue, Optional<String> successor) {
+        return CompletableFuture.completedFuture(holdingQueue)
+                .thenCompose(name -> forwardOldest(name, successor));
     }
 
-    private CompletableFuture<Integer> forwardOldest(String name) {
+    private CompletableFuture<Integer> forwardOldest(String name, Optional<String> successor) {
         LiveQueue queue = queues.served().find(name);
         if (queue == null || queue.isClosed()) {
             forwarding.remove(name);
@@ -281,8 +282,18 @@ public final class OrderedSender implements OrderedSends {
         List<Send> batch = oldest(progress);
         return batch.isEmpty()
                 ? CompletableFuture.completedFuture(0)
-                : offer(batch)
+                : offer(successor.map(next -> wrapAll(next, batch)).orElse(batch))
                         .thenComposeAsync(taken -> settle(progress, batch.get(0), taken), workers);
+    }
+
+    private List<Send> wrapAll(String holdingQueue, List<Send> sends) {
+        return sends.stream()
+                .map(
+                        send ->
+                                send.repeat()
+                                        ? wrap(holdingQueue, send).repeated()
+                                        : wrap(holdingQueue, send))
+                .toList();
     }
 
     private static List<Send> oldest(Progress progress) {

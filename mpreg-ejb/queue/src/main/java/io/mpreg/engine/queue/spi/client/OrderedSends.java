@@ -94,8 +94,10 @@ public interface OrderedSends {
      * Moves the oldest messages of a holding queue to their queue, and returns how many; none
      * unless this node owns or leads the holding queue. A message that its queue can never take
      * becomes unroutable. Call it again only after its future has completed.
+     *
+     * @param successor another holding queue that takes them instead
      */
-    CompletableFuture<Integer> forward(String holdingQueue);
+    CompletableFuture<Integer> forward(String holdingQueue, Optional<String> successor);
 
     /** Returns the number of messages that wait in a queue, as its owner counts them. */
     CompletableFuture<Long> depth(String queue);
