@@ -107,6 +107,9 @@ class WorkflowMoveTest {
         lab.await(publish("a", "ended", "paid"));
         grow();
         lab.pass(20_000);
+        assertThat(lab.application("b").queues().list())
+                .contains("mpreg.durable.node.awaited-events")
+                .doesNotContain("mpreg.durable.node.awaited-events-a");
 
         lab.crash("a");
         lab.pass(10_000);

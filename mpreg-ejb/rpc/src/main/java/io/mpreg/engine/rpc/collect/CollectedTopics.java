@@ -207,6 +207,13 @@ public final class CollectedTopics implements AwaitedTopics {
         collecting.wakeAfter(RETRY);
     }
 
+    @Override
+    public void dropUnused() {
+        // The first sweep only marks a cover.
+        loop.execute(this::sweep);
+        loop.execute(this::sweep);
+    }
+
     private void sweep() {
         synchronized (this) {
             boolean changed = unwanted.addAll(covers.sweep());

@@ -52,6 +52,9 @@ public interface AwaitedTopics {
     /** Removes a wait, if it is there. */
     void remove(Waiter waiter);
 
+    /** Stops collecting now what has no wait, because no further one will come. */
+    void dropUnused();
+
     /** Begins the offers, after the waits of all stored requests have been added. */
     void start();
 

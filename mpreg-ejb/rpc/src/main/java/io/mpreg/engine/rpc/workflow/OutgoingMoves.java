@@ -122,6 +122,7 @@ public final class OutgoingMoves {
                             CompletableFuture<?> move = move(resident, target);
                             return busy ? DONE : move;
                         })
+                .thenRun(activations.watches::dropUnused)
                 .thenCompose(moved -> each(results.all(), result -> move(result, target)));
     }
 

@@ -78,6 +78,10 @@ final class Watches {
         return until <= offeredUntil.get();
     }
 
+    void dropUnused() {
+        topics.dropUnused();
+    }
+
     void start() {
         topics.start();
     }
