@@ -100,11 +100,11 @@ class HoldsInAClusterTest {
     }
 
     @Test
-    void aMemoryQueueMovesWithoutItsHeldMessages() {
+    void aMemoryQueueMovesWithItsHeldMessages() {
         holdFirst(QueueSpec.builder("q").durability(Durability.MEMORY));
         stopInOrder("a");
         assertThat(lab.owner("c", "q")).isNotEqualTo("a");
-        assertThat(bodies()).containsExactly(0, 1, 1);
+        assertThat(bodies()).containsExactly(0, 1, 0, 1);
     }
 
     @Test

@@ -133,17 +133,17 @@ class QueueMovesTest {
     }
 
     @Test
-    void theRestOfABrokenHandOverFollowsAfterTheRestart() {
+    void aQueueWhoseHandOverBreaksOffStaysWhole() {
         lab.create("a", "q");
         lab.send("a", "q", 0, 3_000);
         lab.disk("b").capacity = 1;
         lab.stop("a");
-        assertThat(lab.disk("a").size()).isBetween(1, 2_999);
+        assertThat(lab.disk("a").size()).isEqualTo(3_000);
         lab.rejoin("a");
         lab.disk("b").capacity = Integer.MAX_VALUE;
         lab.pass(6_000);
         assertThat(lab.waiting("b", "q")).isEqualTo(numbers(0, 3_000));
-        assertThat(lab.holders("q")).containsExactly("b");
+        assertThat(lab.holders("q")).containsExactly("a");
     }
 
     @Test

@@ -143,7 +143,7 @@ class StreamMovesTest {
             lab.network().heal();
             lab.rejoin("a");
             lab.settle();
-            for (int i = 0; i < 100 && logs(lab).size() > 1; i++) {
+            for (int i = 0; i < 100 && (logs(lab).size() > 1 || lab.holders("q").isEmpty()); i++) {
                 lab.pass(500);
             }
 

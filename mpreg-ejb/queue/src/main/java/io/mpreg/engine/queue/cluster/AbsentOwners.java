@@ -22,7 +22,8 @@ import java.util.function.Predicate;
  * Gives new homes to the queues of nodes that stay away. They start empty, and their messages
  * follow if the node returns. A subscription queue gets one at once, so that its subscriber and its
  * publishers go on; so does the queue of a scheduled method, which must not wait for one node, and
- * a {@code MEMORY} queue that ends when it is unused, which only an owner can tell.
+ * a {@code MEMORY} queue that ends when it is unused, which only an owner can tell. A stream waits
+ * for its node or an operator, because it would give its offsets again.
  *
  * <p><b>Threads.</b> Thread-safe.
  */
@@ -79,7 +80,10 @@ public final class AbsentOwners {
                                 queue ->
                                         isSubscription(queue)
                                                 || (writable && cannotWait(queue))
-                                                || givenUp.test(queue.home()))
+                                                || (givenUp.test(queue.home())
+                                                        && !queue.definition()
+                                                                .settings()
+                                                                .isStream()))
                         .filter(queue -> context.isSelf(hosts.homeFor(queue.name())))
                         .limit(MOVES_PER_ROUND)
                         .toList();

@@ -41,15 +41,12 @@ public record QueueContents(List<Held> messages, List<StoredMark> marks) {
     public record Held(long ref, StoredHead head, int size, StoredCopies copies) {}
 
     /**
-     * Takes back all deliveries of a closed queue, and returns its contents.
-     *
-     * @param withHeld true to list the held copies as waiting ones, false to leave them out
+     * Takes back all deliveries of a closed queue, and returns its contents, with held copies as
+     * waiting ones.
      */
-    public static QueueContents of(QueueState state, int queue, long millis, boolean withHeld) {
+    public static QueueContents of(QueueState state, int queue, long millis) {
         state.deliveries().inFlight.select(any -> true).forEach(state.deliveries()::giveBack);
-        return new QueueContents(
-                list(state, queue, copy -> withHeld || copy.state != Copy.State.HELD),
-                marks(state, queue, millis));
+        return new QueueContents(list(state, queue, any -> true), marks(state, queue, millis));
     }
 
     /** Returns the messages of some copies in the order of delivery, and changes nothing. */

@@ -66,7 +66,12 @@ final class CopyArrivals {
                 before != null
                         ? CompletableFuture.completedFuture(before.copy)
                         : CompletableFuture.completedFuture(step).thenCompose(this::begin);
-        return staged.thenComposeAsync(copy -> copy.store(step), context.workers())
+        return staged.thenComposeAsync(
+                        copy ->
+                                takes(step)
+                                        ? copy.store(step)
+                                        : QueueArrivals.<Void>refuse(context),
+                        context.workers())
                 .whenCompleteAsync(
                         (stored, failure) -> {
                             if (staged.isCompletedExceptionally()) {
@@ -80,6 +85,11 @@ final class CopyArrivals {
                             }
                         },
                         context.workers());
+    }
+
+    /* A queue that arrived at a stopping node would have to move again. */
+    private boolean takes(CopyStep step) {
+        return step.home().replicated() || !directory.hosts().isLeaving();
     }
 
     private CompletableFuture<StagedCopy> begin(CopyStep step) {

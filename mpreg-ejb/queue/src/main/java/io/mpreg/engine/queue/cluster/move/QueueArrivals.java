@@ -27,9 +27,10 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The receiving end of moves. This node becomes the home of a queue that is handed over only after
- * its last batch, or once its sender is lost or silent, so that no new message overtakes the old
- * ones. A stream needs its last batch: its sender keeps the log until then, and may go on with it.
+ * The receiving end of merges, and of the hand-overs of stopping nodes of 0.3.0. This node becomes
+ * the home of a queue that is handed over only after its last batch, or once its sender is lost or
+ * silent, so that no new message overtakes the old ones. A stream needs its last batch: its sender
+ * keeps the log until then, and may go on with it.
  *
  * <p><b>Threads.</b> Thread-safe.
  */

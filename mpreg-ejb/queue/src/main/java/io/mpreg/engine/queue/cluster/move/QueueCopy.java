@@ -45,6 +45,7 @@ final class QueueCopy {
     private final QueueHome home;
     private final MoveCarrier carrier;
     private final Runnable check;
+    private final BooleanSupplier urgent;
     private final boolean isStream;
     private final int edits;
 
@@ -62,6 +63,7 @@ final class QueueCopy {
      * Prepares a copy.
      *
      * @param check runs before each step, and throws if the copy is to end
+     * @param urgent true if the copy may exceed the memory budget
      */
     QueueCopy(
             OwnerContext context,
@@ -69,7 +71,9 @@ final class QueueCopy {
             long attempt,
             QueueHome home,
             MoveCarrier carrier,
-            Runnable check) {
+            Runnable check,
+            BooleanSupplier urgent) {
+        this.urgent = urgent;
         this.context = context;
         this.source = source;
         this.queue = source.queue();
@@ -105,7 +109,9 @@ final class QueueCopy {
 
     private CompletableFuture<Void> round(int number) {
         check.run();
-        book();
+        if (!urgent.getAsBoolean()) {
+            book();
+        }
         long before = steps;
         List<QueueContents.Held> fresh =
                 queue.call(
@@ -190,8 +196,8 @@ final class QueueCopy {
                     List<TransferBatch.Moved> part = new ArrayList<>();
                     long bytes = 0;
                     while (rest.hasNext()
-                            && bytes < QueueDeparture.BATCH_BYTES
-                            && part.size() < QueueDeparture.BATCH_ITEMS) {
+                            && bytes < QueueMerge.BATCH_BYTES
+                            && part.size() < QueueMerge.BATCH_ITEMS) {
                         QueueContents.Held one = rest.next();
                         read(one, closed).ifPresent(part::add);
                         bytes += one.size();
@@ -239,8 +245,8 @@ final class QueueCopy {
                         from,
                         log().read(
                                         from,
-                                        QueueDeparture.BATCH_ITEMS,
-                                        QueueDeparture.BATCH_BYTES,
+                                        QueueMerge.BATCH_ITEMS,
+                                        QueueMerge.BATCH_BYTES,
                                         (offset, head, content) -> {
                                             offsets.add(offset);
                                             messages.add(
@@ -294,7 +300,7 @@ final class QueueCopy {
                 () -> next[0] < all.size(),
                 () -> {
                     int from = next[0];
-                    next[0] = Math.min(all.size(), from + QueueDeparture.BATCH_ITEMS);
+                    next[0] = Math.min(all.size(), from + QueueMerge.BATCH_ITEMS);
                     return action.apply(all.subList(from, next[0]));
                 });
     }

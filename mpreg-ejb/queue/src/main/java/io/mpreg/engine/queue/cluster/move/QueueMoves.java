@@ -1,11 +1,9 @@
 package io.mpreg.engine.queue.cluster.move;
 
 import io.mpreg.engine.cluster.spi.ErrorCodec;
-import io.mpreg.engine.cluster.spi.Member;
 import io.mpreg.engine.queue.cluster.directory.OwnerContext;
 import io.mpreg.engine.queue.cluster.directory.QueueDirectory;
 import io.mpreg.engine.queue.cluster.directory.QueueKeeper;
-import io.mpreg.engine.queue.host.HeldQueue;
 import io.mpreg.engine.queue.live.LiveQueue;
 import io.mpreg.engine.queue.spi.subscription.QueueSubscription;
 import io.mpreg.engine.time.Scheduler;
@@ -34,12 +32,10 @@ import java.util.function.Supplier;
 public final class QueueMoves {
     private static final Logger LOG = System.getLogger(QueueMoves.class.getName());
 
-    /** The number of queues that move at a time. */
+    /** The number of queues that are merged at a time. */
     private static final int PARALLEL = 8;
 
-    /** The number of those that are streams, whose long copies must not hold the others up. */
-    private static final int PARALLEL_COPIES = 4;
-
+    private static final int MAX_NAMED = 5;
     private static final Duration ROLL_CALL = Duration.ofMillis(500);
     private static final Duration ELECTION = Duration.ofSeconds(5);
     private static final Duration AFTER_FAILURE = Duration.ofSeconds(5);
@@ -56,25 +52,19 @@ public final class QueueMoves {
     /** The names whose last move has failed a moment ago. */
     private final Set<String> resting = ConcurrentHashMap.newKeySet();
 
-    /** The names of the streams that are being handed over. */
-    private final Set<String> copying = ConcurrentHashMap.newKeySet();
-
     /** The queues of which the log says that their merge waits for transactions. */
     private final Set<LiveQueue> tied = ConcurrentHashMap.newKeySet();
 
     private final AtomicInteger moving = new AtomicInteger();
     private final LongAdder merged = new LongAdder();
     private final LongAdder handedOver = new LongAdder();
-    private volatile CompletableFuture<Boolean> handOver = CompletableFuture.completedFuture(true);
-
-    private int turn;
 
     public QueueMoves(OwnerContext context, QueueDirectory directory, QueueKeeper keeper) {
         this.keeper = keeper;
         this.context = context;
         this.directory = directory;
         this.arrivals = new QueueArrivals(context, directory, keeper);
-        this.relocations = new Relocations(context, directory, this::isHandingOver, handedOver);
+        this.relocations = new Relocations(context, directory, handedOver);
         this.loop = context.workers().loop().step(this::step);
         keeper.onMerge(this::check);
     }
@@ -103,20 +93,27 @@ public final class QueueMoves {
                     "this node keeps its queues, because the registry has no leader; they wait for its return");
             return;
         }
-        CompletableFuture<Boolean> done = new CompletableFuture<>();
-        synchronized (this) {
-            handOver = done;
-            due.addAll(names);
+        relocations.hurry(true);
+        try {
+            CompletableFuture<Boolean> done = context.workers().until(this::hasHandedOver, limit);
+            context.awaitDone(done, limit);
+            if (!done.getNow(false)) {
+                LOG.log(
+                        Logger.Level.WARNING,
+                        "the hand-over of the queues has not ended within {0} ms (mpreg.queue.hand-over-time); the rest waits whole for this node''s return, such as {1}. Drain a node with deep queues, or give them replicas",
+                        limit.toMillis(),
+                        movable().stream().limit(MAX_NAMED).toList());
+            }
+        } finally {
+            relocations.hurry(false);
         }
-        loop.wake();
-        context.awaitDone(done, limit);
-        if (done.complete(false)) {
-            LOG.log(
-                    Logger.Level.WARNING,
-                    "the hand-over of the queues has not ended within {0} ms (mpreg.queue.hand-over-time); the rest waits for this node''s return",
-                    limit.toMillis());
-            names.stream().filter(this::isStream).forEach(QueueMoves::warnOfStay);
-        }
+    }
+
+    private boolean hasHandedOver() {
+        return directory.hosts().successors().isEmpty()
+                || (moving.get() == 0
+                        && due.isEmpty()
+                        && movable().stream().noneMatch(relocations::isUnderWay));
     }
 
     /** Returns the shared queues in this node's own store, sorted. */
@@ -140,17 +137,6 @@ public final class QueueMoves {
         return relocations.obstacle(name);
     }
 
-    private boolean isHandingOver() {
-        return !handOver.isDone();
-    }
-
-    private static void warnOfStay(String stream) {
-        LOG.log(
-                Logger.Level.WARNING,
-                "stream ''{0}'' was not copied in time, and waits whole for this node''s return; a stream with replicas needs no copy",
-                stream);
-    }
-
     /** Ends the hand-overs of other nodes that have broken off. */
     public void tidy() {
         arrivals.tidy();
@@ -170,13 +156,11 @@ public final class QueueMoves {
         }
     }
 
-    private synchronized void step() {
+    private void step() {
         for (Iterator<String> names = due.iterator();
                 names.hasNext() && moving.get() < PARALLEL; ) {
             String name = names.next();
-            if (copying.size() >= PARALLEL_COPIES && isStream(name)) {
-                continue;
-            }
+
             if (relocations.isRunning(name)) {
                 // That attempt ends at its next step.
                 loop.wakeAfter(Scheduler.POLL);
@@ -184,37 +168,8 @@ public final class QueueMoves {
             }
             names.remove();
             if (!resting.contains(name)) {
-                consider(name);
+                keeper.merge(name).ifPresent(this::merge);
             }
-        }
-        if (moving.get() == 0 && due.isEmpty()) {
-            handOver.complete(true);
-        }
-    }
-
-    private boolean isStream(String name) {
-        LiveQueue own = context.host().own().find(name);
-        return own != null && own.stream().isPresent();
-    }
-
-    private void consider(String name) {
-        Optional<QueueKeeper.Merge> merge = keeper.merge(name);
-        LiveQueue own = context.host().own().find(name);
-        List<Member> successors = directory.hosts().successors();
-        if (merge.isPresent() && QueueDeparture.isTied(merge.get().source())) {
-            // The keeper reports the merge again in each round.
-            warnOfHolds(merge.get().source().queue());
-        } else if (merge.isPresent()) {
-            move(merge.get().source(), merge.get().target(), merge);
-        } else if (isHandingOver()
-                && !successors.isEmpty()
-                && own != null
-                && !own.isLeaving()
-                && directory.served(name) == own) {
-            move(
-                    new HeldQueue(context.here(), own),
-                    successors.get(Math.floorMod(turn++, successors.size())),
-                    merge);
         }
     }
 
@@ -227,56 +182,47 @@ public final class QueueMoves {
         }
     }
 
-    private void move(HeldQueue source, Member to, Optional<QueueKeeper.Merge> into) {
-        LiveQueue queue = source.queue();
-        boolean merge = into.isPresent();
-        String name = queue.name();
-        boolean copies = !merge && queue.stream().isPresent();
-        if (copies) {
-            copying.add(name);
+    private void merge(QueueKeeper.Merge merge) {
+        LiveQueue queue = merge.source().queue();
+        if (QueueMerge.isTied(merge.source())) {
+            // The keeper reports the merge again in each round.
+            warnOfHolds(queue);
+            return;
         }
+        String name = queue.name();
+        String to = LogText.of(merge.target().node());
+        Runnable again =
+                () -> {
+                    resting.remove(name);
+                    check(name);
+                };
         moving.incrementAndGet();
         resting.add(name);
-        new QueueDeparture(context, source, into, new MoveCarrier(context, to))
-                .run(this::isHandingOver)
-                .whenComplete(
-                        (messages, failure) -> {
-                            copying.remove(name);
-                            Runnable again =
-                                    () -> {
-                                        resting.remove(name);
-                                        check(name);
-                                    };
-                            if (failure == null) {
-                                (merge ? merged : handedOver).increment();
-                                LOG.log(
-                                        Logger.Level.INFO,
-                                        merge
-                                                ? "the {1} messages that this node had of queue ''{0}'' are merged into the queue on node ''{2}''"
-                                                : copies
-                                                        ? "stream ''{0}'' is handed over to node ''{2}''"
-                                                        : "queue ''{0}'' is handed over with {1} messages to node ''{2}''",
-                                        name,
-                                        messages,
-                                        LogText.of(to.node()));
-                                again.run();
-                            } else {
-
-                                LOG.log(
-                                        Logger.Level.WARNING,
-                                        "queue ''{0}'' has not moved to node ''{1}'', and its remaining messages stay here: {2}",
-                                        name,
-                                        LogText.of(to.node()),
-                                        LogText.of(ErrorCodec.typed(failure).getMessage()));
-                                if (merge || directory.hosts().successors().contains(to)) {
-                                    context.workers().after(AFTER_FAILURE, again);
-                                } else {
-                                    // The successor is stopping too, or is lost.
-                                    again.run();
-                                }
-                            }
-                            moving.decrementAndGet();
-                            loop.wake();
-                        });
+        var unused =
+                new QueueMerge(context, merge)
+                        .run()
+                        .whenComplete(
+                                (messages, failure) -> {
+                                    if (failure == null) {
+                                        merged.increment();
+                                        LOG.log(
+                                                Logger.Level.INFO,
+                                                "the {1} messages that this node had of queue ''{0}'' are merged into the queue on node ''{2}''",
+                                                name,
+                                                messages,
+                                                to);
+                                        again.run();
+                                    } else {
+                                        LOG.log(
+                                                Logger.Level.WARNING,
+                                                "queue ''{0}'' has not moved to node ''{1}'', and its remaining messages stay here: {2}",
+                                                name,
+                                                to,
+                                                LogText.of(ErrorCodec.typed(failure).getMessage()));
+                                        context.workers().after(AFTER_FAILURE, again);
+                                    }
+                                    moving.decrementAndGet();
+                                    loop.wake();
+                                });
     }
 }

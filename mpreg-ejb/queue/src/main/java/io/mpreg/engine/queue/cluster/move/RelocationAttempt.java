@@ -2,6 +2,7 @@ package io.mpreg.engine.queue.cluster.move;
 
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
+import io.mpreg.api.queue.Durability;
 import io.mpreg.engine.cluster.spi.ErrorCodec;
 import io.mpreg.engine.cluster.spi.Member;
 import io.mpreg.engine.queue.cluster.directory.OwnerContext;
@@ -50,6 +51,7 @@ final class RelocationAttempt {
     private final QueueClosing closing;
     private final int replicas;
     private final BooleanSupplier wanted;
+    private final BooleanSupplier stopping;
 
     /** Null until the queue is closed. */
     private @Nullable QueueContents contents;
@@ -64,6 +66,7 @@ final class RelocationAttempt {
      *
      * @param replicas the number that the next home has
      * @param wanted false once this node has no reason for the move any more
+     * @param stopping true if the node stops, so that no later attempt would fare better
      */
     RelocationAttempt(
             OwnerContext context,
@@ -71,7 +74,9 @@ final class RelocationAttempt {
             KnownQueue known,
             LiveQueue queue,
             int replicas,
-            BooleanSupplier wanted) {
+            BooleanSupplier wanted,
+            BooleanSupplier stopping) {
+        this.stopping = stopping;
         this.context = context;
         this.directory = directory;
         this.known = known;
@@ -98,6 +103,9 @@ final class RelocationAttempt {
     }
 
     private void admit() {
+        if (stopping.getAsBoolean()) {
+            return;
+        }
         directory.hosts().checkAllCopy();
         long old = context.shared().millis() - QueueClosing.SETTLING.toMillis();
         // The queue would stop for nothing.
@@ -134,7 +142,8 @@ final class RelocationAttempt {
 
     private CompletableFuture<QueueHome> copyTo(QueueHome home) {
         MoveCarrier carrier = new MoveCarrier(context, receiver(home));
-        QueueCopy copy = new QueueCopy(context, source, number, home, carrier, this::check);
+        QueueCopy copy =
+                new QueueCopy(context, source, number, home, carrier, this::check, stopping);
         return copy.begin()
                 .thenCompose(begun -> copy.catchUp())
                 .thenCompose(nearlyDone -> settle())
@@ -142,7 +151,11 @@ final class RelocationAttempt {
                 .thenCompose(
                         nearlyDone -> {
                             check();
-                            return closing.quieten(PINS, this::isTied);
+                            return closing.quieten(
+                                    stopping.getAsBoolean()
+                                            ? context.settings().handOverTime()
+                                            : PINS,
+                                    this::isTied);
                         })
                 .thenCompose(quiet -> copy.finish(seal(), cursors))
                 .thenCompose(copied -> switchTo(home))
@@ -161,6 +174,7 @@ final class RelocationAttempt {
                 .until(
                         () ->
                                 isCalledOff()
+                                        || stopping.getAsBoolean()
                                         || queue.call(state -> state.deliveries().unsettled()) == 0,
                         SETTLING);
     }
@@ -202,13 +216,17 @@ final class RelocationAttempt {
     }
 
     private QueueContents seal() {
-        closing.close(isTied());
+        // A MEMORY queue that stayed on a stopping node would lose all its messages.
+        closing.close(
+                isTied()
+                        && !(stopping.getAsBoolean()
+                                && queue.settings().durability() == Durability.MEMORY));
         QueueContents all =
                 queue.call(
                         state -> {
                             QueueContents listed =
                                     QueueContents.of(
-                                            state, queue.number(), context.shared().millis(), true);
+                                            state, queue.number(), context.shared().millis());
                             cursors =
                                     queue.stream().isPresent()
                                             ? state.streamGroups().export()

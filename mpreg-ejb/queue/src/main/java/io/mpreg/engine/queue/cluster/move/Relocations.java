@@ -29,8 +29,8 @@ import java.util.function.BooleanSupplier;
 
 /**
  * Relocates the queues that this node serves: each one for which the registry wants another number
- * of replicas, and in a drain all of its own store. A failed attempt is repeated after a pause that
- * grows.
+ * of replicas, and in a drain or a stop all of its own store. A failed attempt is repeated after a
+ * pause that grows.
  *
  * <p><b>Threads.</b> Thread-safe. One loop decides.
  */
@@ -39,6 +39,10 @@ final class Relocations {
     private static final Logger LOG = System.getLogger(Relocations.class.getName());
 
     private static final int PARALLEL = 4;
+
+    /** The attempts at a time in a stop. Streams, whose copies are long, keep the usual number. */
+    private static final int PARALLEL_IN_STOP = 16;
+
     private static final long FIRST_PAUSE_MS = 1_000;
     private static final int MAX_DOUBLINGS = 5;
 
@@ -50,7 +54,7 @@ final class Relocations {
     private final CopyArrivals arrivals;
     private final TransitRules rules;
     private final SerialLoop.Step loop;
-    private final BooleanSupplier handingOver;
+
     private final LongAdder drained;
 
     /** The names with unfinished work, which each round looks at. */
@@ -64,7 +68,9 @@ final class Relocations {
     /** The names that wait for one of the running attempts to end. */
     private final NavigableSet<String> queued = new TreeSet<>();
 
+    private final Set<String> runningStreams = ConcurrentHashMap.newKeySet();
     private volatile boolean draining;
+    private volatile boolean stopping;
     private int turn;
 
     /** The last failure of a queue. Its turn chooses the successor in a drain. */
@@ -73,15 +79,10 @@ final class Relocations {
     /**
      * Follows the directory.
      *
-     * @param handingOver whether the node's stop is moving its queues, which ends all attempts
-     * @param drained counts the queues that have left in a drain
+     * @param drained counts the queues that have left in a drain or a stop
      */
-    Relocations(
-            OwnerContext context,
-            QueueDirectory directory,
-            BooleanSupplier handingOver,
-            LongAdder drained) {
-        this.handingOver = handingOver;
+    Relocations(OwnerContext context, QueueDirectory directory, LongAdder drained) {
+
         this.drained = drained;
         this.context = context;
         this.directory = directory;
@@ -103,6 +104,37 @@ final class Relocations {
     /** Sets whether the queues of this node's own store go to the other members. */
     void drain(boolean now) {
         draining = now;
+        startAfresh();
+    }
+
+    /** Sets whether they go because the node stops, which has only seconds. */
+    void hurry(boolean now) {
+        stopping = now;
+        startAfresh();
+    }
+
+    private boolean empties() {
+        return draining || stopping;
+    }
+
+    /**
+     * Returns whether a stop should wait for a queue of the own store: until its next home has
+     * confirmed it, or its attempt has failed.
+     */
+    boolean isUnderWay(String name) {
+        KnownQueue known = context.definitions().find(name);
+        LiveQueue own = context.host().own().find(name);
+        if (known == null || own == null) {
+            return false;
+        }
+        return isRunning(name)
+                || (known.home().equals(context.here())
+                        ? !failures.containsKey(name)
+                        : own.definition().transit().stage() == StoredQueue.Transit.Stage.SEALED
+                                && directory.locate(name).owner() != null);
+    }
+
+    private void startAfresh() {
         failures.clear();
         context.host().own().all().forEach(queue -> check(queue.name()));
     }
@@ -136,7 +168,7 @@ final class Relocations {
                         held ->
                                 change.wanted() != 0
                                         || change.switched() != 0
-                                        || (draining && !held.home().replicated())
+                                        || (empties() && !held.home().replicated())
                                         || !held.queue()
                                                 .definition()
                                                 .transit()
@@ -149,11 +181,16 @@ final class Relocations {
             due.remove(name);
             visit(name);
         }
-        while (running.size() < PARALLEL && !queued.isEmpty()) {
-            String name = queued.first();
+        for (String name = queued.ceiling("");
+                name != null && hasRoom();
+                name = queued.higher(name)) {
             queued.remove(name);
             visit(name);
         }
+    }
+
+    private boolean hasRoom() {
+        return running.size() < (stopping ? PARALLEL_IN_STOP : PARALLEL);
     }
 
     private void visit(String name) {
@@ -190,7 +227,7 @@ final class Relocations {
         ReplicaChange change = known.definition().change();
         if (change.switched() != 0) {
             rules.finish(known, queue);
-        } else if (draining && !known.home().replicated()) {
+        } else if (empties() && !known.home().replicated()) {
             beginIfDue(known, queue, true);
         } else if (change.wanted() != 0) {
             beginIfDue(known, queue, false);
@@ -204,41 +241,51 @@ final class Relocations {
     private void beginIfDue(KnownQueue known, LiveQueue queue, boolean drains) {
         String name = known.name();
         int replicas = drains ? 1 : known.definition().change().wanted();
-        BooleanSupplier wanted =
-                drains
-                        ? () -> draining && !handingOver.getAsBoolean()
-                        : () -> !directory.hosts().isLeaving();
+        BooleanSupplier wanted = drains ? this::empties : () -> !directory.hosts().isLeaving();
         Optional<Failure> last =
                 Optional.ofNullable(failures.get(name)).filter(one -> one.replicas == replicas);
         if (!wanted.getAsBoolean() || last.filter(one -> context.now() < one.retryAt).isPresent()) {
             return;
         }
-        if (running.size() >= PARALLEL) {
+        boolean isStream = queue.stream().isPresent();
+        if (!hasRoom() || (isStream && runningStreams.size() >= PARALLEL)) {
             queued.add(name);
             return;
         }
         int next = last.isPresent() ? last.get().turn + 1 : turn++;
         RelocationAttempt attempt =
-                new RelocationAttempt(context, directory, known, queue, replicas, wanted);
+                new RelocationAttempt(
+                        context, directory, known, queue, replicas, wanted, () -> stopping);
+        List<Member> successors = directory.hosts().successors();
         running.put(name, attempt.number);
+        if (isStream) {
+            runningStreams.add(name);
+        }
         arrivedAt.remove(name);
         var unused =
-                attempt.run(() -> drains ? successor(next) : homeFor(name, replicas))
+                attempt.run(() -> drains ? successor(successors, next) : homeFor(name, replicas))
                         .whenComplete(
                                 (home, failure) -> {
                                     if (failure == null) {
                                         arrived(name, home, drains);
-                                    } else {
+                                    } else if (!stopping
+                                            || (drains
+                                                    && directory
+                                                            .hosts()
+                                                            .successors()
+                                                            .containsAll(successors))) {
+                                        // Otherwise the stop or a successor's has ended it, and the
+                                        // next begins at once.
                                         failed(name, replicas, next, last, failure);
                                     }
+                                    runningStreams.remove(name);
                                     running.remove(name);
                                     due.add(name);
                                     loop.wake();
                                 });
     }
 
-    private QueueHome successor(int index) {
-        List<Member> all = directory.hosts().successors();
+    private static QueueHome successor(List<Member> all, int index) {
         if (all.isEmpty()) {
             throw MpregException.of(ErrorCode.UNAVAILABLE, "no other node takes queues");
         }
@@ -273,7 +320,7 @@ final class Relocations {
         if (last.filter(one -> one.reason.equals(reason)).isEmpty()) {
             LOG.log(
                     Logger.Level.WARNING,
-                    "queue ''{0}'' has not moved, and the node tries again while its drain or the change of replicas lasts: {1}",
+                    "queue ''{0}'' has not moved, and the node tries again while its drain, its stop or the change of replicas lasts: {1}",
                     LogText.of(name),
                     LogText.of(reason));
         }

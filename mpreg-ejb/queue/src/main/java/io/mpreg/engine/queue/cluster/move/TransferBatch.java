@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.LongFunction;
 import java.util.stream.Collectors;
 
 /**
@@ -36,7 +37,7 @@ record TransferBatch(
         Optional<Copied> copied) {
 
     /**
-     * A finished {@link LogCopy}, with the cursors of the stream's groups.
+     * A finished copy of a log, with the cursors of the stream's groups.
      *
      * @param copy its number
      * @param next the offset behind its last message
@@ -78,11 +79,7 @@ record TransferBatch(
     static TransferBatch of(byte[] bytes, long millis) {
         BinaryReader in = BinaryReader.record(bytes);
         long ahead = in.number() - millis;
-        List<Moved> messages = new ArrayList<>();
-        for (long i = in.number(); i > 0; i--) {
-            messages.add(
-                    new Moved(OwnerCodec.message(in, ahead), RecordFormats.copies(in.sized())));
-        }
+        List<LongFunction<Moved>> messages = in.list(TransferBatch::message);
         List<StoredMark> marks = new ArrayList<>();
         for (long i = in.number(); i > 0; i--) {
             StoredMark mark = RecordFormats.mark(in.sized());
@@ -93,17 +90,31 @@ record TransferBatch(
                             mark.id(),
                             Deadlines.after(mark.until(), -ahead)));
         }
+        StoredQueue definition = RecordFormats.queue(in.sized());
+        boolean handOver = in.flag();
+        boolean first = in.flag();
+        boolean last = in.flag();
+        boolean retained = in.flag();
+        // The copy of a stream keeps its times as it keeps its offsets.
+        long shift = handOver && retained ? 0 : ahead;
         return new TransferBatch(
-                RecordFormats.queue(in.sized()),
-                in.flag(),
-                in.flag(),
-                in.flag(),
-                messages,
+                definition,
+                handOver,
+                first,
+                last,
+                messages.stream().map(one -> one.apply(shift)).toList(),
                 marks,
-                in.flag(),
+                retained,
                 in.flag()
                         ? Optional.of(
                                 new Copied(in.fixed(), in.number(), in.list(BinaryReader::sized)))
                         : Optional.empty());
+    }
+
+    private static LongFunction<Moved> message(BinaryReader in) {
+        byte[] header = in.sized();
+        byte[] payload = in.sized();
+        StoredCopies copies = RecordFormats.copies(in.sized());
+        return ahead -> new Moved(OwnerCodec.message(header, payload, ahead), copies);
     }
 }

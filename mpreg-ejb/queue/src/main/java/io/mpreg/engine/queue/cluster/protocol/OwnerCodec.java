@@ -22,10 +22,13 @@ public final class OwnerCodec {
 
     /** Reads a message from a node whose clock is {@code ahead} milliseconds ahead. */
     public static StoredMessage message(BinaryReader in, long ahead) {
-        byte[] header = in.sized();
+        return message(in.sized(), in.sized(), ahead);
+    }
+
+    /** Decodes the two fields of such a message. */
+    public static StoredMessage message(byte[] header, byte[] payload, long ahead) {
         return new StoredMessage(
-                RecordFormats.head(header, ahead).head(),
-                RecordFormats.content(header, in.sized()));
+                RecordFormats.head(header, ahead).head(), RecordFormats.content(header, payload));
     }
 
     /** Returns the failure of a future; null if it has succeeded or is not done. */

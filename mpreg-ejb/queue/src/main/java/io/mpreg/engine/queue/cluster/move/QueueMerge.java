@@ -1,7 +1,5 @@
 package io.mpreg.engine.queue.cluster.move;
 
-import io.mpreg.api.queue.Durability;
-import io.mpreg.engine.cluster.spi.ErrorCodec;
 import io.mpreg.engine.queue.cluster.directory.OwnerContext;
 import io.mpreg.engine.queue.cluster.directory.QueueKeeper;
 import io.mpreg.engine.queue.host.HeldQueue;
@@ -18,38 +16,35 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One attempt to move a queue of this node to another. The queue stops taking requests, lets its
- * consumers settle for a moment, and closes. Each batch leaves this store only after the other has
- * it. If the attempt fails, the queue opens again with the rest.
+ * One attempt to merge this node's part of a queue into the queue at its home. The queue stops
+ * taking requests, lets its consumers settle for a moment, and closes. Each batch leaves this store
+ * only after the other has it. If the attempt fails, the queue opens again with the rest.
  *
  * <p>Held copies never leave a node's store, because their settlements come to that store. So the
  * attempt fails before the queue closes, unless its transactions end in a moment.
  *
- * <p>A stream's log goes before the ordinary messages: as a {@link LogCopy} in a hand-over, and as
- * a {@link LogMerge} in a merge.
+ * <p>A stream's log goes before the ordinary messages, as a {@link LogMerge}.
  *
  * <p><b>Threads.</b> Used by one worker at a time.
  */
-final class QueueDeparture {
+final class QueueMerge {
     static final int BATCH_ITEMS = 2_048;
     static final int BATCH_BYTES = 1 << 20;
     private final OwnerContext context;
     private final LiveQueue queue;
     private final HeldQueue source;
     private final long id;
-    private final boolean handOver;
 
     /** The time before which messages are deleted instead of moved. */
     private final long since;
 
     private final MoveCarrier carrier;
-    private final LogCopy copy;
+
     private final QueueClosing closing;
     private final CompletableFuture<Integer> outcome = new CompletableFuture<>();
     private QueueContents contents = new QueueContents(List.of(), List.of());
@@ -59,45 +54,18 @@ final class QueueDeparture {
     private List<byte[]> cursors = List.of();
     private Optional<LogMerge> retained = Optional.empty();
 
-    /** The finished copy of the log, until a batch has named it. */
-    private Optional<TransferBatch.Copied> copied = Optional.empty();
-
-    /** Whether the receiver may be the home of this stream by now. */
-    private boolean offered;
-
-    /**
-     * Prepares a move.
-     *
-     * @param merge empty for a hand-over
-     */
-    QueueDeparture(
-            OwnerContext context,
-            HeldQueue source,
-            Optional<QueueKeeper.Merge> merge,
-            MoveCarrier carrier) {
+    QueueMerge(OwnerContext context, QueueKeeper.Merge merge) {
         this.context = context;
-        this.source = source;
+        this.source = merge.source();
         this.queue = source.queue();
-        this.id = merge.map(QueueKeeper.Merge::id).orElse(source.id());
-        this.handOver = merge.isEmpty();
-        this.since = merge.map(QueueKeeper.Merge::since).orElse(Long.MIN_VALUE);
-        this.carrier = carrier;
+        this.id = merge.id();
+        this.since = merge.since();
+        this.carrier = new MoveCarrier(context, merge.target());
         this.closing = new QueueClosing(context, source);
-        this.copy = new LogCopy(context, source, carrier);
     }
 
-    /**
-     * Moves the queue. The result is the number of its messages, without those of a copied log.
-     *
-     * @param wanted false once a stream that is handed over must stay, because its copy is too slow
-     */
-    CompletableFuture<Integer> run(BooleanSupplier wanted) {
-        return handOver && queue.stream().isPresent()
-                ? copy.catchUp(wanted).thenCompose(nearlyDone -> leave())
-                : leave();
-    }
-
-    private CompletableFuture<Integer> leave() {
+    /** Merges the part. The result is the number of its messages. */
+    CompletableFuture<Integer> run() {
         closing.quieten(ChronoUnit.FOREVER.getDuration(), () -> isTied(source))
                 .thenRun(this::close)
                 .exceptionally(
@@ -116,13 +84,8 @@ final class QueueDeparture {
         return !source.home().replicated() && source.queue().call(s -> s.holds().size()) > 0;
     }
 
-    /* The node is about to stop, and a MEMORY queue that stayed would lose all its messages. */
-    private boolean abandonsHeld() {
-        return handOver && queue.settings().durability() == Durability.MEMORY;
-    }
-
     private void close() {
-        closing.close(isTied(source) && !abandonsHeld());
+        closing.close(isTied(source));
         QueueContents all = queue.call(this::takeContents);
         Map<Boolean, List<QueueContents.Held>> moves =
                 Stream.concat(
@@ -142,8 +105,7 @@ final class QueueDeparture {
 
     /* One step, so that a dying message is an open offset, a dead letter or both. */
     private QueueContents takeContents(QueueState state) {
-        QueueContents all =
-                QueueContents.of(state, queue.number(), context.shared().millis(), !abandonsHeld());
+        QueueContents all = QueueContents.of(state, queue.number(), context.shared().millis());
         cursors = queue.stream().isPresent() ? state.streamGroups().export() : List.of();
         return all;
     }
@@ -151,9 +113,6 @@ final class QueueDeparture {
     private CompletableFuture<Void> beginLog() {
         if (!isStream()) {
             return CompletableFuture.completedFuture(null);
-        }
-        if (handOver) {
-            return copy.catchUp(() -> true).thenRun(() -> copied = Optional.of(copy.with(cursors)));
         }
         LogMerge merge =
                 new LogMerge(context, source, queue.stream("a merge").store(), carrier, since);
@@ -173,8 +132,6 @@ final class QueueDeparture {
     }
 
     private CompletableFuture<Boolean> send(TransferBatch batch) {
-        copied = Optional.empty();
-        offered = handOver && isStream() && batch.last();
         return carrier.ask(QueueArrivals.TRANSFER, batch.toBytes(context.shared().millis()))
                 .thenComposeAsync(stored -> release(batch), context.workers());
     }
@@ -214,13 +171,13 @@ final class QueueDeparture {
                 allMessages ? Math.min(contents.marks().size(), marksMoved + BATCH_ITEMS) : 0;
         return new TransferBatch(
                 queue.definition().identified(id),
-                handOver,
+                false,
                 messagesMoved == 0,
                 allMessages && marksEnd == contents.marks().size(),
                 messages,
                 contents.marks().subList(marksMoved, marksEnd),
                 false,
-                copied);
+                Optional.empty());
     }
 
     private List<QueueContents.Held> rest() {
@@ -258,9 +215,7 @@ final class QueueDeparture {
     private void released(Boolean last, @Nullable Throwable failure) {
         try {
             if (failure != null) {
-                if (!offered || wasRefused(failure)) {
-                    reopen();
-                }
+                reopen();
                 outcome.completeExceptionally(failure);
             } else if (last) {
                 context.host().remove(source);
@@ -271,14 +226,6 @@ final class QueueDeparture {
         } catch (RuntimeException e) {
             outcome.completeExceptionally(e);
         }
-    }
-
-    /*
-     * Otherwise the stream stays closed, or two nodes could give one offset to different messages.
-     * Its node is stopping, and learns the home from the registry at its next start.
-     */
-    private static boolean wasRefused(Throwable failure) {
-        return Boolean.FALSE.equals(ErrorCodec.typed(failure).details().get("uncertain"));
     }
 
     private void reopen() {
