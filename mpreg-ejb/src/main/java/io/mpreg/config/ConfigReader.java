@@ -245,6 +245,11 @@ final class ConfigReader {
     }
 
     /** An empty value counts as none, as in MicroProfile Config. */
+    /** Returns whether a key has a value, even one that equals its default. */
+    boolean isSet(String key) {
+        return value(key).isPresent();
+    }
+
     private Optional<String> value(String key) {
         return text(key).filter(text -> !text.isEmpty());
     }

@@ -46,7 +46,9 @@ final class QueueKeys {
                 keys.choice("mpreg.queue.no-match", preset.noMatch()),
                 keys.size("mpreg.queue.memory", preset.cacheBytes(), 0, LARGE),
                 keys.number("mpreg.queue.max-dead-letters", preset.maxDeadLetters(), 1, MANY),
+                keys.isSet("mpreg.queue.max-dead-letters"),
                 keys.duration("mpreg.queue.group-time", preset.groupTime(), NONE, YEAR),
+                keys.isSet("mpreg.queue.group-time"),
                 keys.duration("mpreg.queue.quiet-time", preset.quietTime(), NONE, DAY),
                 keys.duration("mpreg.queue.unreadable-wait", preset.unreadableWait(), NONE, YEAR),
                 new ReplicaSettings(

@@ -73,6 +73,7 @@ public final class SeamWorkload implements Workload {
                 preset.durableMessages(),
                 preset.durableBytes(),
                 preset.durableTime(),
+                preset.dropsNames(),
                 preset.durability(),
                 preset.dropLedger(),
                 preset.quietTime(),

@@ -363,10 +363,13 @@ public interface QueueClient {
      * Removes a consumer group of a stream, with its position and its dead letters. The groups of a
      * stream never expire by themselves. A later consumer of that name begins a new group.
      *
+     * <p>Of any other queue it removes only one of several groups that has ready messages and no
+     * consumer, with its messages.
+     *
      * @param group the group; empty for the default group
      * @return false if the stream has no such group
      * @throws io.mpreg.api.MpregRequestException {@link ErrorCode#CONFLICT} while the group has a
-     *     consumer; {@link ErrorCode#BAD_REQUEST} if the queue is no stream
+     *     consumer; {@link ErrorCode#BAD_REQUEST} if the queue is no stream and has no such group
      * @since 0.3
      */
     default boolean deleteGroup(String queue, String group) {

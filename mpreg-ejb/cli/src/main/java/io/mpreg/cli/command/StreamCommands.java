@@ -187,7 +187,7 @@ public final class StreamCommands extends BaseCommand {
     @Command(
             name = "rm-group",
             aliases = "delete-group",
-            description = "Deletes a group of a stream that has no consumer.")
+            description = "Deletes a group that has no consumer, of a stream or with a backlog.")
     final class DeleteGroup implements Runnable {
         @Mixin Group group = new Group();
         @Mixin Confirmation confirmation = new Confirmation();

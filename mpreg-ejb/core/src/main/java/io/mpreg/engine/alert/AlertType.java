@@ -37,6 +37,13 @@ public enum AlertType {
             1,
             10_000,
             "The messages that groups of stream '{subject}' have missed have grown by {value} in five minutes"),
+    /** A queue's dead letters beyond the default of their limit. */
+    DEAD_BACKLOG(
+            "queue",
+            Unit.COUNT,
+            1,
+            50_000,
+            "The number of dead letters that take room in queue '{subject}' is {value}"),
     /** A stream's files with unreadable messages. */
     DAMAGED_FILES(
             "queue",

@@ -159,6 +159,19 @@ final class NodeAlerts implements AutoCloseable {
                         : "");
     }
 
+    private String whyWaiting(String name, QueueGauges queue) {
+        String remark = misspelt.remark(name, queue);
+        List<String> groups =
+                remark.isEmpty() && queue.ready() > 0
+                        ? systems.queues().unattendedGroups(name)
+                        : List.of();
+        return groups.isEmpty()
+                ? remark
+                : "the groups "
+                        + LogText.of(groups.toString())
+                        + " have no consumer; start one, or run 'mpreg queue rm-group'";
+    }
+
     private String remedy(ReplicaGroup group) {
         if (group.leader().isEmpty()) {
             return "Start its nodes; if most are gone for good, run 'mpreg cluster recover'";
@@ -233,8 +246,14 @@ final class NodeAlerts implements AutoCloseable {
                     // So does a persistent name, but a full one refuses publications.
                     if (!name.startsWith(TopicName.CONTROL_PREFIX)
                             || systems.queues().isHalfFullName(name)) {
+                        readings.add(AlertType.QUEUE_AGE, name, waited, whyWaiting(name, queue));
+                    }
+                    if (queue.dead() > 0) {
                         readings.add(
-                                AlertType.QUEUE_AGE, name, waited, misspelt.remark(name, queue));
+                                AlertType.DEAD_BACKLOG,
+                                name,
+                                systems.queues().excessDead(name),
+                                "redrive or purge them before it is full");
                     }
                     if (queue.held() > 0) {
                         readings.add(AlertType.HOLD_AGE, name, queue.oldestHoldMs() / 1e3);

@@ -26,6 +26,7 @@ public final class PubSubTestSettings {
         return RecordCopy.of(BASE)
                 .with("durableMessages", durableMessages)
                 .with("durableTime", durableTime)
+                .with("dropsNames", true)
                 .build();
     }
 

@@ -125,8 +125,7 @@ final class OwnerOperation<A, R> {
             of(
                     question(FrameType.STREAM_DELETE_GROUP, FieldTypes.TEXT, FieldTypes.FLAG),
                     Effect.ONCE,
-                    (at, queue, group) ->
-                            at.own(queue).stream("queue.deleteGroup").deleteGroup(group));
+                    (at, queue, group) -> at.own(queue).deleteGroup(group));
 
     private final MemberQuestion<Request<A>, Optional<R>> question;
     private final Effect effect;

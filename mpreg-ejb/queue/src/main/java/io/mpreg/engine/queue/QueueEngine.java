@@ -28,11 +28,13 @@ import io.mpreg.engine.queue.spi.client.NodeQueueClient;
 import io.mpreg.engine.queue.spi.client.OrderedSends;
 import io.mpreg.engine.queue.spi.client.SubscriptionQueues;
 import io.mpreg.engine.queue.spi.hold.QueueHolds;
+import io.mpreg.engine.queue.state.QueueState;
 import io.mpreg.engine.registry.spi.SharedRegistry;
 import io.mpreg.engine.route.Router;
 import io.mpreg.engine.time.Platform;
 import io.mpreg.engine.time.UlidSource;
 import io.mpreg.wire.form.Nothing;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -244,6 +246,21 @@ public final class QueueEngine implements AutoCloseable {
         Map<String, QueueGauges> all = new TreeMap<>();
         served.all().forEach(queue -> all.put(queue.name(), queue.gauges()));
         return all;
+    }
+
+    /**
+     * Returns the groups without consumers for which a queue of this node fills, beside its other
+     * groups.
+     */
+    public List<String> unattendedGroups(String queue) {
+        LiveQueue live = served.find(queue);
+        return live == null ? List.of() : live.call(QueueState::unattendedGroups);
+    }
+
+    /** Returns the number of dead letters that count towards the depth of a queue of this node. */
+    public int excessDead(String queue) {
+        LiveQueue live = served.find(queue);
+        return live == null ? 0 : live.excessDead();
     }
 
     /** Returns whether a queue of this node is a persistent name that has used half its room. */

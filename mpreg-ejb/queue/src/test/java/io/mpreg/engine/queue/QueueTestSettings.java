@@ -21,6 +21,7 @@ public final class QueueTestSettings {
                 .with("maxBytes", maxBytes)
                 .with("maxQueues", maxQueues)
                 .with("maxDeadLetters", maxDeadLetters)
+                .with("dropsDeadLetters", true)
                 .build();
     }
 

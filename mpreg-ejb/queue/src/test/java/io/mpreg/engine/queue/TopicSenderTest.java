@@ -13,6 +13,7 @@ import io.mpreg.api.queue.QueueMessage;
 import io.mpreg.api.queue.QueueSpec;
 import io.mpreg.api.queue.RoutedReceipt;
 import io.mpreg.api.queue.SendStrategy;
+import io.mpreg.engine.RecordCopy;
 import io.mpreg.engine.queue.QueueFixture.Inbox;
 import io.mpreg.engine.queue.spi.QueueEngineSettings;
 import io.mpreg.engine.queue.spi.QueueEngineSettings.NoMatch;
@@ -229,6 +230,11 @@ class TopicSenderTest {
 
     @Test
     void aGroupThatNobodyComesForIsGivenUp() {
+        world =
+                new QueueFixture(
+                        RecordCopy.of(QueueEngineSettings.defaults())
+                                .with("dropsGroups", true)
+                                .build());
         world.client.create(QueueSpec.named("q"));
         Inbox there = Inbox.acking();
         there.on(world.client, ConsumerSpec.of("q").group("there"));

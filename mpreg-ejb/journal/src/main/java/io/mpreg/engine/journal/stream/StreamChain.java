@@ -66,9 +66,13 @@ final class StreamChain {
     }
 
     synchronized void limits(long retainMs, long retainBytes) {
-        long share = limit(retainBytes) / FILES_PER_RETENTION;
-        fileBytes = Math.max(MIN_FILE_BYTES, Math.min(MAX_FILE_BYTES, share));
+        fileBytes = fileBytes(retainBytes);
         fileMillis = Math.max(MIN_FILE_MILLIS, limit(retainMs) / FILES_PER_RETENTION);
+    }
+
+    private static long fileBytes(long retainBytes) {
+        return Math.max(
+                MIN_FILE_BYTES, Math.min(MAX_FILE_BYTES, limit(retainBytes) / FILES_PER_RETENTION));
     }
 
     /** Takes over the limits of a closed chain. */
@@ -149,11 +153,17 @@ final class StreamChain {
         long left = bytes;
         for (int i = 1; i < files.size(); i++) {
             StreamFile following = files.get(i);
-            boolean tooLarge = left > limit(retainBytes) && following.base < next;
+            StreamFile file = files.get(i - 1);
+            // A file that was sized for a higher limit would take too much with it.
+            boolean leavesEnough =
+                    following.base - file.base == 1
+                            || left - file.recordBytes()
+                                    >= limit(retainBytes) - fileBytes(retainBytes);
+            boolean tooLarge = left > limit(retainBytes) && following.base < next && leavesEnough;
             if (!tooLarge && following.timeBefore >= oldest) {
                 break;
             }
-            left -= files.get(i - 1).recordBytes();
+            left -= file.recordBytes();
             keep = following.base;
         }
         return keep;

@@ -72,6 +72,20 @@ class StreamLogTest {
     }
 
     @Test
+    void aFileFromBeforeALowerLimitStaysUntilLaterOnesFillThat() {
+        StreamLog log = open(disk);
+        log.limits(0, 0);
+        append(log, 1_000);
+
+        log.limits(0, 800_000);
+        append(log, 699);
+        assertThat(log.firstToKeep(0, 0, 800_000)).isZero();
+
+        append(log, 1);
+        assertThat(log.firstToKeep(0, 0, 800_000)).isEqualTo(1_000);
+    }
+
+    @Test
     void byAgeEverythingGoesAndTheOffsetsGoOn() {
         StreamLog log = open(disk);
         log.limits(8_000, 0);

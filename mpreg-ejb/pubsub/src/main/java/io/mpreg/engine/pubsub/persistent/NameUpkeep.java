@@ -14,7 +14,8 @@ import java.util.Comparator;
 
 /**
  * Deletes this node's queues whose names have had no subscriber for the configured time, and gives
- * the others the configured limits. The time begins anew when a queue moves or its node starts.
+ * the others the configured limits. The default time deletes none with guaranteed messages. It
+ * begins anew when a queue moves or its node starts.
  *
  * <p><b>Threads.</b> One round runs at a time, on a worker.
  */
@@ -73,6 +74,11 @@ final class NameUpkeep {
         long allowed = internal ? Math.max(lifetime, INTERNAL_LIFETIME.toMillis()) : lifetime;
         long idle =
                 queues.gauges(receiver.queue())
+                        .filter(
+                                gauges ->
+                                        gauges.guaranteed() == 0
+                                                || internal
+                                                || shared.settings.dropsNames())
                         .map(gauges -> gauges.idleMillis().orElse(0))
                         .orElse(0L);
         if (idle >= allowed) {

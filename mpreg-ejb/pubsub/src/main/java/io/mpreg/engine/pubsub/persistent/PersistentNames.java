@@ -383,7 +383,8 @@ public final class PersistentNames implements AutoCloseable {
             Optional<SubscriptionOwner> listener,
             int held) {
         SubscriptionGauges gauges =
-                queues.gauges(queue).orElse(new SubscriptionGauges(held, 0, OptionalLong.empty()));
+                queues.gauges(queue)
+                        .orElse(new SubscriptionGauges(held, 0, 0, OptionalLong.empty()));
         SubscriptionOwner owner = listener.orElse(SubscriptionOwner.NOBODY);
         return new SubscriptionView(
                 id,

@@ -30,7 +30,8 @@ import java.time.Duration;
  * @param durableBytes {@code mpreg.pubsub.durable-bytes}: the approximate size limit of a durable
  *     name's messages
  * @param durableTime {@code mpreg.pubsub.durable-time}: how long a durable name lasts without a
- *     listener
+ *     listener. Only if it is set does a persistent name with guaranteed messages go.
+ * @param dropsNames whether a user has set that time
  * @param durability {@code mpreg.pubsub.durability}: how a persistent name stores messages without
  *     a guarantee. With {@code MEMORY}, the node refuses persistent names.
  * @param dropLedger {@code mpreg.pubsub.drop-ledger}: the recent drops that are remembered
@@ -55,6 +56,7 @@ public record PubSubSettings(
         int durableMessages,
         long durableBytes,
         Duration durableTime,
+        boolean dropsNames,
         Durability durability,
         int dropLedger,
         Duration quietTime,
@@ -92,6 +94,7 @@ public record PubSubSettings(
                 10_000,
                 64L << 20,
                 Duration.ofHours(24),
+                false,
                 Durability.OS,
                 256,
                 Duration.ofSeconds(30),

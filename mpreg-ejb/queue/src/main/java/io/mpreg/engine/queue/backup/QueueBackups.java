@@ -200,7 +200,9 @@ public final class QueueBackups {
 
     /** Returns the limit of a queue's dead letters. */
     public int maxDeadLetters() {
-        return shared.settings.maxDeadLetters();
+        return shared.settings.dropsDeadLetters()
+                ? shared.settings.maxDeadLetters()
+                : Integer.MAX_VALUE;
     }
 
     /** Returns the bytes of this node's memory budget that are free. */

@@ -25,6 +25,7 @@ public final class QueueCapacity {
     private final LotReservation heap;
     private final LotReservation notes;
     private long cached;
+    private volatile int dead;
 
     /** True once the queue is deleted. A closed consumer may still settle deliveries after that. */
     private volatile boolean closed;
@@ -73,6 +74,27 @@ public final class QueueCapacity {
         messages.force(1);
         bytes.force(size);
         heap.adjustTo(messages.taken());
+    }
+
+    /** Sets the number of dead letters that count as messages. Guarded by the queue's lock. */
+    public void countDead(int count) {
+        int more = count - dead;
+        if (more != 0) {
+            dead = count;
+            if (more > 0) {
+                messages.force(more);
+            } else {
+                messages.release(-more);
+            }
+            if (!closed) {
+                heap.adjustTo(messages.taken());
+            }
+        }
+    }
+
+    /** Returns the number of dead letters that count as messages. */
+    public int dead() {
+        return dead;
     }
 
     /** Releases the capacity of one message. */

@@ -103,6 +103,11 @@ public final class GroupFeed {
         end = offset;
     }
 
+    /** Lets no load begin until {@link #resume}. */
+    public void rest() {
+        resting = true;
+    }
+
     /** Returns whether a load can begin. */
     public boolean canLoad() {
         return stored && !loading && !resting && nextToLoad() < end && hasRoom();

@@ -82,7 +82,15 @@ final class FullQueueRefusals {
 
     private MpregLimitException refusal(String what, long limit) {
         return MpregLimitException.refusal(
-                "queue '" + queue.name() + "' is at its capacity of " + limit + " " + what,
+                "queue '"
+                        + queue.name()
+                        + "' is at its capacity of "
+                        + limit
+                        + " "
+                        + what
+                        + (capacity.dead() > 0
+                                ? "; redrive or purge its dead letters, which count too"
+                                : ""),
                 Map.of("queue", queue.name(), "limit", limit, "retryAfterMs", retryAfterMs()));
     }
 

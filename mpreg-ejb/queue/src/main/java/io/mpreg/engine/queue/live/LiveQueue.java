@@ -573,7 +573,26 @@ public final class LiveQueue implements StreamHost, RecordHost {
 
     /** Returns the number of messages that wait or are in flight. */
     public long load() {
-        return capacity.messages().taken();
+        return capacity.messages().taken() - capacity.dead();
+    }
+
+    /**
+     * Returns the number of dead letters beyond the default limit, which count towards the depth.
+     */
+    public int excessDead() {
+        return capacity.dead();
+    }
+
+    /**
+     * Deletes a group of a stream, or an unattended one of a queue; returns false if a stream has
+     * none of that name.
+     */
+    public boolean deleteGroup(String group) {
+        if (call(state -> state.deleteUnattended(group))) {
+            save();
+            return true;
+        }
+        return stream("queue.deleteGroup").deleteGroup(group);
     }
 
     private void tick() {

@@ -28,16 +28,19 @@ import java.util.Optional;
  * @param autoCreate {@code mpreg.queue.auto-create}: whether a send creates a missing queue
  * @param prefetch {@code mpreg.queue.prefetch}: the default limit of unsettled deliveries per
  *     consumer. At most 65535 take effect.
- * @param maxFanOut {@code mpreg.queue.max-fan-out}: the limit of queues per topic-routed send
+ * @param maxFanOut {@code mpreg.queue.max-fan-out}: the limit of queues per topic-routed send. The
+ *     others miss the message. Default: no limit
  * @param noMatch {@code mpreg.queue.no-match}: the action for a topic-routed send that reaches no
  *     queue
  * @param cacheBytes {@code mpreg.queue.memory}: the heap for the messages of all queues, plus a
  *     quarter for read-ahead. Other messages are read from disk on delivery.
  * @param maxDeadLetters {@code mpreg.queue.max-dead-letters}: the limit of dead letters per queue.
- *     The oldest go first.
+ *     If it is set, the oldest go first. Otherwise further ones count towards the queue's depth.
+ * @param dropsDeadLetters whether a user has set that limit
  * @param groupTime {@code mpreg.queue.group-time}: how long a group without consumers is kept,
- *     unless it is the last. A due {@code BROADCAST} or {@code QUORUM} message waits as long for an
- *     absent receiver.
+ *     unless it is the last. Only if it is set does a group with messages go. A due {@code
+ *     BROADCAST} or {@code QUORUM} message waits as long for an absent receiver.
+ * @param dropsGroups whether a user has set that time
  * @param quietTime {@code mpreg.queue.quiet-time}: how long a closing consumer or node waits for a
  *     running listener
  * @param unreadableWait {@code mpreg.queue.unreadable-wait}: how long a message waits for a
@@ -62,7 +65,9 @@ public record QueueEngineSettings(
         NoMatch noMatch,
         long cacheBytes,
         int maxDeadLetters,
+        boolean dropsDeadLetters,
         Duration groupTime,
+        boolean dropsGroups,
         Duration quietTime,
         Duration unreadableWait,
         ReplicaSettings replication,
@@ -108,11 +113,13 @@ public record QueueEngineSettings(
                 10_000,
                 true,
                 64,
-                50,
+                100_000_000,
                 NoMatch.FAIL,
                 16L << 20,
                 10_000,
+                false,
                 Duration.ofHours(24),
+                false,
                 Duration.ofSeconds(30),
                 Duration.ofHours(24),
                 ReplicaSettings.PRESET,

@@ -212,14 +212,11 @@ public final class ConsumerGroups {
         }
     }
 
-    /** Returns the groups that have had no consumer for the given time. One group always stays. */
+    /** Returns the groups that have had no consumer for the given time. */
     List<ConsumerGroup> abandoned(long now, long time) {
         List<ConsumerGroup> over = new ArrayList<>(0);
         for (ConsumerGroup group : all) {
-            if (!stream
-                    && group.consumers.isEmpty()
-                    && now - group.emptySince >= time
-                    && over.size() + 1 < all.size()) {
+            if (!stream && group.consumers.isEmpty() && now - group.emptySince >= time) {
                 over.add(group);
             }
         }

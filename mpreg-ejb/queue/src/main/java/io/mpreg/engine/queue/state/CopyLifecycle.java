@@ -64,6 +64,7 @@ import io.mpreg.engine.queue.spi.ConsumerName;
 import io.mpreg.engine.queue.spi.DeadLetterCause;
 import io.mpreg.engine.queue.spi.Failures;
 import io.mpreg.engine.queue.spi.MessageContent;
+import io.mpreg.engine.queue.spi.QueueEngineSettings;
 import io.mpreg.engine.queue.spi.StoredMark;
 import io.mpreg.engine.queue.state.Copy.Event;
 import io.mpreg.engine.queue.state.Copy.State;
@@ -239,14 +240,14 @@ final class CopyLifecycle {
     CopyLifecycle(
             int queue,
             QueueSettings settings,
-            int maxDeadLetters,
+            QueueEngineSettings limits,
             QueueStep step,
             ConsumerGroups groups,
             QueueCounters counters,
             QueueCapacity capacity) {
         this.queue = queue;
         this.keepsDead = settings.deadLetter();
-        this.dead = new DeadLetters(maxDeadLetters);
+        this.dead = new DeadLetters(limits, capacity);
         this.deduplication = new Deduplication(settings);
         this.step = step;
         this.groups = groups;

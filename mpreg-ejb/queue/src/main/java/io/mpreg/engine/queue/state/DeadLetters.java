@@ -1,6 +1,8 @@
 package io.mpreg.engine.queue.state;
 
+import io.mpreg.engine.queue.capacity.QueueCapacity;
 import io.mpreg.engine.queue.spi.DeadLetterCause;
+import io.mpreg.engine.queue.spi.QueueEngineSettings;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -20,17 +22,26 @@ public final class DeadLetters {
     final Set<Dead> editing = new HashSet<>(0);
 
     private final int limit;
+    private final boolean drops;
+    private final QueueCapacity capacity;
     private long numbers;
 
-    DeadLetters(int limit) {
-        this.limit = limit;
+    DeadLetters(QueueEngineSettings limits, QueueCapacity capacity) {
+        this.limit = limits.maxDeadLetters();
+        this.drops = limits.dropsDeadLetters();
+        this.capacity = capacity;
+    }
+
+    private void recount() {
+        capacity.countDead(drops ? 0 : Math.max(0, letters.size() - limit));
     }
 
     /** Adds a dead letter, and returns the oldest one if the limit evicts it. */
     @Nullable Dead add(Copy copy, DeadLetterCause cause) {
         Dead dead = new Dead(copy, cause, numbers++);
         letters.put(Key.of(copy), dead);
-        if (letters.size() <= limit) {
+        recount();
+        if (!drops || letters.size() <= limit) {
             return null;
         }
         Dead oldest = letters.values().iterator().next();
@@ -40,7 +51,9 @@ public final class DeadLetters {
 
     /** Removes a dead letter; returns false if it is already gone. */
     boolean remove(Dead dead) {
-        return letters.remove(Key.of(dead.copy), dead);
+        boolean removed = letters.remove(Key.of(dead.copy), dead);
+        recount();
+        return removed;
     }
 
     /** Removes a dead letter for a redrive; returns false if it is gone, or is being edited. */
@@ -57,6 +70,7 @@ public final class DeadLetters {
     /** Puts a dead letter back after a failed redrive. */
     public void restore(Dead dead) {
         letters.put(Key.of(dead.copy), dead);
+        recount();
     }
 
     /** Returns the matching dead letters after a number, in order. */
@@ -66,6 +80,10 @@ public final class DeadLetters {
                 .sorted(Comparator.comparingLong(Dead::number))
                 .limit(limit)
                 .toList();
+    }
+
+    boolean isTwiceTheLimit() {
+        return capacity.dead() >= limit;
     }
 
     int size() {

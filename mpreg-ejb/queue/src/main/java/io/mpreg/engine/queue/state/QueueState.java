@@ -24,6 +24,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -56,6 +57,7 @@ public final class QueueState {
     private final String name;
     private final Duration groupTime;
     private final long groupTimeout;
+    private final boolean dropsGroups;
     private final QueueCapacity capacity;
     private final FanOutRules fanOut;
     private final MessageIntake intake;
@@ -80,19 +82,14 @@ public final class QueueState {
         QueueSettings settings = queue.settings();
         this.name = queue.name();
         this.groupTime = limits.groupTime();
+        this.dropsGroups = limits.dropsGroups();
         this.groupTimeout = Deadlines.millis(groupTime);
         this.capacity = capacity;
         this.counters = new QueueCounters(now);
         this.groups = new ConsumerGroups(queue, step, capacity.memory().maxUnreadable(), now);
         this.copies =
                 new CopyLifecycle(
-                        queue.number(),
-                        settings,
-                        limits.maxDeadLetters(),
-                        step,
-                        groups,
-                        counters,
-                        capacity);
+                        queue.number(), settings, limits, step, groups, counters, capacity);
         this.fanOut = new FanOutRules(copies, groups, step, groupTimeout);
         this.holds = new HeldCopies(name, this);
         this.intake = new MessageIntake(copies, groups, fanOut, step, counters, capacity, holds);
@@ -331,7 +328,7 @@ public final class QueueState {
         }
         step.tickBy(copies.unreadable.next());
         deliveries.timeOutDue();
-        groups.abandoned(step.now(), groupTimeout).forEach(this::removeGroup);
+        groups.abandoned(step.now(), groupTimeout).forEach(this::expireGroup);
         step.tickBy(Math.min(copies.schedule.next(), deliveries.inFlight.next()));
         step.tickBy(groups.nextEnd(groupTimeout));
     }
@@ -354,10 +351,48 @@ public final class QueueState {
         }
     }
 
-    private void removeGroup(ConsumerGroup group) {
-        if (!deliveries.of(group).isEmpty() || holds.hasAny(group) || repairs.hasAny(group)) {
-            // A closed consumer, a transaction or an operator is still working on one of the
-            // group's copies.
+    /* A closed consumer, a transaction or an operator is still working on one of the group's copies. */
+    private boolean isInUse(ConsumerGroup group) {
+        return !deliveries.of(group).isEmpty() || holds.hasAny(group) || repairs.hasAny(group);
+    }
+
+    /**
+     * Returns the names of the groups without consumers that have ready messages, unless there is
+     * only one group.
+     */
+    public List<String> unattendedGroups() {
+        return feeds != null || groups.all().size() < 2
+                ? List.of()
+                : groups.all().stream()
+                        .filter(group -> group.consumers.isEmpty() && group.hasWork())
+                        .flatMap(group -> Stream.ofNullable(group.name))
+                        .sorted()
+                        .toList();
+    }
+
+    /** Deletes one of those with its messages; returns false for any other name. */
+    public boolean deleteUnattended(String name) {
+        Optional<ConsumerGroup> found =
+                groups.all().stream()
+                        .filter(
+                                group ->
+                                        name.equals(group.name)
+                                                && unattendedGroups().contains(name)
+                                                && !isInUse(group))
+                        .findAny();
+        found.ifPresent(
+                group -> {
+                    copies.waiting(group).forEach(copy -> fanOut.discard(copy, Event.DISCARD));
+                    removeGroup(group);
+                });
+        return found.isPresent();
+    }
+
+    private void expireGroup(ConsumerGroup group) {
+        if (groups.all().size() < 2) {
+            return;
+        }
+        if (isInUse(group) || !(dropsGroups || copies.waiting(group).isEmpty())) {
             group.emptySince = step.now();
             return;
         }
@@ -365,6 +400,10 @@ public final class QueueState {
         for (Copy copy : copies.waiting(group)) {
             copies.giveUp(copy, new DeadLetterCause(reason, copy.failed, "", step.millis()));
         }
+        removeGroup(group);
+    }
+
+    private void removeGroup(ConsumerGroup group) {
         groups.remove(group);
         step.effects().saveQueue();
     }

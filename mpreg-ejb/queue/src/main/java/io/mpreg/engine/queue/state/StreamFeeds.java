@@ -140,6 +140,10 @@ public final class StreamFeeds {
     /** Begins the load that {@link Dispatcher#take} has asked for, unless it is no longer due. */
     public Optional<Load> beginLoad(ConsumerState consumer) {
         GroupFeed feed = consumer.group.feed;
+        // Refusing senders would not bound the dead letters of what is retained already.
+        if (feed != null && copies.dead.isTwiceTheLimit()) {
+            feed.rest();
+        }
         return feed == null || !feed.canLoad()
                 ? Optional.empty()
                 : Optional.of(new Load(consumer.group, feed, feed.nextToLoad(), feed.beginLoad()));

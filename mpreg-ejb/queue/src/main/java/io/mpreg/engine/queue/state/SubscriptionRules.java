@@ -340,6 +340,7 @@ public final class SubscriptionRules {
     public SubscriptionGauges gauges() {
         return new SubscriptionGauges(
                 messages(),
+                messages() - unguaranteed,
                 bytes(),
                 hasConsumer() || state.groups.ranks.isCallingRoll()
                         ? OptionalLong.empty()

@@ -43,6 +43,12 @@ final class Relocations {
     /** The attempts at a time in a stop. Streams, whose copies are long, keep the usual number. */
     private static final int PARALLEL_IN_STOP = 16;
 
+    /**
+     * The messages that a stop copies at a time, unless one queue has more. It books no memory for
+     * them.
+     */
+    private static final long MESSAGES_IN_STOP = 150_000;
+
     private static final long FIRST_PAUSE_MS = 1_000;
     private static final int MAX_DOUBLINGS = 5;
 
@@ -61,17 +67,18 @@ final class Relocations {
     private final Set<String> watched = new ConcurrentSkipListSet<>();
 
     private final Set<String> due = new ConcurrentSkipListSet<>();
-    private final Map<String, Long> running = new ConcurrentHashMap<>();
+    private final Map<String, Running> running = new ConcurrentHashMap<>();
     private final Map<String, Failure> failures = new ConcurrentHashMap<>();
     private final Map<String, Long> arrivedAt = new HashMap<>();
 
     /** The names that wait for one of the running attempts to end. */
     private final NavigableSet<String> queued = new TreeSet<>();
 
-    private final Set<String> runningStreams = ConcurrentHashMap.newKeySet();
     private volatile boolean draining;
     private volatile boolean stopping;
     private int turn;
+
+    private record Running(long attempt, long messages, boolean stream) {}
 
     /** The last failure of a queue. Its turn chooses the successor in a drain. */
     private record Failure(int replicas, int count, int turn, long retryAt, String reason) {}
@@ -90,7 +97,9 @@ final class Relocations {
         this.rules =
                 new TransitRules(
                         context,
-                        attempt -> running.containsValue(attempt) || arrivals.isActive(attempt));
+                        attempt ->
+                                running.values().stream().anyMatch(one -> one.attempt == attempt)
+                                        || arrivals.isActive(attempt));
         this.loop = context.workers().loop().step(this::step);
         directory.watch(this::check);
         context.host().own().all().forEach(queue -> check(queue.name()));
@@ -193,6 +202,16 @@ final class Relocations {
         return running.size() < (stopping ? PARALLEL_IN_STOP : PARALLEL);
     }
 
+    private boolean hasRoomFor(LiveQueue queue) {
+        if (!hasRoom() || !stopping) {
+            return hasRoom();
+        }
+        long messages = running.values().stream().mapToLong(Running::messages).sum();
+        return (messages == 0 || messages + queue.load() <= MESSAGES_IN_STOP)
+                && (queue.stream().isEmpty()
+                        || running.values().stream().filter(Running::stream).count() < PARALLEL);
+    }
+
     private void visit(String name) {
         try {
             look(name);
@@ -247,8 +266,7 @@ final class Relocations {
         if (!wanted.getAsBoolean() || last.filter(one -> context.now() < one.retryAt).isPresent()) {
             return;
         }
-        boolean isStream = queue.stream().isPresent();
-        if (!hasRoom() || (isStream && runningStreams.size() >= PARALLEL)) {
+        if (!hasRoomFor(queue)) {
             queued.add(name);
             return;
         }
@@ -257,10 +275,7 @@ final class Relocations {
                 new RelocationAttempt(
                         context, directory, known, queue, replicas, wanted, () -> stopping);
         List<Member> successors = directory.hosts().successors();
-        running.put(name, attempt.number);
-        if (isStream) {
-            runningStreams.add(name);
-        }
+        running.put(name, new Running(attempt.number, queue.load(), queue.stream().isPresent()));
         arrivedAt.remove(name);
         var unused =
                 attempt.run(() -> drains ? successor(successors, next) : homeFor(name, replicas))
@@ -268,21 +283,19 @@ final class Relocations {
                                 (home, failure) -> {
                                     if (failure == null) {
                                         arrived(name, home, drains);
-                                    } else if (!stopping
-                                            || (drains
-                                                    && directory
-                                                            .hosts()
-                                                            .successors()
-                                                            .containsAll(successors))) {
-                                        // Otherwise the stop or a successor's has ended it, and the
-                                        // next begins at once.
+                                    } else if (!repeatsAtOnce(drains, successors)) {
                                         failed(name, replicas, next, last, failure);
                                     }
-                                    runningStreams.remove(name);
+
                                     running.remove(name);
                                     due.add(name);
                                     loop.wake();
                                 });
+    }
+
+    /* This node's stop, or that of a successor, has ended the attempt. */
+    private boolean repeatsAtOnce(boolean drains, List<Member> successors) {
+        return stopping && !(drains && directory.hosts().successors().containsAll(successors));
     }
 
     private static QueueHome successor(List<Member> all, int index) {

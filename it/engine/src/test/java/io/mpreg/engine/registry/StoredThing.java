@@ -1,0 +1,218 @@
+package io.mpreg.engine.registry;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.mpreg.api.Guarantee;
+import io.mpreg.api.queue.QueueMessage;
+import io.mpreg.api.queue.QueueSpec;
+import io.mpreg.api.queue.Refusal;
+import io.mpreg.api.rpc.Command;
+import io.mpreg.api.rpc.FunctionSpec;
+import io.mpreg.api.rpc.Ref;
+import io.mpreg.api.rpc.RpcRequest;
+import io.mpreg.api.rpc.RpcResult;
+import io.mpreg.api.workflow.WorkflowState;
+import io.mpreg.concurrent.Futures;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.IntStream;
+
+/**
+ * The rows of {@link StoredThingsTest}. Each is stored through node a, and checked through node b.
+ */
+enum StoredThing {
+    QUEUE {
+        /* Several batches of a move. */
+        @Override
+        void store(RegistrySteps lab) {
+            lab.at("a").create(QueueSpec.named(queue()));
+            lab.await(
+                    Futures.forAll(
+                            numbers(5_000),
+                            n ->
+                                    lab.at("a")
+                                            .sendAsync(
+                                                    queue(),
+                                                    QueueMessage.of(n).orderingKey("k" + n % 200))
+                                            .toCompletableFuture()));
+        }
+
+        @Override
+        void check(RegistrySteps lab) {
+            assertThat(lab.waiting("b", queue())).isEqualTo(numbers(5_000));
+        }
+    },
+    GROUP {
+        @Override
+        void store(RegistrySteps lab) {
+            lab.at("a").create(QueueSpec.named(queue()));
+            readWithOneOfTwoGroups(lab);
+        }
+
+        @Override
+        void check(RegistrySteps lab) {
+            checkBothGroups(lab);
+        }
+    },
+    STREAM {
+        @Override
+        void store(RegistrySteps lab) {
+            lab.at("a").create(QueueSpec.builder(queue()).retainTime(Duration.ofDays(30)).build());
+            readWithOneOfTwoGroups(lab);
+        }
+
+        @Override
+        void check(RegistrySteps lab) {
+            checkBothGroups(lab);
+        }
+    },
+    DEAD_LETTER {
+        @Override
+        void store(RegistrySteps lab) {
+            lab.send("a", queue(), QueueMessage.of(1));
+            var consumer =
+                    lab.at("a")
+                            .consume(
+                                    queue(),
+                                    Integer.class,
+                                    delivery -> delivery.nack(Refusal.deadLetter("no stock")));
+            lab.pass(200);
+            consumer.close();
+        }
+
+        @Override
+        void check(RegistrySteps lab) {
+            assertThat(lab.at("b").deadLetters(queue(), 9))
+                    .singleElement()
+                    .asString()
+                    .contains("no stock");
+        }
+    },
+    DELAYED_MESSAGE {
+        @Override
+        void store(RegistrySteps lab) {
+            lab.send("a", queue(), QueueMessage.of(1).delay(Duration.ofMinutes(30)));
+        }
+
+        @Override
+        void check(RegistrySteps lab) {
+            assertThat(lab.drain("b", queue(), "readers")).isEmpty();
+            assertThat(lab.waiting("b", queue())).containsExactly(1);
+        }
+    },
+    DEDUPLICATION_KEY {
+        @Override
+        void store(RegistrySteps lab) {
+            lab.at("a").create(QueueSpec.builder(queue()).dedupeWindow(Duration.ofDays(1)).build());
+            lab.send("a", queue(), ONCE);
+            lab.drain("a", queue(), "readers");
+        }
+
+        @Override
+        void check(RegistrySteps lab) {
+            assertThat(lab.send("b", queue(), ONCE).duplicate()).isTrue();
+        }
+    },
+    PERSISTENT_NAME {
+        @Override
+        void store(RegistrySteps lab) {
+            lab.collect("a", "audit", "audited");
+            numbers(3).forEach(n -> lab.publish("a", "audited", n));
+        }
+
+        @Override
+        void check(RegistrySteps lab) {
+            assertThat(lab.collect("b", "audit", "audited")).isEqualTo(numbers(3));
+        }
+    },
+    WAITING_WORKFLOW {
+        @Override
+        void store(RegistrySteps lab) {
+            submit(lab);
+        }
+
+        @Override
+        void check(RegistrySteps lab) {
+            var function =
+                    lab.application("b")
+                            .rpc()
+                            .register(
+                                    FunctionSpec.named(queue()),
+                                    call -> call.arg(0, Integer.class));
+            lab.publish("b", queue(), 7);
+            lab.pass(2_000);
+            function.close();
+            assertThat(result(lab).result("step").as(Integer.class)).isEqualTo(7);
+        }
+    },
+    WORKFLOW_RESULT {
+        @Override
+        void store(RegistrySteps lab) {
+            submit(lab);
+            assertThat(lab.blocking(() -> lab.application("a").rpc().cancel(queue()))).isTrue();
+        }
+
+        @Override
+        void check(RegistrySteps lab) {
+            assertThat(result(lab).state()).isEqualTo(WorkflowState.CANCELLED);
+        }
+    },
+    COUNTER {
+        @Override
+        void store(RegistrySteps lab) {
+            lab.application("a").counters().increment("n");
+        }
+
+        @Override
+        void check(RegistrySteps lab) {
+            assertThat(lab.application("b").counters().increment("n")).isEqualTo(2);
+        }
+    };
+
+    private static final QueueMessage ONCE =
+            QueueMessage.of(1).guarantee(Guarantee.EXACTLY_ONCE).dedupeId("order-1");
+
+    abstract void store(RegistrySteps lab);
+
+    /** Asserts that it is there once, in order and with its state. */
+    abstract void check(RegistrySteps lab);
+
+    String queue() {
+        return name().toLowerCase(Locale.ROOT);
+    }
+
+    static List<Integer> numbers(int count) {
+        return IntStream.range(0, count).boxed().toList();
+    }
+
+    void readWithOneOfTwoGroups(RegistrySteps lab) {
+        List.of("quick", "slow").forEach(group -> lab.drain("a", queue(), group));
+        lab.send("a", queue(), QueueMessage.of(0));
+        lab.drain("a", queue(), "quick");
+        lab.send("a", queue(), QueueMessage.of(1));
+    }
+
+    void checkBothGroups(RegistrySteps lab) {
+        assertThat(lab.drain("b", queue(), "quick")).containsExactly(1);
+        assertThat(lab.drain("b", queue(), "slow")).containsExactly(0, 1);
+    }
+
+    void submit(RegistrySteps lab) {
+        lab.await(
+                lab.application("a")
+                        .rpc()
+                        .submitAsync(
+                                RpcRequest.of(
+                                                Command.of(
+                                                        "step",
+                                                        queue(),
+                                                        Ref.event(queue())
+                                                                .within(Duration.ofMinutes(30))))
+                                        .requestId(queue())));
+    }
+
+    RpcResult result(RegistrySteps lab) {
+        return lab.blocking(() -> lab.application("b").rpc().result(queue())).orElseThrow();
+    }
+}
