@@ -6,6 +6,7 @@ import static io.mpreg.engine.node.WireJson.map;
 import static io.mpreg.engine.node.WireJson.text;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.mpreg.engine.RecordCopy;
 import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
@@ -30,7 +31,17 @@ class WireConformanceSystemsTest {
 
     @BeforeAll
     static void start() {
-        node = new ThreadedNode(folder);
+        node =
+                new ThreadedNode(
+                        folder,
+                        settings ->
+                                RecordCopy.of(settings)
+                                        .with(
+                                                "queue",
+                                                RecordCopy.of(settings.queue())
+                                                        .with("maxFanOut", 50)
+                                                        .build())
+                                        .build());
     }
 
     @AfterAll
