@@ -3,6 +3,7 @@ package io.mpreg.engine.rpc;
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.Guarantee;
 import io.mpreg.api.MpregException;
+import io.mpreg.api.MpregRequestException;
 import io.mpreg.api.Registration;
 import io.mpreg.api.Value;
 import io.mpreg.api.rpc.Command;
@@ -23,6 +24,7 @@ import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.route.Router;
 import io.mpreg.engine.rpc.cluster.ClusterRpc;
 import io.mpreg.engine.rpc.durable.KeptCalls;
+import io.mpreg.engine.rpc.history.TriggeredCalls;
 import io.mpreg.engine.rpc.provider.Providers;
 import io.mpreg.engine.rpc.run.OpenRequest;
 import io.mpreg.engine.rpc.run.OpenRequests;
@@ -326,6 +328,10 @@ final class NodeRpcClient implements SessionRpc {
 
     private RpcRequest checked(RpcRequest request, boolean stored) {
         CallRights.authorizeCall(context.permissions(), request, stored);
+        if (stored && TriggeredCalls.includes(request)) {
+            throw MpregRequestException.field(
+                    "requestId", "its form is reserved for the calls that publications cause");
+        }
         return CallScope.traced(request);
     }
 

@@ -1,6 +1,7 @@
 package io.mpreg.engine.rpc.history;
 
 import io.mpreg.api.ErrorCode;
+import io.mpreg.api.MpregException;
 import io.mpreg.api.Payload;
 import io.mpreg.api.rpc.CommandOutcome;
 import io.mpreg.engine.rpc.graph.CommandEnd;
@@ -138,6 +139,26 @@ public final class Verdicts {
                 : failed(plan, tried, inDoubt, now);
     }
 
+    /**
+     * Judges a call that its author may not make now. It costs no attempt, and waits for as long as
+     * that lasts.
+     */
+    public Fact.Pause denied(CommandPlan plan, MpregException denial, boolean doubt, long now) {
+        int call = plan.index();
+        return new Fact.Pause(
+                call,
+                obstacleSince(call, now),
+                true,
+                doubt,
+                new CommandOutcome.Error(denial.code().id(), String.valueOf(denial.getMessage())),
+                history.tries(call));
+    }
+
+    private long obstacleSince(int call, long now) {
+        Fact.Pause earlier = history.pause(call);
+        return earlier != null && earlier.obstacle() ? earlier.until() : now;
+    }
+
     /** Judges a call whose arguments cannot be made, which no further try will change. */
     public Fact unresolvable(CommandPlan plan, CommandEnd end, long now) {
         int call = plan.index();
@@ -204,11 +225,9 @@ public final class Verdicts {
     }
 
     private Fact.Pause obstacle(int call, TryEnd tried, boolean doubt, long now) {
-        Fact.Pause earlier = history.pause(call);
-        long since = earlier != null && earlier.obstacle() ? earlier.until() : now;
         return new Fact.Pause(
                 call,
-                since,
+                obstacleSince(call, now),
                 true,
                 doubt,
                 error(tried.end()),

@@ -18,6 +18,7 @@ import io.mpreg.engine.pubsub.spi.MessageWeight;
 import io.mpreg.engine.pubsub.spi.StoringListener;
 import io.mpreg.engine.route.UnifiedMessage;
 import io.mpreg.engine.rpc.history.ResultPublication;
+import io.mpreg.engine.rpc.history.TriggeredCalls;
 import io.mpreg.engine.rpc.provider.FunctionDescriptor;
 import io.mpreg.engine.rpc.provider.FunctionFailureLog;
 import io.mpreg.engine.rpc.run.OpenRequest;
@@ -25,13 +26,11 @@ import io.mpreg.engine.rpc.spi.RpcHost;
 import io.mpreg.engine.topic.TopicName;
 import io.mpreg.wire.rpc.CallScope;
 import io.mpreg.wire.text.LogText;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.Optional;
 import java.util.Set;
-import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.RejectedExecutionException;
@@ -362,10 +361,8 @@ final class TopicTrigger implements StoringListener {
         triggers.retries.release(MessageWeight.of(message), isFromFunction(message));
     }
 
-    /** Derives the request id from the message id, so that a redelivery causes no second call. */
     private String id(UnifiedMessage message) {
-        UUID function = UUID.nameUUIDFromBytes(descriptor.name().getBytes(StandardCharsets.UTF_8));
-        return message.id() + "-" + function;
+        return TriggeredCalls.id(message.id(), descriptor.name());
     }
 
     // ---- shared

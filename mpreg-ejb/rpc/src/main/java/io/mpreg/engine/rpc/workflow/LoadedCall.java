@@ -4,12 +4,16 @@ import io.mpreg.api.MpregAccessException;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.rpc.Command;
 import io.mpreg.api.rpc.RpcRequest;
+import io.mpreg.engine.gate.Action;
 import io.mpreg.engine.gate.ClientContext;
+import io.mpreg.engine.gate.Permissions;
+import io.mpreg.engine.rpc.graph.CommandPlan;
 import io.mpreg.engine.rpc.graph.Graph;
 import io.mpreg.engine.rpc.graph.GraphBuilder;
 import io.mpreg.engine.rpc.history.FactRecord;
 import io.mpreg.engine.rpc.history.History;
 import io.mpreg.engine.rpc.history.StoredCall;
+import io.mpreg.engine.rpc.history.TriggeredCalls;
 import io.mpreg.engine.rpc.spi.RpcSettings;
 import java.util.List;
 import java.util.Optional;
@@ -50,6 +54,19 @@ record LoadedCall(
 
     RpcRequest request() {
         return stored.request();
+    }
+
+    /** Returns the reason why the submitter may not make a call now; empty if it may. */
+    Optional<MpregException> denial(CommandPlan plan) {
+        Permissions rights = caller.permissions();
+        try {
+            if (!rights.isUnrestricted() && !TriggeredCalls.includes(request())) {
+                rights.authorize(Action.CALL, plan.command().function());
+            }
+            return Optional.empty();
+        } catch (MpregAccessException denied) {
+            return Optional.of(denied);
+        }
     }
 
     /** Reads the facts of the request. */

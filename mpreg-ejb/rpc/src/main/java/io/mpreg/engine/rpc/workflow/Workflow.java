@@ -1,5 +1,6 @@
 package io.mpreg.engine.rpc.workflow;
 
+import io.mpreg.api.MpregException;
 import io.mpreg.api.Payload;
 import io.mpreg.api.workflow.WorkflowInfo;
 import io.mpreg.api.workflow.WorkflowStatus;
@@ -147,10 +148,27 @@ final class Workflow {
         } else if (!store.records.isCurrent() || store.services.waiting().isFull()) {
             dueAt(now + HOLD_MS);
         } else if (calls.running() < store.services.host().settings().maxParallel()
+                && isAllowed(plan, now)
                 && activation.takeTurn()) {
             calls.start(plan, graph.commandOf(plan))
                     .ifPresent(end -> write(verdicts.unresolvable(plan, end, now), Payload.NULL));
         }
+    }
+
+    /** Pauses a call that its author may not make now. */
+    private boolean isAllowed(CommandPlan plan, long now) {
+        Optional<MpregException> denial = call.denial(plan);
+        if (denial.isPresent()) {
+            pause(
+                    verdicts.denied(
+                            plan,
+                            denial.get(),
+                            history.isCommand(plan.index()) && stopping.isInDoubt(plan),
+                            now),
+                    now);
+            dueAt(resident.retryAt);
+        }
+        return denial.isEmpty();
     }
 
     private void tryEnded(CommandPlan plan, TryEnd tried) {
