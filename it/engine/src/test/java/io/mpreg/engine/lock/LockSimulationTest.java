@@ -233,7 +233,15 @@ class LockSimulationTest {
             }
         }
 
-        /* A node that has ended tells its holders nothing, so they have to ask. */
+        /* A node that has ended tells its holders nothing, so they have to ask, also while a fault blocks. */
+        private void watch(Holder holder) {
+            if (!holder.lock.isHeld()) {
+                holder.attempt.ended();
+            } else {
+                lab.network().time().schedule(Duration.ofMillis(50), () -> watch(holder));
+            }
+        }
+
         private void idle(int millis) {
             for (int passed = 0; passed < millis; passed += 100) {
                 holders.stream()
@@ -348,7 +356,9 @@ class LockSimulationTest {
                                     attempt.granted(granted.fence());
                                     grants++;
                                     granted.onLost(attempt::ended);
-                                    holders.add(new Holder(granted, attempt));
+                                    Holder holder = new Holder(granted, attempt);
+                                    holders.add(holder);
+                                    watch(holder);
                                 }
                             });
         }

@@ -151,7 +151,12 @@ public final class ReplicaSteps extends SimulatedNodes {
                 120,
                 () ->
                         !replicas().groups().isEmpty()
-                                && replicas().groups().stream().allMatch(ReplicaGroup::isHealthy));
+                                && replicas().groups().stream()
+                                        .filter(
+                                                group ->
+                                                        group.leader().isPresent()
+                                                                || !group.queues().isEmpty())
+                                        .allMatch(ReplicaGroup::isHealthy));
     }
 
     public void until(String what, int seconds, BooleanSupplier condition) {
