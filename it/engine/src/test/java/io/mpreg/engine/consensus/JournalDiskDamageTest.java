@@ -3,7 +3,6 @@ package io.mpreg.engine.consensus;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.mpreg.engine.RecordCopy;
 import io.mpreg.engine.cluster.SimulatedNetwork;
 import io.mpreg.engine.consensus.log.LogRecovery;
 import io.mpreg.engine.journal.segment.SegmentHeader;
@@ -86,31 +85,6 @@ class JournalDiskDamageTest {
         disk.open(record -> found.add(record.position()));
         assertThat(found).isEmpty();
         assertThat(checkForAMinute()).isEmpty();
-    }
-
-    @Test
-    void aStoreThatWasSetAsideGoesOnlyForNeededRoom() {
-        Path damaged = Path.of(disk.setAside());
-        disk.makeRoom(() -> true);
-        disk.close();
-        disk =
-                new JournalDisk(
-                        data.resolve("replicas"),
-                        RecordCopy.of(NodeServices.REGISTRY_JOURNAL)
-                                .with("maxBytes", 8L << 20)
-                                .build(),
-                        new SimulatedNetwork(1).group("a").platform());
-        disk.open(record -> {});
-        while (!disk.isFull()) {
-            disk.append(UNKNOWN_TYPE, new byte[8], new byte[RECORD_BYTES]);
-            disk.flush();
-        }
-
-        disk.makeRoom(() -> false);
-        assertThat(damaged).exists();
-
-        disk.makeRoom(() -> true);
-        assertThat(damaged).doesNotExist();
     }
 
     @Test

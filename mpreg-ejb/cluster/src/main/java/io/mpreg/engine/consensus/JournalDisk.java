@@ -27,7 +27,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -47,9 +46,6 @@ public final class JournalDisk implements ReplicaDisk {
     private volatile MovedRecords moves = new MovedRecords();
     private volatile Optional<String> damage = Optional.empty();
     private volatile @Nullable Journal journal;
-
-    /** True if the last opening has found no space. */
-    private volatile boolean noRoomToOpen;
 
     // Guarded by this.
     private @Nullable StreamLogs streams;
@@ -122,13 +118,7 @@ public final class JournalDisk implements ReplicaDisk {
 
     @Override
     public void open(ReplayListener replay) {
-        try {
-            journal = location.openJournal(settings, replay, moves::put);
-            noRoomToOpen = false;
-        } catch (MpregException e) {
-            noRoomToOpen = e.code() == ErrorCode.STORAGE_FULL;
-            throw e;
-        }
+        journal = location.openJournal(settings, replay, moves::put);
     }
 
     @Override
@@ -228,17 +218,6 @@ public final class JournalDisk implements ReplicaDisk {
     @Override
     public boolean hasSetAside() {
         return location.folder().hasSetAside();
-    }
-
-    @Override
-    public void makeRoom(BooleanSupplier dispensable) {
-        if ((noRoomToOpen || isFull()) && hasSetAside() && dispensable.getAsBoolean()) {
-            System.getLogger(JournalDisk.class.getName())
-                    .log(
-                            System.Logger.Level.WARNING,
-                            "this node has deleted the damaged stores {0}, because its disk is full and other nodes have their contents",
-                            location.folder().deleteSetAside());
-        }
     }
 
     @Override

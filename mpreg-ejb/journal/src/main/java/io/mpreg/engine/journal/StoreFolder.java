@@ -55,22 +55,6 @@ public record StoreFolder(DiskTree data, String name) {
         }
     }
 
-    /** Deletes the damaged predecessors, and returns their names. */
-    public List<String> deleteSetAside() {
-        return access(
-                "deleting its damaged predecessors",
-                () -> {
-                    List<String> damaged =
-                            data.folders().stream()
-                                    .filter(one -> one.startsWith(name + DAMAGED))
-                                    .toList();
-                    for (String one : damaged) {
-                        data.deleteFolder(one);
-                    }
-                    return damaged;
-                });
-    }
-
     public byte[] stamp() {
         try (DiskFile file = data.folder(name).open(STAMP)) {
             ByteBuffer bytes = ByteBuffer.allocate((int) Math.min(file.size(), MAX_STAMP_BYTES));

@@ -6,7 +6,6 @@ import io.mpreg.engine.journal.spi.RecordSink;
 import io.mpreg.engine.journal.spi.ReplayListener;
 import io.mpreg.engine.journal.stream.StreamLogs;
 import java.util.Optional;
-import java.util.function.BooleanSupplier;
 
 /**
  * The records of all replicas of a node. Appends and releases become durable in their order.
@@ -58,9 +57,6 @@ public interface ReplicaDisk extends AutoCloseable {
 
     /** Returns whether something that was set aside is still there. */
     boolean hasSetAside();
-
-    /** Deletes what was set aside, if space is short and a condition holds. */
-    default void makeRoom(BooleanSupplier dispensable) {}
 
     /** Returns a number that changes with each append. */
     long writes();

@@ -107,7 +107,7 @@ public final class ReplicatedQueues implements QueueReplication {
         definitions.registry().onCurrent(newcomer::review);
         Duration second = Duration.ofSeconds(1);
         cluster.workers().repeat(second, newcomer::review);
-        cluster.workers().repeat(second, () -> disk.makeRoom(this::allGroupsServe));
+
         cluster.workers().repeat(second, new OrphanedGroups(this, cluster)::tick);
         cluster.workers()
                 .repeat(
@@ -121,14 +121,6 @@ public final class ReplicatedQueues implements QueueReplication {
      */
     public boolean isFilled() {
         return newcomer.review();
-    }
-
-    /* A damaged store may be the last trace of a group without a leader. */
-    private boolean allGroupsServe() {
-        List<String> used = groupsInUse();
-        return cluster.standing().isCurrent()
-                && !used.isEmpty()
-                && used.stream().allMatch(group -> leaderOf(group).isPresent());
     }
 
     private void report(String name) {
