@@ -2,6 +2,7 @@ package io.mpreg.reactive;
 
 import java.lang.reflect.Method;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
@@ -18,6 +19,16 @@ final class ChannelMethods {
     private final Map<String, Method> consumers = new ConcurrentHashMap<>();
     private final Map<String, Method> producers = new ConcurrentHashMap<>();
     private final Map<Method, String> inputs = new ConcurrentHashMap<>();
+
+    private final Set<Class<?>> beanClasses = ConcurrentHashMap.newKeySet();
+
+    void addBean(Class<?> beanClass) {
+        beanClasses.add(beanClass);
+    }
+
+    Set<Class<?>> beanClasses() {
+        return beanClasses;
+    }
 
     void addIncoming(String channel, Method method) {
         consumers.put(channel, method);
@@ -56,12 +67,22 @@ final class ChannelMethods {
      * Unlike a generator method, an emitter or a connector, such a stream may not wait for demand.
      */
     boolean startsAtStream(String channel) {
+        Method method = origin(channel);
+        return method != null
+                && method.getParameterCount() == 0
+                && PayloadTypes.isStream(method.getReturnType());
+    }
+
+    /** Returns whether a demand of the channel calls a generator method. */
+    boolean startsAtGenerator(String channel) {
+        return origin(channel) != null && !startsAtStream(channel);
+    }
+
+    private @Nullable Method origin(String channel) {
         Method method = producers.get(channel);
         for (int i = 0; i < MAX_CHAIN && method != null && inputs.containsKey(method); i++) {
             method = producers.get(inputs.get(method));
         }
-        return method != null
-                && method.getParameterCount() == 0
-                && PayloadTypes.isStream(method.getReturnType());
+        return method;
     }
 }

@@ -96,6 +96,10 @@ final class ChannelSubscription implements Subscription {
         loop.signal();
     }
 
+    void wake() {
+        loop.signal();
+    }
+
     MessageSource source() {
         return source;
     }
@@ -119,13 +123,17 @@ final class ChannelSubscription implements Subscription {
         }
     }
 
+    private boolean wantsMessages() {
+        return demand.get() > 0 && !(hasMethod && channels.isHeld());
+    }
+
     private boolean isOpen() {
         return !cancelled && !stopped && failure == null;
     }
 
     private void deliver(Subscriber<? super Message<?>> target) {
         receiver.maxRunTime(channels.threads().runtime().maxRunTime());
-        for (int left = settings.prefetch(); demand.get() > 0 && isOpen(); left--) {
+        for (int left = settings.prefetch(); wantsMessages() && isOpen(); left--) {
             if (left == 0) {
                 loop.signal();
                 break;
@@ -152,7 +160,7 @@ final class ChannelSubscription implements Subscription {
             }
         }
         if (isOpen()) {
-            source.fetch(demand.get() > 0);
+            source.fetch(wantsMessages());
         }
     }
 

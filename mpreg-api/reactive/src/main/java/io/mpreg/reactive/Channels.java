@@ -3,6 +3,7 @@ package io.mpreg.reactive;
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregClient;
 import io.mpreg.api.MpregException;
+import io.mpreg.api.spi.EjbLifecycle;
 import io.mpreg.client.ApplicationRuntime;
 import io.mpreg.client.Receiver;
 import io.mpreg.client.Receivers;
@@ -37,6 +38,8 @@ final class Channels {
     private final Semaphore progress = new Semaphore(0);
 
     private volatile boolean stopping;
+    private volatile boolean draining;
+    private volatile boolean held;
 
     /**
      * Creates the channels.
@@ -81,7 +84,12 @@ final class Channels {
         Receiver receiver =
                 receivers.add(Receiver.Kind.OUTGOING_CHANNEL, methods.describeOutgoing(name));
         OutgoingChannel channel =
-                new OutgoingChannel(this, settings, receiver, methods.startsAtStream(name));
+                new OutgoingChannel(
+                        this,
+                        settings,
+                        receiver,
+                        methods.startsAtStream(name),
+                        methods.startsAtGenerator(name));
         outgoing.add(channel);
         return channel;
     }
@@ -108,6 +116,33 @@ final class Channels {
         incoming.remove(subscription);
     }
 
+    /**
+     * Keeps the calls of the methods within the life of the EJBs, if they need any. It comes before
+     * {@link #start}.
+     */
+    void follow(EjbLifecycle ejbs, Duration grace) {
+        if (methods.beanClasses().stream().anyMatch(ejbs::limits)) {
+            held = true;
+            ejbs.started().thenRun(this::release);
+            ejbs.beforeStop(
+                    () -> {
+                        held = true;
+                        stopIncoming(grace);
+                    });
+        }
+    }
+
+    private void release() {
+        held = false;
+        incoming.forEach(ChannelSubscription::wake);
+        outgoing.forEach(OutgoingChannel::wake);
+    }
+
+    /** Returns whether the methods must not be called now. */
+    boolean isHeld() {
+        return held;
+    }
+
     void start(ApplicationRuntime runtime) {
         threads.start(runtime);
     }
@@ -118,7 +153,7 @@ final class Channels {
 
     /** Notes that a message has been settled, which a stop may wait for. */
     void settled() {
-        if (stopping) {
+        if (draining) {
             progress.release();
         }
     }
@@ -129,11 +164,17 @@ final class Channels {
      */
     void stop(Duration grace) {
         stopping = true;
+        List<ChannelSubscription> subscriptions = stopIncoming(grace);
+        outgoing.forEach(OutgoingChannel::close);
+        subscriptions.forEach(subscription -> subscription.source().abandon());
+    }
+
+    private List<ChannelSubscription> stopIncoming(Duration grace) {
+        draining = true;
         List<ChannelSubscription> subscriptions = List.copyOf(incoming);
         subscriptions.forEach(ChannelSubscription::stop);
         awaitSettlement(subscriptions, System.nanoTime() + grace.toNanos());
-        outgoing.forEach(OutgoingChannel::close);
-        subscriptions.forEach(subscription -> subscription.source().abandon());
+        return subscriptions;
     }
 
     private void awaitSettlement(List<ChannelSubscription> subscriptions, long deadline) {

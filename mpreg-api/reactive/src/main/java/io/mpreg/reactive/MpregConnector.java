@@ -1,6 +1,7 @@
 package io.mpreg.reactive;
 
 import io.mpreg.api.MpregClient;
+import io.mpreg.api.spi.EjbLifecycle;
 import io.mpreg.client.ApplicationRuntime;
 import io.mpreg.client.Receivers;
 import jakarta.annotation.PostConstruct;
@@ -48,6 +49,7 @@ public class MpregConnector implements IncomingConnectorFactory, OutgoingConnect
     @Inject MpregClient client;
     @Inject PayloadTypes types;
     @Inject Receivers receivers;
+    @Inject EjbLifecycle ejbs;
     @Inject Instance<ApplicationRuntime> runtime;
 
     private Channels channels;
@@ -71,7 +73,10 @@ public class MpregConnector implements IncomingConnectorFactory, OutgoingConnect
     }
 
     void started(@Observes @Priority(FIRST) @Initialized(ApplicationScoped.class) Object event) {
-        channels.start(runtime.get());
+        if (!channels.threads().hasStarted()) {
+            channels.follow(ejbs, GRACE);
+            channels.start(runtime.get());
+        }
     }
 
     void stopping(

@@ -90,7 +90,11 @@ final class OutgoingChannel implements Subscriber<Message<?>> {
      * @param eager whether its stream may emit before the application has started
      */
     OutgoingChannel(
-            Channels channels, OutgoingSettings settings, Receiver receiver, boolean eager) {
+            Channels channels,
+            OutgoingSettings settings,
+            Receiver receiver,
+            boolean eager,
+            boolean generated) {
         this.receiver = receiver;
         this.eager = eager;
         receiver.registered();
@@ -98,7 +102,7 @@ final class OutgoingChannel implements Subscriber<Message<?>> {
         this.settings = settings;
         ChannelThreads threads = channels.threads();
         target = new ChannelTarget(channels, settings);
-        credit = new UpstreamCredit(channels, settings.maxInFlight());
+        credit = new UpstreamCredit(channels, settings.maxInFlight(), generated);
         loop = new SignalLoop(threads, LINGER, this::step);
         pause =
                 new RetryPause(
@@ -273,6 +277,10 @@ final class OutgoingChannel implements Subscriber<Message<?>> {
         }
         credit.free();
         channels.settled();
+    }
+
+    void wake() {
+        credit.wake();
     }
 
     boolean hasUnsettled() {

@@ -50,9 +50,11 @@ public class PayloadTypes implements Extension {
             if (!method.getJavaMember().isBridge()) {
                 for (Incoming incoming : incomings(method)) {
                     add(incoming.value(), resolve(payload(element(method.getJavaMember())), bean));
+                    methods.addBean(bean.getJavaClass());
                     methods.addIncoming(incoming.value(), method.getJavaMember());
                 }
                 if (method.isAnnotationPresent(Outgoing.class)) {
+                    methods.addBean(bean.getJavaClass());
                     methods.addOutgoing(
                             method.getAnnotation(Outgoing.class).value(), method.getJavaMember());
                 }

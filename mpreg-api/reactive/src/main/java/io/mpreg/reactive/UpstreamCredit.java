@@ -22,6 +22,7 @@ final class UpstreamCredit {
 
     private final Channels channels;
     private final int places;
+    private final boolean generated;
     private final SignalLoop loop;
     private final AtomicInteger free;
     private final AtomicReference<@Nullable Subscription> upstream = new AtomicReference<>();
@@ -33,7 +34,8 @@ final class UpstreamCredit {
 
     private long requestedInStop;
 
-    UpstreamCredit(Channels channels, int places) {
+    UpstreamCredit(Channels channels, int places, boolean generated) {
+        this.generated = generated;
         this.channels = channels;
         this.places = places;
         free = new AtomicInteger(places);
@@ -101,7 +103,10 @@ final class UpstreamCredit {
     /* A stop leaves an emitter the places to empty its buffer, and a generator no endless supply. */
     private void request() {
         Subscription subscription = upstream.get();
-        if (ended || subscription == null || requestedInStop >= places) {
+        if (ended
+                || subscription == null
+                || requestedInStop >= places
+                || (generated && channels.isHeld())) {
             return;
         }
         int messages = free.getAndSet(0);
@@ -114,6 +119,10 @@ final class UpstreamCredit {
     /** Notes that the stream has ended by itself. */
     void ended() {
         ended = true;
+    }
+
+    void wake() {
+        loop.signal();
     }
 
     void cancel() {

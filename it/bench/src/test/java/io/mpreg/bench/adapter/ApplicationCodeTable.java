@@ -10,6 +10,7 @@ import io.mpreg.api.queue.QueueSpec;
 import io.mpreg.api.rpc.Command;
 import io.mpreg.api.rpc.RpcRequest;
 import io.mpreg.api.schedule.MpregSchedule;
+import io.mpreg.bench.server.Product;
 import io.mpreg.bench.server.TestUsers;
 import io.mpreg.client.Receiver;
 import io.mpreg.client.RemoteMpregClient;
@@ -338,6 +339,20 @@ abstract class ApplicationCodeTable {
                     server.redeploy("table-ear.ear");
                 });
         return column(EnumSet.allOf(Row.class), ApplicationCodeTable::goesOn);
+    }
+
+    /* WildFly has no event before its EJBs stop. */
+    @Test
+    @Order(11)
+    void endsTheMethodsOfEjbsFirstOnLiberty() {
+        assertThat(servers())
+                .filteredOn(server -> server.spec.product() == Product.LIBERTY)
+                .singleElement()
+                .matches(
+                        server ->
+                                server.switchboard
+                                        .first("war.stopped", "[war.cdi.function]")
+                                        .isDone());
     }
 
     private static void goesOn(Cell cell) throws InterruptedException {

@@ -2,6 +2,8 @@ package io.mpreg.api.cdi;
 
 import io.mpreg.api.MpregClient;
 import io.mpreg.api.MpregConfigException;
+import io.mpreg.api.cdi.bean.EjbGate;
+import io.mpreg.api.cdi.bean.EjbUsers;
 import io.mpreg.api.cdi.cache.CacheCalls;
 import io.mpreg.api.cdi.cache.CacheMethods;
 import io.mpreg.api.cdi.cache.DeclaredRegions;
@@ -26,16 +28,20 @@ import io.mpreg.api.lock.MpregElected;
 import io.mpreg.api.queue.MpregConsumer;
 import io.mpreg.api.rpc.MpregFunction;
 import io.mpreg.api.schedule.MpregSchedule;
+import io.mpreg.api.spi.EjbLifecycle;
 import io.mpreg.api.spi.ServerRuntime;
 import io.mpreg.api.topic.MpregSubscribe;
 import io.mpreg.client.ApplicationRuntime;
 import io.mpreg.client.ClientThreads;
 import io.mpreg.client.Receivers;
+import jakarta.annotation.Priority;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.context.BeforeDestroyed;
 import jakarta.enterprise.context.Dependent;
 import jakarta.enterprise.context.Initialized;
 import jakarta.enterprise.event.Observes;
+import jakarta.enterprise.event.Shutdown;
+import jakarta.enterprise.event.Startup;
 import jakarta.enterprise.inject.spi.AfterBeanDiscovery;
 import jakarta.enterprise.inject.spi.AfterDeploymentValidation;
 import jakarta.enterprise.inject.spi.BeanManager;
@@ -91,12 +97,15 @@ public class MpregExtension implements Extension {
     private final SuppliedCodec codec = new SuppliedCodec();
     private final DeclaredPayloads payloads = new DeclaredPayloads();
     private final UnseenAnnotations unseen = new UnseenAnnotations();
+    private final EjbUsers ejbUsers = new EjbUsers();
+    private final EjbGate ejbs;
     private final CacheCalls cacheCalls;
     private final ServiceInjectionPoints services;
     private final RegionInjectionPoints regions;
     private final AtomicBoolean used = new AtomicBoolean();
     private final AtomicBoolean started = new AtomicBoolean();
     private final AtomicBoolean stopped = new AtomicBoolean();
+    private volatile boolean serving;
 
     /** Creates the extension; called by the container. */
     public MpregExtension() {
@@ -124,6 +133,7 @@ public class MpregExtension implements Extension {
         this.node =
                 new NodeTracker(
                         () -> capture.apply(concurrency()).withCodec(codec::replacing), host);
+        this.ejbs = new EjbGate(ejbUsers, node);
         this.transactions = new ApplicationTransactions(node, Clock.systemUTC());
         this.client = new InjectedClient(node, transactions);
         this.observed = new ObservedCalls(transactions);
@@ -183,6 +193,7 @@ public class MpregExtension implements Extension {
 
     void anyBean(@Observes ProcessBean<?> bean) {
         codec.inspect(bean.getBean(), bean.getAnnotated());
+        ejbUsers.inspect(bean);
     }
 
     void injected(@Observes ProcessInjectionPoint<?, ?> point) {
@@ -203,6 +214,7 @@ public class MpregExtension implements Extension {
                         ? method.getBeanClass().getName()
                         : DefinitionErrors.name(observer.getAnnotatedMethod().getJavaMember());
         payloads.inspect(method, name);
+        ejbUsers.inspect(method);
         methods.inspect(
                 method,
                 name,
@@ -239,8 +251,10 @@ public class MpregExtension implements Extension {
         share(discovery, InjectedClient.class, () -> client);
         share(discovery, ApplicationRuntime.class, this::runtime);
         share(discovery, Receivers.class, node::receivers);
+        share(discovery, EjbLifecycle.class, () -> ejbs);
         // For the test kit, whose own client converts values as the application does.
         share(discovery, SuppliedCodec.class, () -> codec);
+        observeStop(discovery);
         codec.discovered(manager);
         services.beans(discovery);
         // Now, because a bean may use a region before the application has started.
@@ -333,8 +347,9 @@ public class MpregExtension implements Extension {
         try {
             transactions.start(methods.consumerTransactions());
             node.regions().start();
-            methods.start(manager, node);
-            monitors.start(manager, node);
+            methods.start(manager, node, ejbs);
+            monitors.start(manager, node, ejbs);
+            serving = true;
             if (node.host().listsReceivers()) {
                 node.receivers()
                         .start(
@@ -357,8 +372,28 @@ public class MpregExtension implements Extension {
                 || regions.isUsed();
     }
 
-    void stopping(@Observes @BeforeDestroyed(ApplicationScoped.class) Object event) {
-        stop();
+    /* Open Liberty serves calls of EJBs from just after Startup until just after Shutdown. */
+    void startup(@Observes @Priority(Integer.MAX_VALUE) Startup event) {
+        if (serving) {
+            ejbs.open();
+        }
+    }
+
+    /*
+     * The stop waits for running calls. In a method of the extension it would hold a lock of Weld,
+     * which a call needs to create an EJB or another unmanaged instance.
+     */
+    private void observeStop(AfterBeanDiscovery discovery) {
+        discovery
+                .addObserverMethod()
+                .observedType(Shutdown.class)
+                .priority(Integer.MAX_VALUE)
+                .notifyWith(event -> ejbs.close());
+        discovery
+                .addObserverMethod()
+                .observedType(Object.class)
+                .addQualifier(BeforeDestroyed.Literal.APPLICATION)
+                .notifyWith(event -> stop());
     }
 
     void stopped(@Observes BeforeShutdown shutdown) {
@@ -370,6 +405,7 @@ public class MpregExtension implements Extension {
     private void stop() {
         if (stopped.compareAndSet(false, true)) {
             client.locks().resign();
+            ejbs.close();
             monitors.stop();
             node.receivers().close();
             node.early().close();

@@ -3,6 +3,7 @@ package io.mpreg.api.cdi;
 import io.mpreg.api.cdi.config.ApplicationSettings;
 import io.mpreg.api.cdi.config.Configuration;
 import io.mpreg.api.cdi.node.Application;
+import io.mpreg.api.cdi.node.ApplicationHost;
 import io.mpreg.api.codec.Codecs;
 import io.mpreg.client.ClientThreads;
 import jakarta.enterprise.inject.se.SeContainer;
@@ -26,9 +27,18 @@ public final class Container {
                 beans);
     }
 
+    static SeContainer of(ApplicationHost host, Class<?>... beans) {
+        return of(
+                new MpregExtension(
+                        () -> application(Map.of()), () -> configuration(Map.of()), host),
+                beans);
+    }
+
     static SeContainer of(MpregExtension extension, Class<?>... beans) {
         return SeContainerInitializer.newInstance()
                 .disableDiscovery()
+                // As in a server, extensions still hear of injection points after the start.
+                .addProperty("org.jboss.weld.bootstrap.allowOptimizedCleanup", false)
                 .addExtensions(extension)
                 .addBeanClasses(beans)
                 .initialize();

@@ -5,12 +5,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.mpreg.api.MpregClient;
 import io.mpreg.api.Payload;
 import io.mpreg.api.cdi.fake.MemoryNode;
+import io.mpreg.api.spi.NodeRegistry;
 import io.mpreg.api.topic.MpregSubscribe;
 import io.mpreg.api.topic.SharedSubscription;
 import io.mpreg.api.topic.SubscriptionOptions;
 import io.mpreg.wire.topic.ListenerStop;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.se.SeContainer;
+import jakarta.enterprise.inject.spi.BeanManager;
+import jakarta.enterprise.inject.spi.Unmanaged;
+import jakarta.inject.Inject;
+import java.util.concurrent.Semaphore;
 import org.junit.jupiter.api.Test;
 
 /** A stopping application notifies its node, which then releases the application's classes. */
@@ -64,6 +69,43 @@ class StoppedApplicationTest {
                 assertThat(node.stopped).isEmpty();
             }
             assertThat(node.stopped).containsExactly("application with registrations []");
+        }
+    }
+
+    /** A class whose instances the container makes on demand, as it does for EJBs. */
+    public static class Helper {
+        @Inject BeanManager manager;
+    }
+
+    @ApplicationScoped
+    public static class Late {
+        static final Semaphore RUNS = new Semaphore(0);
+
+        @Inject BeanManager manager;
+
+        @MpregSubscribe("late")
+        public void call(String text) throws InterruptedException {
+            MemoryNode node = (MemoryNode) NodeRegistry.current().orElseThrow();
+            RUNS.release();
+            node.awaitRemoval();
+            new Unmanaged<>(manager, Helper.class).newInstance().produce();
+            node.stopped.add("call");
+        }
+    }
+
+    @Test
+    void aRunningCallCanCreateInstancesWhileTheStopWaitsForIt() throws Exception {
+        try (MemoryNode node = MemoryNode.published("n")) {
+            Thread call = new Thread(() -> node.topics.publish("late", Payload.json("\"a\"")));
+            SeContainer container = Container.of(Late.class);
+            try (container) {
+                node.awaitRegistration();
+                call.start();
+                Late.RUNS.acquire();
+            }
+            call.join();
+
+            assertThat(node.stopped).containsExactly("call", "application with registrations []");
         }
     }
 }

@@ -16,14 +16,18 @@ public final class ServerRuntime {
 
     /** Returns whether this JVM is Open Liberty or WildFly. */
     public static boolean isPresent() {
-        return System.getProperty("wlp.install.dir") != null
-                || System.getProperty("jboss.home.dir") != null;
+        return isLiberty() || System.getProperty("jboss.home.dir") != null;
+    }
+
+    /** Returns whether this JVM is Open Liberty. */
+    public static boolean isLiberty() {
+        return System.getProperty("wlp.install.dir") != null;
     }
 
     /** Returns whether Open Liberty shuts down, so that a node that has stopped will not return. */
     public static boolean isStopping() {
         ClassLoader own = ServerRuntime.class.getClassLoader();
-        if (own == null || System.getProperty("wlp.install.dir") == null) {
+        if (own == null || !isLiberty()) {
             return false;
         }
         try {

@@ -1,19 +1,52 @@
 package io.mpreg.bench.adapter.table;
 
+import io.mpreg.api.MpregClient;
+import io.mpreg.api.jta.MpregTransactions;
+import io.mpreg.api.jta.TransactionMode;
+import io.mpreg.api.rpc.FunctionInfo;
 import jakarta.annotation.PostConstruct;
+import jakarta.annotation.PreDestroy;
 import jakarta.ejb.Singleton;
 import jakarta.ejb.Startup;
+import jakarta.enterprise.inject.Instance;
 import jakarta.inject.Inject;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 
-/** The start of the WAR. The client is first used in an EJB with a transaction of the container. */
+/**
+ * The start and stop of the WAR. The client is first used in an EJB with a transaction of the
+ * container.
+ */
 @Singleton
 @Startup
 public class EjbStarter {
 
     @Inject Setup setup;
+    @Inject Work work;
 
+    @Inject
+    @MpregTransactions(TransactionMode.IGNORE)
+    MpregClient mpreg;
+
+    @Inject Instance<EjbReceivers> receivers;
+
+    /* On Open Liberty, a delivery that reached the EJB first would block this thread. */
     @PostConstruct
     void started() {
         setup.run();
+        mpreg.queues().send("xxx.ejb.retrying", "started");
+        LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(500));
+        receivers.destroy(receivers.get());
+    }
+
+    /** Reports the functions that are still offered when the EJBs stop. */
+    @PreDestroy
+    void stopped() {
+        work.run(
+                "xxx.stopped",
+                mpreg.rpc().functions("xxx.*.function").stream()
+                        .map(FunctionInfo::name)
+                        .toList()
+                        .toString());
     }
 }

@@ -5,7 +5,9 @@ import jakarta.enterprise.inject.spi.Bean;
 import jakarta.enterprise.inject.spi.BeanManager;
 import java.util.Queue;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.Future;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,12 +26,21 @@ public final class RequestScope {
      */
     private final Queue<RequestContextController> free = new ConcurrentLinkedQueue<>();
 
+    private final Future<?> gate;
+
     public RequestScope(BeanManager manager) {
+        this(manager, CompletableFuture.completedFuture(null));
+    }
+
+    /** Creates a scope whose calls wait for a gate to open. */
+    RequestScope(BeanManager manager, Future<?> gate) {
+        this.gate = gate;
         this.manager = manager;
         this.controllers = manager.resolve(manager.getBeans(RequestContextController.class));
     }
 
     public @Nullable Object call(Callable<?> call) throws Exception {
+        gate.get();
         RequestContextController request = free.poll();
         if (request == null) {
             request = create();

@@ -3,7 +3,7 @@ package io.mpreg.api.cdi.lock;
 import io.mpreg.api.Registration;
 import io.mpreg.api.cdi.bean.BeanInvoker;
 import io.mpreg.api.cdi.bean.BeanMethod;
-import io.mpreg.api.cdi.bean.RequestScope;
+import io.mpreg.api.cdi.bean.EjbGate;
 import io.mpreg.api.cdi.definition.DefinitionErrors;
 import io.mpreg.api.cdi.node.ApplicationHost;
 import io.mpreg.api.cdi.node.TrackedRegistration;
@@ -109,14 +109,18 @@ public final class LeaderMethods {
 
     /** Creates the campaigns, for the caller to register. */
     public List<TrackedRegistration<?>> start(
-            BeanManager manager, RequestScope requests, ApplicationHost host, Receivers receivers) {
+            BeanManager manager, EjbGate ejbs, ApplicationHost host, Receivers receivers) {
         for (LeaderDefinition definition : byLock.values()) {
             BeanMethod begin = definition.begin();
             Receiver shown =
                     receivers.add(Receiver.Kind.LEADER, DefinitionErrors.name(begin.method()));
             BeanLeader leader =
                     new BeanLeader(
-                            BeanInvoker.of(manager, begin.bean(), begin.method(), requests)
+                            BeanInvoker.of(
+                                            manager,
+                                            begin.bean(),
+                                            begin.method(),
+                                            ejbs.scopeFor(begin.bean().getBeanClass(), manager))
                                     .orElseThrow(),
                             definition,
                             host,

@@ -2,8 +2,7 @@ package io.mpreg.api.cdi.method;
 
 import io.mpreg.api.cdi.bean.BeanInvoker;
 import io.mpreg.api.cdi.bean.BeanMethod;
-import io.mpreg.api.cdi.bean.CallsInFlight;
-import io.mpreg.api.cdi.bean.RequestScope;
+import io.mpreg.api.cdi.bean.EjbGate;
 import io.mpreg.api.cdi.definition.DefinitionErrors;
 import io.mpreg.api.cdi.lock.LeaderMethods;
 import io.mpreg.api.cdi.node.NodeTracker;
@@ -20,11 +19,10 @@ import jakarta.enterprise.inject.spi.AnnotatedType;
 import jakarta.enterprise.inject.spi.Bean;
 import jakarta.enterprise.inject.spi.BeanManager;
 import jakarta.enterprise.inject.spi.ObserverMethod;
-import java.time.Duration;
+import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -38,9 +36,6 @@ public final class ServedMethods {
 
     private static final System.Logger LOG = System.getLogger(ServedMethods.class.getName());
 
-    /** Time that a stopping application waits for calls in flight. */
-    private static final Duration STOP_TIMEOUT = Duration.ofSeconds(10);
-
     private final ApplicationTransactions transactions;
     private final ObservedCalls observed;
     private final List<ServedMethod> found = new ArrayList<>();
@@ -50,11 +45,8 @@ public final class ServedMethods {
     private final DeclaredBindings bindings = new DeclaredBindings(queues);
     private final ScheduledMethods schedules;
     private final LeaderMethods leaders = new LeaderMethods();
-    private final CallsInFlight running = new CallsInFlight();
+    private final RunningMethods untilStop = new RunningMethods();
     private final List<TrackedRegistration<?>> bound = new ArrayList<>();
-    private final List<BeanInvoker> invokers = new ArrayList<>();
-    private final List<TrackedRegistration<?>> receivers = new ArrayList<>();
-    private final List<TrackedRegistration<?>> consumers = new ArrayList<>();
 
     public ServedMethods(ApplicationTransactions transactions, ObservedCalls observed) {
         this.observed = observed;
@@ -155,45 +147,73 @@ public final class ServedMethods {
     }
 
     /** Registers the methods as soon as there is a node. */
-    public void start(BeanManager manager, NodeTracker node) {
+    public void start(BeanManager manager, NodeTracker node, EjbGate ejbs) {
         if (!isEmpty()) {
             logStart(node.application().name());
         }
-        RequestScope requests = new RequestScope(manager);
+        RunningMethods early = stoppedBeforeEjbs(node, ejbs);
+        List<TrackedRegistration<?>> all = new ArrayList<>();
         for (TopicObserver observer : observers) {
+            Class<?> type = observer.observer().getBeanClass();
+            RunningMethods running = ejbs.limits(type) ? early : untilStop;
             Receiver shown = node.receivers().add(Receiver.Kind.OBSERVER, observer.name());
-            receivers.add(observer.tracked(requests, running, node, shown).shownAs(shown));
+            TrackedRegistration<?> tracked =
+                    observer.tracked(ejbs.scopeFor(type, manager), running.calls, node, shown)
+                            .shownAs(shown);
+            running.receivers.add(tracked);
+            all.add(tracked);
         }
         List<TrackedRegistration<?>> persistent = new ArrayList<>();
         for (ServedMethod served : found) {
+            Class<?> type = served.bean().getBeanClass();
+            Method method = served.signature().method();
+            // A consumer would use up attempts on the functions that have stopped.
+            RunningMethods running =
+                    served instanceof ConsumerMethod || ejbs.limits(type) ? early : untilStop;
             BeanInvoker invoker =
-                    BeanInvoker.of(manager, served.bean(), served.signature().method(), requests)
+                    BeanInvoker.of(manager, served.bean(), method, ejbs.scopeFor(type, manager))
                             .orElseThrow();
-            invokers.add(invoker);
+            running.invokers.add(invoker);
             Receiver shown =
-                    node.receivers()
-                            .add(
-                                    served.role().kind(),
-                                    DefinitionErrors.name(served.signature().method()));
+                    node.receivers().add(served.role().kind(), DefinitionErrors.name(method));
             TrackedRegistration<?> tracked =
-                    served.tracked(invoker, running, node, shown).shownAs(shown);
-            (served instanceof ConsumerMethod ? consumers : receivers).add(tracked);
-            if (served instanceof SubscriberMethod subscriber && subscriber.isPersistent()) {
-                persistent.add(tracked);
+                    served.tracked(invoker, running.calls, node, shown).shownAs(shown);
+            if (served instanceof ConsumerMethod) {
+                running.consumers.add(tracked);
+            } else {
+                running.receivers.add(tracked);
+                (served instanceof SubscriberMethod subscriber && subscriber.isPersistent()
+                                ? persistent
+                                : all)
+                        .add(tracked);
             }
         }
         // Those that may wait for the cluster's registry come last, so that they delay no others.
-        List<TrackedRegistration<?>> all = new ArrayList<>(receivers);
-        all.removeAll(persistent);
-        all.addAll(leaders.start(manager, requests, node.host(), node.receivers()));
+        all.addAll(leaders.start(manager, ejbs, node.host(), node.receivers()));
         node.prerequisites().tryNow();
         all.addAll(bound);
         all.addAll(persistent);
-        all.addAll(consumers);
+        all.addAll(early.consumers);
         TrackedRegistration<?> announcement = schedules.tracked(node, definitions(node));
-        receivers.add(announcement);
+        early.receivers.add(announcement);
         all.add(announcement);
         node.registerLater(all);
+    }
+
+    /**
+     * Returns the place of the methods that stop before the EJBs. If no method needs an EJB, all
+     * stop with the application.
+     */
+    private RunningMethods stoppedBeforeEjbs(NodeTracker node, EjbGate ejbs) {
+        if (observers.stream().noneMatch(one -> ejbs.limits(one.observer().getBeanClass()))
+                && found.stream().noneMatch(one -> ejbs.limits(one.bean().getBeanClass()))
+                && leaders.beginnings().stream()
+                        .noneMatch(one -> ejbs.limits(one.bean().getBeanClass()))) {
+            return untilStop;
+        }
+        RunningMethods early = new RunningMethods();
+        ejbs.beforeStop(() -> early.stop(node, this::stopLeaders));
+        return early;
     }
 
     /** Returns the queues, bindings and regions that the annotations declare. */
@@ -223,33 +243,13 @@ public final class ServedMethods {
         }
     }
 
-    /**
-     * Refuses new calls, waits for calls in flight, and unregisters the methods. Consumers close
-     * last, after the calls in flight have settled their deliveries.
-     *
-     * <p>No request is sent over a connection: the node may be stopping too, and registrations end
-     * with the connection. Only a leader releases its lock, which would outlast the connection.
-     */
+    /** Ends the methods that have not ended with the EJBs. */
     public void stop(NodeTracker node) {
-        running.stop();
-        Consumer<TrackedRegistration<?>> end =
-                node.isDirect() ? TrackedRegistration::close : TrackedRegistration::detach;
-        receivers.forEach(end);
-        leaders.stop(STOP_TIMEOUT);
-        int left = running.await(STOP_TIMEOUT);
-        if (left > 0) {
-            LOG.log(
-                    System.Logger.Level.WARNING,
-                    "the application stops while {0} calls of its methods still run, after waiting"
-                            + " {1} for them",
-                    left,
-                    STOP_TIMEOUT);
-        }
-        running.abandon();
-        consumers.forEach(end);
-        invokers.forEach(BeanInvoker::close);
-        receivers.clear();
-        consumers.clear();
-        invokers.clear();
+        untilStop.stop(node, this::stopLeaders);
+    }
+
+    /* A leader releases its lock even over a connection, which the lock would outlast. */
+    private void stopLeaders() {
+        leaders.stop(RunningMethods.STOP_TIMEOUT);
     }
 }

@@ -1,7 +1,7 @@
 package io.mpreg.api.cdi.monitor;
 
 import io.mpreg.api.cdi.bean.BeanInvoker;
-import io.mpreg.api.cdi.bean.RequestScope;
+import io.mpreg.api.cdi.bean.EjbGate;
 import io.mpreg.api.cdi.node.NodeTracker;
 import io.mpreg.api.monitor.ApplicationMonitor;
 import io.mpreg.api.monitor.MonitorReading;
@@ -37,13 +37,17 @@ public final class MonitorBeans {
     }
 
     /** Begins to read the monitors. */
-    public void start(BeanManager manager, NodeTracker node) {
+    public void start(BeanManager manager, NodeTracker node, EjbGate ejbs) {
         for (Bean<?> bean : beans) {
             BeanInvoker invoker =
-                    BeanInvoker.of(manager, bean, READ, new RequestScope(manager)).orElseThrow();
+                    BeanInvoker.of(manager, bean, READ, ejbs.scopeFor(bean.getBeanClass(), manager))
+                            .orElseThrow();
             MonitorLoop loop = node.monitor(name(bean), () -> read(invoker));
             ends.add(loop::stop);
             ends.add(invoker::close);
+            if (ejbs.limits(bean.getBeanClass())) {
+                ejbs.beforeStop(this::stop);
+            }
             loop.start();
         }
     }

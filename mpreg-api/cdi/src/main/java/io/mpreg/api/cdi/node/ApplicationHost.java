@@ -4,6 +4,7 @@ import io.mpreg.api.queue.ConsumerSpec;
 import io.mpreg.api.queue.Delivery;
 import io.mpreg.api.spi.MpregNode;
 import io.mpreg.api.spi.NodeRegistry;
+import io.mpreg.api.spi.ServerRuntime;
 import java.lang.reflect.Method;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
@@ -27,6 +28,11 @@ public interface ApplicationHost {
     /** Returns whether the application reports the states of its receivers every few seconds. */
     default boolean listsReceivers() {
         return this == SERVER;
+    }
+
+    /** Returns whether the application's EJBs start after its CDI container, and stop before it. */
+    default boolean startsEjbsLate() {
+        return ServerRuntime.isLiberty();
     }
 
     /** Runs one attempt to make a registration in the background. */

@@ -1,0 +1,102 @@
+package io.mpreg.api.cdi.bean;
+
+import io.mpreg.api.ErrorCode;
+import io.mpreg.api.MpregException;
+import io.mpreg.api.cdi.node.NodeTracker;
+import io.mpreg.api.spi.EjbLifecycle;
+import jakarta.enterprise.inject.spi.BeanManager;
+import java.lang.management.ManagementFactory;
+import java.time.Duration;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import javax.management.JMException;
+import javax.management.JMRuntimeException;
+import javax.management.ObjectName;
+
+/**
+ * Keeps calls away from EJBs that have not started or are stopping. Open Liberty starts an
+ * application's CDI container before its EJBs, and stops it after them. It parks an early call
+ * while that holds locks which startup code needs, so the call has to wait here instead. WildFly
+ * needs no gate.
+ *
+ * <p><b>Threads.</b> Thread-safe.
+ */
+public final class EjbGate implements EjbLifecycle {
+
+    private static final Duration POLL = Duration.ofMillis(10);
+    private static final String APPLICATION_BEAN =
+            "WebSphere:service=com.ibm.websphere.application.ApplicationMBean,name=";
+
+    private final EjbUsers users;
+    private final NodeTracker node;
+    private final CompletableFuture<Void> started = new CompletableFuture<>();
+    private final Queue<Runnable> stops = new ConcurrentLinkedQueue<>();
+
+    public EjbGate(EjbUsers users, NodeTracker node) {
+        this.node = node;
+        this.users = users;
+    }
+
+    @Override
+    public boolean limits(Class<?> beanClass) {
+        return node.host().startsEjbsLate() && users.contains(beanClass);
+    }
+
+    @Override
+    public CompletionStage<Void> started() {
+        return started;
+    }
+
+    @Override
+    public void beforeStop(Runnable action) {
+        stops.add(action);
+    }
+
+    /**
+     * Returns the scope for the calls of a bean class, which waits at this gate if the class has
+     * to.
+     */
+    public RequestScope scopeFor(Class<?> beanClass, BeanManager manager) {
+        return limits(beanClass) ? new RequestScope(manager, started) : new RequestScope(manager);
+    }
+
+    /**
+     * Opens after the event {@code Startup} of one module, as soon as the other modules have had
+     * theirs.
+     */
+    public void open() {
+        if (node.host().startsEjbsLate()
+                && !started.isDone()
+                && isStarting(node.application().name())) {
+            node.executeLater(POLL, this::open);
+        } else {
+            started.complete(null);
+        }
+    }
+
+    private static boolean isStarting(String application) {
+        try {
+            return "STARTING"
+                    .equals(
+                            ManagementFactory.getPlatformMBeanServer()
+                                    .getAttribute(
+                                            new ObjectName(APPLICATION_BEAN + application),
+                                            "State"));
+        } catch (JMException | JMRuntimeException otherName) {
+            return false;
+        }
+    }
+
+    /** Fails the calls that still wait, and runs the actions that end the others. */
+    public void close() {
+        started.completeExceptionally(
+                MpregException.of(
+                        ErrorCode.UNAVAILABLE,
+                        "the application has stopped before its EJBs have started"));
+        for (Runnable stop = stops.poll(); stop != null; stop = stops.poll()) {
+            stop.run();
+        }
+    }
+}
