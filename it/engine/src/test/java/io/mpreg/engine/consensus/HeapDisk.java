@@ -6,6 +6,7 @@ import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.engine.consensus.spi.ReplicaDisk;
 import io.mpreg.engine.journal.SimDisk;
+import io.mpreg.engine.journal.spi.IntactRecords;
 import io.mpreg.engine.journal.spi.JournalRecord;
 import io.mpreg.engine.journal.spi.JournalState;
 import io.mpreg.engine.journal.spi.JournalStatus;
@@ -55,7 +56,7 @@ public final class HeapDisk implements ReplicaDisk {
     private JournalStatus status;
     private final Set<Long> damaged = new HashSet<>();
     private boolean damageFound;
-    private int setAside;
+    private final List<IntactRecords> setAside = new ArrayList<>();
     private int scrubs;
     private byte[] stamp = new byte[0];
 
@@ -163,17 +164,36 @@ public final class HeapDisk implements ReplicaDisk {
     @Override
     public synchronized String setAside() {
         close();
+        current.keySet().removeAll(damaged);
+        setAside.add(new Remains(new HashMap<>(current)));
         Stream.of(current.values(), durable.values(), unflushed, damaged)
                 .forEach(Collection::clear);
         damageFound = false;
         stamp = new byte[0];
         loseStreams();
-        return "damaged-" + ++setAside;
+        return "damaged-" + setAside.size();
+    }
+
+    private record Remains(Map<Long, JournalRecord> records) implements IntactRecords {
+        @Override
+        public void replay(ReplayListener replay) {
+            records.values().forEach(replay::record);
+        }
+
+        @Override
+        public Optional<JournalRecord> read(long position) {
+            return Optional.ofNullable(records.get(position));
+        }
+    }
+
+    @Override
+    public synchronized List<IntactRecords> setAsideRecords() {
+        return List.copyOf(setAside);
     }
 
     @Override
     public synchronized boolean hasSetAside() {
-        return setAside > 0;
+        return !setAside.isEmpty();
     }
 
     @Override
@@ -213,7 +233,7 @@ public final class HeapDisk implements ReplicaDisk {
         next.durable.putAll(durable);
         next.positions = positions;
         next.damaged.addAll(damaged);
-        next.setAside = setAside;
+        next.setAside.addAll(setAside);
         next.stamp = stamp;
         if (streamsAtPowerLoss != null) {
             next.streamDisk = streamsAtPowerLoss;

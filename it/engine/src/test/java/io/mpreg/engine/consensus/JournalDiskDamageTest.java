@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.mpreg.engine.cluster.SimulatedNetwork;
 import io.mpreg.engine.consensus.log.LogRecovery;
 import io.mpreg.engine.journal.segment.SegmentHeader;
+import io.mpreg.engine.journal.spi.IntactRecords;
 import io.mpreg.engine.system.NodeServices;
 import java.io.IOException;
 import java.io.RandomAccessFile;
@@ -81,6 +82,15 @@ class JournalDiskDamageTest {
                 .doesNotContain("backup", "JournalCommand");
 
         assertThat(Path.of(disk.setAside()).resolve(name)).exists();
+        IntactRecords remains = disk.setAsideRecords().get(0);
+        List<Long> intact = new ArrayList<>();
+        remains.replay(record -> intact.add(record.position()));
+        assertThat(intact)
+                .hasSizeBetween(15, 25)
+                .allMatch(
+                        position ->
+                                remains.read(position).orElseThrow().body().remaining()
+                                        == RECORD_BYTES);
         List<Long> found = new ArrayList<>();
         disk.open(record -> found.add(record.position()));
         assertThat(found).isEmpty();

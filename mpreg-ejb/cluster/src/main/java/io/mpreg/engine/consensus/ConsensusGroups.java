@@ -61,6 +61,7 @@ public final class ConsensusGroups implements AutoCloseable {
     private final GroupDirectory directory;
     private final HostedReplicas replicas;
     private final StoreHealing healing;
+    private final LogSalvage salvage;
     private final SplittableRandom random;
     private final Questions questions;
 
@@ -98,6 +99,7 @@ public final class ConsensusGroups implements AutoCloseable {
                         directory::announce,
                         new LongAdder());
         this.replicas = new HostedReplicas(host, disk, directory, machines);
+        this.salvage = new LogSalvage(host, disk, replicas, directory);
         this.healing = new StoreHealing(host, disk, replicas, directory);
     }
 
@@ -109,11 +111,16 @@ public final class ConsensusGroups implements AutoCloseable {
         questions.answerLater(FOUND, (from, slot) -> foundOnce(slot.name, slot.size));
         questions.answerLater(PLACE, (from, move) -> placeHere(move.group, move.placement));
         recovery().serve();
+        salvage.serve();
         replicas.start();
         healing.start(inUse);
         // Before the replicas run, the answer would be that this node has no files.
         questions.answerLater(ConsensusProtocol.FILES, (from, wanted) -> replicas.export(wanted));
         directory.announceHost(true);
+    }
+
+    public LogSalvage salvage() {
+        return salvage;
     }
 
     public StoreCondition condition() {

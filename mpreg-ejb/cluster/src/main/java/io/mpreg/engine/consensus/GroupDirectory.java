@@ -54,6 +54,7 @@ public final class GroupDirectory {
         FULL,
         NEWCOMER,
         DAMAGED,
+        SET_ASIDE,
         ABSTAINS,
         ORPHANED
     }

@@ -34,6 +34,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiFunction;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -182,17 +183,35 @@ final class HostedReplicas {
     CompletableFuture<?> secede(String group, String successor) {
         return inTurn(
                 () ->
-                        of(group)
-                                .orElseThrow(
-                                        () ->
-                                                MpregRequestException.notFound(
-                                                        "replica of group", group))
+                        existing(group)
                                 .secede(successor)
                                 .thenAccept(
                                         log -> {
                                             directory.withdraw(group);
                                             run(log);
                                         }));
+    }
+
+    /** Stops this node's replica of a group, changes its log on a worker, and starts it again. */
+    CompletableFuture<?> edit(String group, Consumer<ReplicaLog> change) {
+        return inTurn(
+                () ->
+                        existing(group)
+                                .stop()
+                                .thenAcceptAsync(
+                                        log -> {
+                                            try {
+                                                change.accept(log);
+                                            } finally {
+                                                run(log);
+                                            }
+                                        },
+                                        cluster.workers()));
+    }
+
+    private RaftReplica existing(String group) {
+        return of(group)
+                .orElseThrow(() -> MpregRequestException.notFound("replica of group", group));
     }
 
     /** Returns the groups that have a replica here. */

@@ -8,6 +8,7 @@ import io.mpreg.engine.consensus.spi.ScrubPace;
 import io.mpreg.engine.journal.Journal;
 import io.mpreg.engine.journal.StoreFolder;
 import io.mpreg.engine.journal.spi.AppendListener;
+import io.mpreg.engine.journal.spi.IntactRecords;
 import io.mpreg.engine.journal.spi.JournalRecord;
 import io.mpreg.engine.journal.spi.JournalSettings;
 import io.mpreg.engine.journal.spi.JournalStatus;
@@ -22,6 +23,7 @@ import io.mpreg.engine.time.Platform;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -213,6 +215,11 @@ public final class JournalDisk implements ReplicaDisk {
         moves = new MovedRecords();
         damage = Optional.empty();
         return place;
+    }
+
+    @Override
+    public List<IntactRecords> setAsideRecords() {
+        return location.folder().setAsideRecords();
     }
 
     @Override

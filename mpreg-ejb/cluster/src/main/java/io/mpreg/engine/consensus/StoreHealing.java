@@ -113,6 +113,7 @@ public final class StoreHealing {
             }
         }
         directory.mark(Mark.FULL, "", disk.isFull());
+        directory.mark(Mark.SET_ASIDE, "", disk.hasSetAside());
         heal(disk.scrub());
         if (change.isDone()) {
             host.age().tick(caughtUp);

@@ -4,9 +4,12 @@ import io.mpreg.engine.journal.disk.DiskFile;
 import io.mpreg.engine.journal.disk.DiskTree;
 import io.mpreg.engine.journal.disk.FolderDisk;
 import io.mpreg.engine.journal.disk.JournalErrors;
+import io.mpreg.engine.journal.recovery.DamagedJournal;
+import io.mpreg.engine.journal.spi.IntactRecords;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 
@@ -53,6 +56,21 @@ public record StoreFolder(DiskTree data, String name) {
         } catch (IOException withoutADataFolder) {
             return false;
         }
+    }
+
+    /** Returns the journals that were set aside and are still there. */
+    public List<IntactRecords> setAsideRecords() {
+        return access(
+                "reading its damaged predecessors",
+                () -> {
+                    List<IntactRecords> all = new ArrayList<>();
+                    for (String folder : data.folders()) {
+                        if (folder.startsWith(name + DAMAGED)) {
+                            all.add(new DamagedJournal(data.folder(folder)));
+                        }
+                    }
+                    return all;
+                });
     }
 
     public byte[] stamp() {

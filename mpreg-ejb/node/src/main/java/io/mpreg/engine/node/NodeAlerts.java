@@ -174,7 +174,7 @@ final class NodeAlerts implements AutoCloseable {
 
     private String remedy(ReplicaGroup group) {
         if (group.leader().isEmpty()) {
-            return "Start its nodes; if most are gone for good, run 'mpreg cluster recover'";
+            return "Start its nodes; if most are gone for good or damaged, run 'mpreg cluster recover'";
         }
         if (group.behind().isEmpty()) {
             return "Add a node";

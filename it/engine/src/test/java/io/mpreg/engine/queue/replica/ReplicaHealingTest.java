@@ -137,6 +137,45 @@ class ReplicaHealingTest {
         assertAllArrive("a");
     }
 
+    @ParameterizedTest
+    @CsvSource({"false,20,21", "false,52,57", "false,59,50", "true,52,57"})
+    void messagesThatOnlyTwoDamagedStoresHaveAreSalvaged(boolean stream, int onA, int onB) {
+        create(stream);
+        lab.cutPower("c");
+        send("a", 10);
+        disk("a").damage("order " + onA + ";");
+        disk("b").damage("order " + onB + ";");
+        lab.cutPower("a", "b");
+        lab.start("a", "b", "c").pass(60_000);
+
+        awaitWholeDisks();
+        if (stream) {
+            assertThat(lab.streamText("a")).contains(sent);
+        } else {
+            assertAllArrive("a");
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0,55,55", "60000,20,50"})
+    void aGroupDoesNotGoOnByItselfWithoutConfirmedMessages(int lag, int damaged, int salvaged) {
+        create(false);
+        lab.cutPower("c");
+        send("a", 10);
+        lab.pass(lag);
+        send("a", 1);
+        List.of("a", "b").forEach(id -> disk(id).damage("order " + damaged + ";"));
+        lab.cutPower("a", "b");
+        lab.start("a", "b", "c").pass(120_000);
+
+        assertThat(lab.log.warnings).anyMatch(line -> line.contains("cannot be salvaged"));
+        assertThat(lab.group().leader()).isEmpty();
+
+        lab.node("a").repair().orElseThrow().recover();
+        sent.subList(salvaged, sent.size()).clear();
+        assertAllArrive("a");
+    }
+
     @Test
     void aMessageThatIsDamagedEverywhereWaitsUntilItIsRemoved() {
         create(false);

@@ -99,6 +99,9 @@ public enum FrameType {
     REPLICA_SURVEY(86),
     REPLICA_SECEDE(87),
     REPLICA_FILES(88),
+    REPLICA_SALVAGE(178),
+    REPLICA_OUTLINES(179),
+    REPLICA_ENTRY(180),
     REPLICA_HOLD(176),
 
     // The cache.

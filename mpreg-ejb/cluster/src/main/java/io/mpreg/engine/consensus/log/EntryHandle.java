@@ -23,6 +23,16 @@ public final class EntryHandle {
         this.attachments = attachments;
     }
 
+    static EntryHandle stored(RecordHead head, long position) {
+        EntryHandle entry =
+                new EntryHandle(
+                        EntryContent.Kind.of(head.detail() & 0xFF), head.detail() >>> Byte.SIZE);
+        entry.index = head.key();
+        entry.term = head.number();
+        entry.position = position;
+        return entry;
+    }
+
     public EntryContent.Kind kind() {
         return kind;
     }

@@ -3,7 +3,6 @@ package io.mpreg.engine.consensus.log;
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.engine.consensus.spi.Attachment;
-import io.mpreg.engine.consensus.spi.EntryContent;
 import io.mpreg.engine.consensus.spi.MachineImage;
 import io.mpreg.engine.consensus.spi.ReplicaDisk;
 import io.mpreg.engine.consensus.spi.ReplicaId;
@@ -136,14 +135,7 @@ public final class LogRecovery {
 
     private static void entry(ReplicaLog log, Found found) {
         check(log, found.head.key() == log.snapshotIndex + log.entries.size() + 1, "a log entry");
-        EntryHandle entry =
-                new EntryHandle(
-                        EntryContent.Kind.of(found.head.detail() & 0xFF),
-                        found.head.detail() >>> Byte.SIZE);
-        entry.index = found.head.key();
-        entry.term = found.head.number();
-        entry.position = found.keep();
-        log.entries.add(entry);
+        log.entries.add(EntryHandle.stored(found.head, found.keep()));
         log.bytesSinceSnapshot += found.size;
     }
 

@@ -257,6 +257,11 @@ public final class RaftReplica {
                         host.cluster().workers());
     }
 
+    /** Stops the replica, and returns its log. */
+    public CompletableFuture<ReplicaLog> stop() {
+        return close(false).thenApply(stopped -> log);
+    }
+
     /** Stops the replica, and deletes its data if it is {@code removed} from its group. */
     public CompletableFuture<Void> close(boolean removed) {
         // The log goes first: files without a log are garbage, a log without files is damaged.

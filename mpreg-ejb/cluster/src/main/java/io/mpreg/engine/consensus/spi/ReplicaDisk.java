@@ -1,10 +1,12 @@
 package io.mpreg.engine.consensus.spi;
 
+import io.mpreg.engine.journal.spi.IntactRecords;
 import io.mpreg.engine.journal.spi.JournalRecord;
 import io.mpreg.engine.journal.spi.JournalStatus;
 import io.mpreg.engine.journal.spi.RecordSink;
 import io.mpreg.engine.journal.spi.ReplayListener;
 import io.mpreg.engine.journal.stream.StreamLogs;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -57,6 +59,9 @@ public interface ReplicaDisk extends AutoCloseable {
 
     /** Returns whether something that was set aside is still there. */
     boolean hasSetAside();
+
+    /** Returns the records of each store that was set aside and is still there. */
+    List<IntactRecords> setAsideRecords();
 
     /** Returns a number that changes with each append. */
     long writes();

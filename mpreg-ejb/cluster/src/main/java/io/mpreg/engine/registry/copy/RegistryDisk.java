@@ -1,6 +1,7 @@
 package io.mpreg.engine.registry.copy;
 
 import io.mpreg.engine.consensus.spi.ReplicaDisk;
+import io.mpreg.engine.journal.spi.IntactRecords;
 import io.mpreg.engine.journal.spi.JournalRecord;
 import io.mpreg.engine.journal.spi.JournalStatus;
 import io.mpreg.engine.journal.spi.ReplayListener;
@@ -133,6 +134,11 @@ public final class RegistryDisk implements ReplicaDisk {
         votersRecords.clear();
         opened = false;
         return journal.setAside();
+    }
+
+    @Override
+    public List<IntactRecords> setAsideRecords() {
+        return journal.setAsideRecords();
     }
 
     @Override

@@ -205,7 +205,7 @@ public final class Recovery {
         segment.file.force();
     }
 
-    private static long replayLive(List<Segment> chain, ReplayListener replay) throws IOException {
+    static long replayLive(List<Segment> chain, ReplayListener replay) throws IOException {
         ByteBuffer buffer = SegmentReader.buffer(chain.get(0).capacity);
         long records = 0;
         for (Segment segment : chain) {

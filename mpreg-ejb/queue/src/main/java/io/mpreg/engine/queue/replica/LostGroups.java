@@ -1,5 +1,7 @@
 package io.mpreg.engine.queue.replica;
 
+import io.mpreg.api.MpregException;
+import io.mpreg.api.MpregTimeoutException;
 import io.mpreg.engine.consensus.GroupDirectory;
 import io.mpreg.engine.consensus.GroupRecovery;
 import io.mpreg.engine.consensus.spi.LostGroup;
@@ -51,6 +53,31 @@ public record LostGroups(ReplicatedQueues replicas) {
      * group.
      */
     public void recover(LostGroup group) {
+        try {
+            salvage(group);
+        } catch (MpregTimeoutException stillRunning) {
+            throw stillRunning;
+        } catch (MpregException e) {
+            LOG.log(
+                    Logger.Level.WARNING,
+                    "replica group {0} goes on without the stores that were set aside: {1}",
+                    group.id(),
+                    e.getMessage());
+        }
+        succeed(group);
+    }
+
+    /** Returns whether the best replica has, or has now got, all entries of the damaged ones. */
+    boolean salvage(LostGroup group) {
+        String origin = replicas.groups().recovery().origin(group.id());
+        // A recovery that was cut short has been decided already.
+        return !origin.equals(group.id())
+                || group.source()
+                        .map(survivor -> replicas.groups().salvage().complete(survivor, origin))
+                        .orElse(false);
+    }
+
+    void succeed(LostGroup group) {
         GroupRecovery recovery = replicas.groups().recovery();
         String origin = recovery.origin(group.id());
         List<KnownQueue> queues =

@@ -2,6 +2,7 @@ package io.mpreg.engine.queue.replica;
 
 import io.mpreg.engine.cluster.Cluster;
 import io.mpreg.engine.consensus.spi.LostGroup;
+import java.lang.System.Logger;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -18,9 +19,15 @@ final class OrphanedGroups {
     /** The seconds in which all replicas announce themselves, and a possible election ends. */
     private static final int SETTLE_TICKS = 8;
 
+    private static final int RETRY_TICKS = 600;
+    private static final Logger LOG = System.getLogger(OrphanedGroups.class.getName());
+
     private final ReplicatedQueues replicas;
     private final Cluster cluster;
     private final Map<String, Integer> ticks = new HashMap<>();
+
+    /** The ticks until a salvage that has fallen short is tried again. */
+    private final Map<String, Integer> refusals = new HashMap<>();
 
     OrphanedGroups(ReplicatedQueues replicas, Cluster cluster) {
         this.replicas = replicas;
@@ -34,15 +41,32 @@ final class OrphanedGroups {
         List<String> orphaned =
                 decides ? replicas.groupsInUse().stream().filter(this::isDue).toList() : List.of();
         ticks.keySet().retainAll(orphaned);
+        refusals.replaceAll((group, left) -> left - 1);
+        refusals.values().removeIf(left -> left == 0);
         for (String group : orphaned) {
-            if (ticks.merge(group, 1, Integer::sum) > SETTLE_TICKS) {
+            if (ticks.merge(group, 1, Integer::sum) > SETTLE_TICKS
+                    && !refusals.containsKey(group)) {
                 ticks.remove(group);
-                LostGroups lost = new LostGroups(replicas);
-                LostGroup found = lost.describe(group);
-                if (found.source().isPresent() && cluster.standing().away().isEmpty()) {
-                    lost.recover(found);
-                }
+                recover(group);
             }
+        }
+    }
+
+    private void recover(String group) {
+        LostGroups lost = new LostGroups(replicas);
+        LostGroup found = lost.describe(group);
+        if (found.source().isEmpty()) {
+            return;
+        }
+        if (!lost.salvage(found)) {
+            refusals.put(group, RETRY_TICKS);
+            LOG.log(
+                    Logger.Level.WARNING,
+                    "replica group {0} stays without a leader: its replica on node ''{1}'' lacks entries that cannot be salvaged from the damaged stores of the others. ''mpreg cluster recover'' goes on without them",
+                    group,
+                    found.source().get().node());
+        } else if (cluster.standing().away().isEmpty()) {
+            lost.succeed(found);
         }
     }
 
