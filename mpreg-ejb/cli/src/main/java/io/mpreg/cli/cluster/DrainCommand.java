@@ -57,7 +57,10 @@ public final class DrainCommand extends BaseCommand implements Callable<Integer>
     }
 
     /** The verb {@code resume} of {@code node}. */
-    @Command(name = "resume", description = "Ends the drain of a node.")
+    @Command(
+            name = "resume",
+            description =
+                    "Ends the drain of a node, and releases what it holds back of an old data folder.")
     public static final class Resume extends BaseCommand implements Runnable {
         @Parameters(paramLabel = "NODE")
         String node = "";

@@ -32,6 +32,7 @@ public final class VotingGroups implements AutoCloseable {
     private final GroupDirectory directory;
     private final HostedReplicas replicas;
     private final StoreHealing healing;
+    private final StoreAge age;
     private final Supplier<ElasticMachine> machines;
     private final SplittableRandom random;
 
@@ -51,6 +52,7 @@ public final class VotingGroups implements AutoCloseable {
         this.random = new SplittableRandom(~cluster.self().incarnation());
         this.directory = new GroupDirectory(cluster, frames.catalogKind());
         this.machines = machines;
+        this.age = new StoreAge(cluster, disk, "registry", frames);
         ReplicaHost host =
                 new ReplicaHost(
                         cluster,
@@ -61,7 +63,7 @@ public final class VotingGroups implements AutoCloseable {
                         this::token,
                         List::of,
                         List::of,
-                        new StoreAge(cluster, disk, "registry", frames),
+                        age,
                         directory::announce,
                         new LongAdder());
         this.replicas =
@@ -83,6 +85,10 @@ public final class VotingGroups implements AutoCloseable {
                         });
         replicas.start();
         healing.start(accepted);
+    }
+
+    public StoreAge age() {
+        return age;
     }
 
     public StoreCondition condition() {

@@ -149,6 +149,16 @@ public final class ClusterRegistry implements SharedRegistry, AutoCloseable {
         member.start(disk.hasSetAside());
     }
 
+    @Override
+    public boolean hasOldFolder() {
+        return context.groups.age().wasOutdated();
+    }
+
+    @Override
+    public void awaitOnOldFolder(BooleanSupplier condition) {
+        context.groups.age().stayOutdatedUntil(condition);
+    }
+
     /** Returns the troubles of this node's journal. */
     public StoreCondition condition() {
         return context.groups.condition();

@@ -57,7 +57,10 @@ public enum AlertType {
     DAMAGED_STORE(
             "store", Unit.SECONDS, 10, 900, "The store '{subject}' has been damaged for {value}"),
 
-    /** The time since the node has started from an old copy of a store, for an hour. */
+    /**
+     * The time since the node has started from an old copy of a store, for an hour or while it
+     * holds data back.
+     */
     OLD_STORE(
             "store",
             Unit.SECONDS,

@@ -47,7 +47,7 @@ final class NodeAlerts implements AutoCloseable {
     private static final int MAX_NAMED_QUEUES = 5;
 
     private static final String RESTORED =
-            "replicas catch up by themselves. What has no replicas is as old as the copy: check it for repeated and missing messages";
+            "replicas catch up by themselves. What has no replicas is as old as the copy: it lacks what came later";
 
     private record Disk(long used, long free) {
         long size() {
@@ -92,10 +92,23 @@ final class NodeAlerts implements AutoCloseable {
                 AlertType.OLD_STORE,
                 () -> stores(store -> Optional.of(RESTORED).filter(any -> store.restored())),
                 Duration.ofHours(1));
+        alerts.watchNamed(AlertType.OLD_STORE, this::heldBack);
         alerts.reportTo(this::report);
         systems.metrics().add(this::reportMetrics);
         measureDisk();
         reviewLater();
+    }
+
+    private Map<String, String> heldBack() {
+        Map<String, String> queues = systems.queues().ownership().heldBack();
+        return queues.values().stream()
+                .findAny()
+                .map(
+                        reason ->
+                                Map.of(
+                                        systems.info().node() + "/queues",
+                                        "the data of " + queues.size() + " queues is " + reason))
+                .orElse(Map.of());
     }
 
     private Map<String, String> stores(Function<StoreCondition, Optional<String>> trouble) {

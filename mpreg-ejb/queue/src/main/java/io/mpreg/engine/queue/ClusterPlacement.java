@@ -13,6 +13,7 @@ import io.mpreg.engine.queue.cluster.ClusterQueues;
 import io.mpreg.engine.queue.cluster.OwnerRequests;
 import io.mpreg.engine.queue.cluster.consume.ConsumerRequest;
 import io.mpreg.engine.queue.cluster.consume.RoamingConsumer;
+import io.mpreg.engine.queue.cluster.directory.OldFolder;
 import io.mpreg.engine.queue.cluster.directory.OwnerContext;
 import io.mpreg.engine.queue.cluster.directory.QueueLocation;
 import io.mpreg.engine.queue.cluster.directory.SharedQueueEditor;
@@ -46,6 +47,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -401,7 +403,19 @@ final class ClusterPlacement implements QueuePlacement {
 
     @Override
     public void announceSpace(boolean usable) {
-        cluster.directory.hosts().full(!usable);
+        cluster.directory.hosts().full(!usable || !heldBack().isEmpty());
+    }
+
+    @Override
+    public Map<String, String> heldBack() {
+        OldFolder folder = cluster.directory.oldFolder();
+        return folder.names().stream()
+                .collect(Collectors.toMap(name -> name, name -> folder.reason()));
+    }
+
+    @Override
+    public void releaseHeldBack() {
+        cluster.directory.oldFolder().release();
     }
 
     @Override

@@ -15,6 +15,7 @@ import io.mpreg.engine.monitor.Activity;
 import io.mpreg.engine.monitor.Monitor;
 import io.mpreg.engine.queue.backup.QueueHomes;
 import io.mpreg.engine.queue.cluster.send.OrderedSender;
+import io.mpreg.engine.queue.host.NoteLog;
 import io.mpreg.engine.queue.host.ServedQueues;
 import io.mpreg.engine.queue.host.TemporaryQueues;
 import io.mpreg.engine.queue.host.UnusedQueues;

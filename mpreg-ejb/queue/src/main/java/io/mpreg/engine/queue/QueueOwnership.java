@@ -73,6 +73,17 @@ public interface QueueOwnership {
         return Map.of();
     }
 
+    /**
+     * Returns the queues that are held back because they stem from an old data folder, each with
+     * the remedy.
+     */
+    default Map<String, String> heldBack() {
+        return Map.of();
+    }
+
+    /** Lets those queues go on. It blocks. */
+    default void releaseHeldBack() {}
+
     /** Returns the change of a queue's number of replicas, if one is pending. */
     default Optional<PendingReplicas> replicaChange(String name) {
         return Optional.empty();

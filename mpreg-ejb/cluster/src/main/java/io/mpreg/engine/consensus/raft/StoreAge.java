@@ -15,6 +15,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BooleanSupplier;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
@@ -71,6 +73,12 @@ public final class StoreAge {
     private volatile long reported;
     private volatile boolean wasOutdated;
 
+    /** The members whose memory of this store has been compared with it. */
+    private final Set<Member> witnesses = ConcurrentHashMap.newKeySet();
+
+    private volatile Runnable onVerdict = () -> {};
+    private volatile BooleanSupplier noted = () -> true;
+
     /** Watches the store with a name, whose replicas speak a protocol. */
     public StoreAge(Cluster cluster, ReplicaDisk disk, String name, ConsensusProtocol frames) {
         this.cluster = cluster;
@@ -84,6 +92,36 @@ public final class StoreAge {
     public void start() {
         announce(OWN, cluster.self(), load());
         cluster.catalog().watch(kind, this::changed);
+    }
+
+    /** Sets the listener for each member's verdict, which must not block. */
+    public void onVerdict(Runnable listener) {
+        onVerdict = listener;
+    }
+
+    /**
+     * Keeps an outdated store so until a condition holds, so that a restart finds it outdated
+     * again.
+     */
+    public void stayOutdatedUntil(BooleanSupplier condition) {
+        noted = condition;
+    }
+
+    /**
+     * Returns whether each member that keeps stamps has given its verdict, and an outdated store
+     * has been dealt with.
+     */
+    public boolean isJudged() {
+        return complete == 0
+                || (cluster.members().stream()
+                                .allMatch(
+                                        member ->
+                                                member.equals(cluster.self())
+                                                        || witnesses.contains(member)
+                                                        || cluster.catalog()
+                                                                .entries(member, kind)
+                                                                .isEmpty())
+                        && (!wasOutdated || noted.getAsBoolean()));
     }
 
     public boolean isOutdated() {
@@ -120,6 +158,7 @@ public final class StoreAge {
     private void changed(Member member, String key, byte @Nullable [] value) {
         if (key.equals(OWN)) {
             if (value == null) {
+                witnesses.remove(member);
                 synchronized (this) {
                     greeted.remove(member);
                 }
@@ -136,7 +175,12 @@ public final class StoreAge {
                                                         }));
             }
         } else if (value != null && key.equals(cluster.self().node())) {
-            judge(member, ENTRY.read(value).stamp);
+            Entry memory = ENTRY.read(value);
+            judge(member, memory.stamp);
+            if (memory.incarnation == cluster.self().incarnation()) {
+                witnesses.add(member);
+            }
+            onVerdict.run();
         }
     }
 
@@ -182,7 +226,7 @@ public final class StoreAge {
         Stamp next;
         byte[] bytes;
         synchronized (this) {
-            boolean advances = caughtUp && (now != writes || isOutdated());
+            boolean advances = caughtUp && (isOutdated() ? noted.getAsBoolean() : now != writes);
             if (!advances && (!unstored || own.count == 0)) {
                 return;
             }

@@ -220,6 +220,9 @@ public final class Currency implements Standing {
         if (!neighbours.unheard().isEmpty()) {
             return "it waits for the catalogs of the nodes " + neighbours.unheard();
         }
+        if (!everCurrent && !context.groups.age().isJudged()) {
+            return "it waits until the members have checked the age of its data folder";
+        }
         if (!everCurrent
                 && context.copy.agreed().voters().size() == 1
                 && isStarting()

@@ -90,6 +90,7 @@ public final class RegistryMember {
         context.cluster.onJoined(member -> changed.run());
         context.cluster.onLost(member -> changed.run());
         context.groups.directory().onLeaderChange(group -> context.wake());
+        context.groups.age().onVerdict(context::wake);
         context.groups.start(context::isOwnGroup);
         announce();
         started = true;

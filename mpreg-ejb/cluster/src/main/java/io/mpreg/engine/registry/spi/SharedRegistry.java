@@ -61,4 +61,13 @@ public interface SharedRegistry extends Registry {
 
     /** Adds a listener for the moments at which this node becomes current. It must not block. */
     void onCurrent(Runnable listener);
+
+    /**
+     * Returns whether a member knows a later state of this node's data folder than the one it has
+     * started with.
+     */
+    boolean hasOldFolder();
+
+    /** Sets the condition on which a node with an old folder becomes current. */
+    void awaitOnOldFolder(BooleanSupplier condition);
 }

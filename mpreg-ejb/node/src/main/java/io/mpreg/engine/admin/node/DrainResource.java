@@ -62,6 +62,7 @@ public final class DrainResource {
     private static Row end(Inquiry in) {
         in.permissions().authorize(Action.TRANSPORT, ClusterForms.DRAIN);
         in.node().departure().resume();
+        in.node().queues().ownership().releaseHeldBack();
         return status(in);
     }
 

@@ -157,6 +157,7 @@ public final class ClusterQueues implements AutoCloseable {
             return;
         }
         try {
+            directory.oldFolder().review();
             loads.announce(context.host().all());
             consumers.tidy();
             moves.tidy();

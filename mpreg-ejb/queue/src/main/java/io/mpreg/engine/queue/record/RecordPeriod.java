@@ -187,4 +187,9 @@ final class RecordPeriod implements RecordQueue {
             result.completeExceptionally(reason);
         }
     }
+
+    @Override
+    public Optional<Hold> hold(long since) {
+        return table.holds.apply(since);
+    }
 }

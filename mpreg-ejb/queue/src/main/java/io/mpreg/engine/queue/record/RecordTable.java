@@ -10,6 +10,7 @@ import io.mpreg.engine.time.Clock;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,6 +29,7 @@ public final class RecordTable {
     final Clock clock;
     final long capacity;
     private final boolean movable;
+    volatile LongFunction<Optional<RecordQueue.Hold>> holds = since -> Optional.empty();
 
     // Guarded by this.
     private RecordRefs refs = new RecordRefs();
@@ -49,6 +51,11 @@ public final class RecordTable {
         return host.name().startsWith("mpreg.rpc.") && host.name().endsWith(".calls")
                 ? Optional.of(new RecordTable(host, store, clock, settings.maxBytes()))
                 : Optional.empty();
+    }
+
+    /** Sets the source of {@link RecordQueue#hold}. */
+    public void holdBy(LongFunction<Optional<RecordQueue.Hold>> source) {
+        holds = source;
     }
 
     /** Takes a stored message as a record; returns false for a dead letter or a finished one. */

@@ -13,10 +13,12 @@ import io.mpreg.engine.queue.spi.QueueStore.Progress;
 import io.mpreg.engine.queue.spi.StoredCopies;
 import io.mpreg.engine.queue.spi.StoredMark;
 import io.mpreg.engine.queue.spi.StoredMessage;
+import io.mpreg.engine.queue.spi.StoredNote;
 import io.mpreg.engine.queue.spi.StoredQueue;
 import io.mpreg.engine.queue.spi.StreamStore;
 import io.mpreg.engine.queue.store.RecordFormats;
 import io.mpreg.engine.time.Timers;
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -35,6 +37,7 @@ public final class HeapQueueDisk {
     private final Map<Long, StoredMessage> messages = new TreeMap<>();
     private final Map<Long, StoredCopies> copies = new HashMap<>();
     private final List<StoredMark> marks = new ArrayList<>();
+    private final Map<Long, byte[]> notes = new TreeMap<>();
     private HeapStreams streams = new HeapStreams(Durability.DISK);
     private long refs;
 
@@ -58,6 +61,7 @@ public final class HeapQueueDisk {
         next.copies.putAll(copies);
         next.marks.addAll(marks);
         next.streams = streams.copy();
+        next.notes.putAll(notes);
         next.refs = refs;
         return next;
     }
@@ -87,6 +91,7 @@ public final class HeapQueueDisk {
             streams.close();
             queues.values().forEach(bytes -> recovery.queue(RecordFormats.queue(bytes)));
             streams.recover(recovery);
+            notes.forEach((ref, note) -> recovery.note(new StoredNote(ref, ByteBuffer.wrap(note))));
             marks.forEach(recovery::mark);
             // As in the journal, a write that has outlasted its queue is void.
             messages.values().removeIf(message -> !queues.containsKey(message.head().queue()));
@@ -97,6 +102,22 @@ public final class HeapQueueDisk {
                                     message.head(),
                                     message.content().size(),
                                     copies.getOrDefault(ref, StoredCopies.FRESH)));
+        }
+
+        @Override
+        public void putNote(byte[] note, Progress progress) {
+            progress.reached(putUrgentNote(note), Durability.DISK);
+        }
+
+        @Override
+        public long putUrgentNote(byte[] note) {
+            notes.put(++refs, note);
+            return refs;
+        }
+
+        @Override
+        public void removeNotes(List<Long> gone, Durability level) {
+            gone.forEach(notes::remove);
         }
 
         @Override

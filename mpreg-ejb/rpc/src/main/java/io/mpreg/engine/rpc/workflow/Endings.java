@@ -133,6 +133,9 @@ final class Endings {
 
     private void resume(Pending end) {
         pending.put(end.resident.id, end);
+        if (store.postpones(end.resident, () -> resume(end))) {
+            return;
+        }
         turns.take(
                 () ->
                         store.onWorker(

@@ -163,7 +163,9 @@ public final class OutgoingMoves {
     }
 
     private CompletableFuture<?> move(Resident resident, MoveStep.Target target) {
-        return moving.add(resident) ? new Attempt(resident, target).run() : DONE;
+        return store.records.hold(resident.since).isEmpty() && moving.add(resident)
+                ? new Attempt(resident, target).run()
+                : DONE;
     }
 
     private CompletableFuture<?> move(ResultIndex.Entry result, MoveStep.Target target) {

@@ -84,6 +84,10 @@ final class Workflow {
     /** Does all that is due, and returns the time at which more will be. */
     long advance() {
         wakeAt = Waits.NEVER;
+        if (!finishing && isIdle() && store.postpones(resident, () -> all.lineUp(resident, null))) {
+            Optional.ofNullable(idle).ifPresent(move -> move.complete(false));
+            return wakeAt;
+        }
         long now = store.now();
         if (!finishing && resident.halt == null && history.isComplete() && isIdle()) {
             finish(now);

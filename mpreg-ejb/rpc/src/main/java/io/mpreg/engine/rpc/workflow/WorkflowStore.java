@@ -14,7 +14,9 @@ import io.mpreg.engine.rpc.run.OpenRequests;
 import io.mpreg.engine.time.Timers;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
@@ -37,6 +39,7 @@ final class WorkflowStore {
     // Guarded by itself.
     private final Map<Origin, Origin> origins = RecentMap.lastUsed(MAX_ORIGINS);
 
+    private final Set<Resident> postponed = ConcurrentHashMap.newKeySet();
     private volatile boolean closed;
 
     WorkflowStore(WorkflowServices services, RecordQueue records, LongSupplier clock) {
@@ -48,6 +51,23 @@ final class WorkflowStore {
     /** Returns the time by which requests age, in milliseconds since 1970. */
     long now() {
         return clock.getAsLong();
+    }
+
+    /** Returns whether a request is held back, and then runs an action at the end of the hold. */
+    boolean postpones(Resident resident, Runnable afterwards) {
+        RecordQueue.Hold hold = records.hold(resident.since).orElse(null);
+        if (hold != null) {
+            services.counts().mark(resident, hold.reason());
+            if (postponed.add(resident)) {
+                hold.end()
+                        .thenRun(
+                                () -> {
+                                    postponed.remove(resident);
+                                    afterwards.run();
+                                });
+            }
+        }
+        return hold != null;
     }
 
     Origin origin(String owner, String functions) {

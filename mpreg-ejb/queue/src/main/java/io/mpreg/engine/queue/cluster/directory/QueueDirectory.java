@@ -36,6 +36,7 @@ public final class QueueDirectory {
     private final SharedRegistry registry;
     private final QueueHosts hosts;
     private final TemporaryDirectory temporaries;
+    private final OldFolder oldFolder;
     private final Map<String, QueuePlace> places = new ConcurrentHashMap<>();
     private final List<Consumer<String>> listeners = new CopyOnWriteArrayList<>();
 
@@ -45,12 +46,14 @@ public final class QueueDirectory {
         this.host = context.host();
         this.definitions = context.definitions();
         this.registry = definitions.registry();
+        this.oldFolder = new OldFolder(context, this::refresh);
         this.hosts = new QueueHosts(cluster);
         this.temporaries = new TemporaryDirectory(context);
     }
 
     /** Follows the registry, the view and this node's queues. */
     public void start() {
+        oldFolder.start();
         context.shared().watchDefinitions(this::refresh);
         definitions.watch(
                 (name, replicated) -> {
@@ -66,6 +69,10 @@ public final class QueueDirectory {
 
     private void refreshAt(Member member) {
         definitions.at(QueueHome.node(member.node())).forEach(this::refresh);
+    }
+
+    public OldFolder oldFolder() {
+        return oldFolder;
     }
 
     public QueueHosts hosts() {
@@ -199,7 +206,7 @@ public final class QueueDirectory {
     public List<HeldQueue> held(String name) {
         List<HeldQueue> all = new ArrayList<>(1);
         LiveQueue own = QueueSubscription.isNodeLocal(name) ? null : host.own().find(name);
-        if (own != null) {
+        if (own != null && !oldFolder.holds(name)) {
             all.add(new HeldQueue(context.here(), own));
         }
         host.replication()
@@ -211,20 +218,22 @@ public final class QueueDirectory {
     /** Returns the queues that no member owns or leads. */
     public List<String> ownerless() {
         return definitions.homes().stream()
+                .filter(this::mayLackOwner)
                 .map(definitions::at)
-                .filter(
-                        names ->
-                                names.stream()
-                                        .limit(1)
-                                        .map(places::get)
-                                        .anyMatch(
-                                                place ->
-                                                        place != null
-                                                                && place.location().owner()
-                                                                        == null))
                 .flatMap(List::stream)
+                .filter(this::lacksOwner)
                 .sorted()
                 .toList();
+    }
+
+    private boolean mayLackOwner(QueueHome home) {
+        return definitions.at(home).stream().limit(1).anyMatch(this::lacksOwner)
+                || cluster.member(home.id()).filter(oldFolder::holdsAny).isPresent();
+    }
+
+    private boolean lacksOwner(String name) {
+        QueuePlace place = places.get(name);
+        return place != null && place.location().owner() == null;
     }
 
     /** Returns the last definition that a running queue has taken. */
@@ -297,6 +306,20 @@ public final class QueueDirectory {
                                 ? host.replication().leader(known.name())
                                 : hosts.member(home.id()))
                         .orElse(null);
+        if (owner != null && !home.replicated() && oldFolder.isHeldBy(owner, known)) {
+            return new QueuePlace(
+                    known,
+                    new QueueLocation(
+                            QueueLocation.State.AWAY,
+                            null,
+                            home.id(),
+                            false,
+                            OldFolder.reason(home.id())),
+                    null,
+                    null,
+                    false,
+                    QueuePlace.interests(known.definition(), via(home.id())));
+        }
         QueueLocation.State state =
                 owner != null ? QueueLocation.State.SERVED : withoutOwner(known);
         String node = owner != null ? owner.node() : home.replicated() ? "" : home.id();

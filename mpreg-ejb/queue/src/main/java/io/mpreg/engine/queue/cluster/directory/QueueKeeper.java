@@ -229,6 +229,7 @@ public final class QueueKeeper {
         KnownQueue known = definitions.find(name);
         if (known != null
                 && isHere(known)
+                && (known.home().replicated() || !directory.oldFolder().holds(name))
                 && directory.held(name).stream()
                         .noneMatch(held -> held.home().equals(known.home()))) {
             create(known);

@@ -12,7 +12,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param owner the member that serves it; null unless it is {@code SERVED}
  * @param node the id of its owner; empty if it has none
- * @param obstacle what this node waits for, if it is {@code UNKNOWN}
+ * @param obstacle what this node waits for, if it is {@code UNKNOWN}; the reason why a running
+ *     owner counts as {@code AWAY}
  */
 public record QueueLocation(
         State state, @Nullable Member owner, String node, boolean replicated, String obstacle) {
@@ -90,6 +91,9 @@ public record QueueLocation(
 
     /** Returns the reason why a request reaches no owner, with the remedy. */
     public String cause() {
+        if (state == State.AWAY && !obstacle.isEmpty()) {
+            return "it is " + obstacle;
+        }
         return switch (state) {
             case SERVED -> "its node '" + node + "' does not answer or is moving it; try again";
             case ELECTING ->

@@ -134,7 +134,9 @@ public final class QueueMoves {
 
     /** Returns why the last relocation of a queue has failed, if it has. */
     public Optional<String> obstacle(String name) {
-        return relocations.obstacle(name);
+        return directory.oldFolder().holds(name)
+                ? Optional.of("it is " + directory.oldFolder().reason())
+                : relocations.obstacle(name);
     }
 
     /** Ends the hand-overs of other nodes that have broken off. */

@@ -133,7 +133,7 @@ final class Relocations {
     boolean isUnderWay(String name) {
         KnownQueue known = context.definitions().find(name);
         LiveQueue own = context.host().own().find(name);
-        if (known == null || own == null) {
+        if (known == null || own == null || directory.oldFolder().holds(name)) {
             return false;
         }
         return isRunning(name)

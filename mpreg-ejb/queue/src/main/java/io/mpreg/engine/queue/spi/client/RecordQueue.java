@@ -3,7 +3,9 @@ package io.mpreg.engine.queue.spi.client;
 import io.mpreg.api.Headers;
 import io.mpreg.api.Payload;
 import io.mpreg.api.Ulid;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.function.LongSupplier;
 
 /**
@@ -30,6 +32,17 @@ public interface RecordQueue {
      * {@code MPREG-1503}, and a replicated queue then begins a new period.
      */
     long[] recovered();
+
+    /**
+     * The time in which records must have no effect, because their work may have been done since
+     * they were stored.
+     *
+     * @param reason the cause and the remedy; empty while that is being checked
+     */
+    record Hold(Optional<String> reason, CompletionStage<?> end) {}
+
+    /** Returns the hold on the work that was stored at a time, in milliseconds since 1970. */
+    Optional<Hold> hold(long since);
 
     /**
      * Stores a record, and yields its reference, which is above 0, once it is durable. It never

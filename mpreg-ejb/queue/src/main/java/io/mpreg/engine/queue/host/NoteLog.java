@@ -1,8 +1,8 @@
-package io.mpreg.engine.queue;
+package io.mpreg.engine.queue.host;
 
 import io.mpreg.api.MpregException;
 import io.mpreg.api.queue.Durability;
-import io.mpreg.engine.queue.host.OwnQueues;
+
 import io.mpreg.engine.queue.spi.QueueStore;
 import io.mpreg.engine.queue.spi.StoredNote;
 import java.nio.ByteBuffer;
@@ -31,7 +31,7 @@ public final class NoteLog {
     /** The references of the stored notes, oldest first. Guarded by this. */
     private final List<Long> refs = new ArrayList<>();
 
-    NoteLog(OwnQueues own, QueueStore store, String subject) {
+    public NoteLog(OwnQueues own, QueueStore store, String subject) {
         this.own = own;
         this.store = store;
         byte[] name = subject.getBytes(StandardCharsets.UTF_8);

@@ -1,0 +1,237 @@
+package io.mpreg.engine.queue.cluster.directory;
+
+import io.mpreg.engine.cluster.spi.Member;
+import io.mpreg.engine.queue.definition.KnownQueue;
+import io.mpreg.engine.queue.host.HeldQueue;
+import io.mpreg.engine.queue.host.NoteLog;
+import io.mpreg.engine.queue.live.LiveQueue;
+import io.mpreg.engine.queue.spi.client.RecordQueue;
+import io.mpreg.engine.queue.spi.subscription.QueueSubscription;
+import io.mpreg.engine.queue.state.QueueContents;
+import io.mpreg.engine.time.Scheduler;
+import io.mpreg.wire.bin.BinaryReader;
+import io.mpreg.wire.bin.BinaryWriter;
+import io.mpreg.wire.text.LogText;
+import java.lang.System.Logger;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Holds back the messages and workflows of a data folder that is an old copy, until an operator
+ * releases them. Nothing tells which of them were finished after the copy was made. Their queues
+ * are neither served nor moved, as if this node were still away.
+ *
+ * <p><b>Threads.</b> Thread-safe.
+ */
+public final class OldFolder {
+
+    private static final Logger LOG = System.getLogger(OldFolder.class.getName());
+    private static final int MAX_NAMED = 5;
+
+    /** The kind of the catalog entries that name the held queues. */
+    private static final String KIND = "held-back";
+
+    private final OwnerContext context;
+    private final NoteLog notes;
+    private final Consumer<String> changed;
+    private final long startedAt;
+    private final Set<LiveQueue> held = ConcurrentHashMap.newKeySet();
+    private final CompletableFuture<Void> checked = new CompletableFuture<>();
+    private volatile CompletableFuture<Void> released = new CompletableFuture<>();
+
+    /** The storing of the hold; null until the folder is found old. */
+    private volatile @Nullable CompletableFuture<?> noted;
+
+    /** The time up to which workflows are held. */
+    private volatile long until;
+
+    OldFolder(OwnerContext context, Consumer<String> changed) {
+        this.context = context;
+        this.changed = changed;
+        this.notes = new NoteLog(context.host().own(), context.shared().store, "old-folder");
+        this.startedAt = context.shared().platform.clock().millis();
+    }
+
+    /** Takes up the hold of an earlier start, and awaits the members' verdict. */
+    void start() {
+        context.cluster()
+                .catalog()
+                .watch(
+                        KIND,
+                        (member, key, value) ->
+                                changed.accept(key.substring(key.indexOf(' ') + 1)));
+        List<byte[]> stored = notes.recover();
+        if (!stored.isEmpty()) {
+            BinaryReader last = BinaryReader.record(stored.get(stored.size() - 1));
+            until = last.fixed();
+            Set<String> keys = Set.copyOf(last.list(BinaryReader::text));
+            hold(queue -> keys.contains(key(queue)));
+        }
+        for (LiveQueue queue : context.host().own().all()) {
+            queue.records().ifPresent(table -> table.holdBy(since -> holdOf(queue, since)));
+        }
+        context.registry().awaitOnOldFolder(() -> noted != null && noted.isDone());
+        context.registry().onCurrent(() -> context.workers().execute(this::review));
+        awaitCheck();
+    }
+
+    private void awaitCheck() {
+        review();
+        if (!checked.isDone()) {
+            context.workers().after(Scheduler.POLL, this::awaitCheck);
+        }
+    }
+
+    /** Holds the data back if the folder has been found old. That may be long after the start. */
+    public void review() {
+        boolean starting = context.registry().isStarting();
+        synchronized (this) {
+            for (LiveQueue queue : held) {
+                if (queue.isClosed() && held.remove(queue)) {
+                    announce(queue);
+                }
+            }
+            if (noted == null && context.registry().hasOldFolder()) {
+                until = startedAt;
+                hold(this::hasOldWork);
+                noted = store(held);
+            } else if (noted != null && noted.isCompletedExceptionally()) {
+                noted = store(held);
+            }
+        }
+        if (!starting) {
+            checked.complete(null);
+        }
+    }
+
+    /* A stream would give its offsets again. */
+    private boolean hasOldWork(LiveQueue queue) {
+        if (queue.records().isPresent()) {
+            return queue.recordDepth() > 0;
+        }
+        return !QueueSubscription.isNodeLocal(queue.name())
+                && !QueueSubscription.isInternal(queue.name())
+                && (queue.stream().isPresent()
+                        || queue.call(state -> QueueContents.hasSince(state, Long.MIN_VALUE)));
+    }
+
+    private void hold(Predicate<LiveQueue> chosen) {
+        for (LiveQueue queue : context.host().own().all()) {
+            if (chosen.test(queue) && held.add(queue)) {
+                if (delivers(queue)) {
+                    queue.freeze();
+                }
+                announce(queue);
+            }
+        }
+        if (!held.isEmpty()) {
+            LOG.log(
+                    Logger.Level.WARNING,
+                    "{0} queues, such as {1}, are {2}",
+                    held.size(),
+                    LogText.of(names().stream().limit(MAX_NAMED).toList().toString()),
+                    reason());
+        }
+    }
+
+    private void announce(LiveQueue queue) {
+        context.cluster().catalog().names(KIND).accept(key(queue), held.contains(queue));
+        changed.accept(queue.name());
+    }
+
+    /** Returns whether a member holds a queue back. */
+    boolean isHeldBy(Member owner, KnownQueue queue) {
+        Map<String, byte[]> keys = context.cluster().catalog().entries(owner, KIND);
+        return queue.ids().stream().anyMatch(id -> keys.containsKey(key(id, queue.name())));
+    }
+
+    boolean holdsAny(Member member) {
+        return !context.cluster().catalog().entries(member, KIND).isEmpty();
+    }
+
+    private static boolean delivers(LiveQueue queue) {
+        return queue.records().isEmpty() && !queue.definition().isInTransit();
+    }
+
+    private CompletableFuture<?> store(Set<LiveQueue> queues) {
+        return notes.replaceWith(
+                BinaryWriter.record(
+                        out -> out.fixed(until).texts(queues.stream().map(this::key).toList())));
+    }
+
+    /* A later queue of the name has another id. */
+    private String key(LiveQueue queue) {
+        return key(new HeldQueue(context.here(), queue).id(), queue.name());
+    }
+
+    private static String key(long id, String name) {
+        return id + " " + name;
+    }
+
+    private Optional<RecordQueue.Hold> holdOf(LiveQueue queue, long since) {
+        CompletableFuture<Void> end = released;
+        if (!checked.isDone() && since < startedAt) {
+            return Optional.of(new RecordQueue.Hold(Optional.empty(), checked));
+        }
+        return since < until && held.contains(queue)
+                ? Optional.of(new RecordQueue.Hold(Optional.of("it is " + reason()), end))
+                : Optional.empty();
+    }
+
+    /**
+     * Returns whether this node's queue of a name is held back. One that has been deleted since is
+     * not.
+     */
+    public boolean holds(String name) {
+        LiveQueue queue = held.isEmpty() ? null : context.host().own().find(name);
+        return queue != null
+                && held.contains(queue)
+                && !context.registry().isDeleted(new HeldQueue(context.here(), queue).id());
+    }
+
+    /** Returns the queues that are held back, sorted. */
+    public List<String> names() {
+        return held.stream().map(LiveQueue::name).filter(this::holds).sorted().toList();
+    }
+
+    /** Returns the words that follow "it is" for what is held back. */
+    public String reason() {
+        return reason(context.cluster().self().node());
+    }
+
+    static String reason(String node) {
+        return "held back, because node '"
+                + node
+                + "' has started from an old copy of its data folder. 'mpreg node resume "
+                + node
+                + "' goes on with it, and repeats what was finished since; to discard it, stop the node in order and move its folder 'queues' away";
+    }
+
+    /** Ends the hold. It blocks. */
+    public void release() {
+        if (held.isEmpty()) {
+            return;
+        }
+        context.cluster().await(store(Set.of()));
+        CompletableFuture<Void> end;
+        synchronized (this) {
+            for (LiveQueue queue : List.copyOf(held)) {
+                held.remove(queue);
+                if (delivers(queue)) {
+                    queue.stay();
+                }
+                announce(queue);
+            }
+            end = released;
+            released = new CompletableFuture<>();
+        }
+        end.complete(null);
+    }
+}
