@@ -30,6 +30,8 @@ public final class NodeDisks {
     /** Decides which unflushed writes survive a power cut. */
     public final Random random;
 
+    public int journalSegment = SimJournal.SEGMENT;
+
     private final Queues kind;
     private final int snapshotBytes;
 
@@ -46,7 +48,7 @@ public final class NodeDisks {
             case HEAP ->
                     queues.computeIfAbsent(id, any -> new HeapQueueDisk()).open(platform.timers());
             case JOURNAL -> {
-                SimJournal journal = new SimJournal(platform);
+                SimJournal journal = new SimJournal(platform, journalSegment);
                 SimJournal before = journals.put(id, journal);
                 if (before != null) {
                     journal.disk(before.disk());

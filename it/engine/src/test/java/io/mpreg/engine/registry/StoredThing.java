@@ -213,6 +213,7 @@ enum StoredThing {
     }
 
     RpcResult result(RegistrySteps lab) {
-        return lab.blocking(() -> lab.application("b").rpc().result(queue())).orElseThrow();
+        return lab.blocking(() -> lab.application("b").rpc().result(queue()))
+                .orElseThrow(() -> new AssertionError(lab.application("b").rpc().status(queue())));
     }
 }

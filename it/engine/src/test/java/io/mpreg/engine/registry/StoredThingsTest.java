@@ -7,7 +7,6 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Named;
@@ -23,10 +22,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 class StoredThingsTest {
 
     private static final String[] NODES = {"a", "b", "c"};
-
-    /** Without replicas these do not move, so they are not checked while node a is away. */
-    private static final Set<StoredThing> STAYING =
-            Set.of(StoredThing.WAITING_WORKFLOW, StoredThing.WORKFLOW_RESULT);
 
     private static Stream<Arguments> columns() {
         Map<String, Consumer<RegistrySteps>> events = new LinkedHashMap<>();
@@ -101,10 +96,8 @@ class StoredThingsTest {
             event.accept(lab);
             lab.pass(15_000);
 
-            boolean withoutItsNode = replicas.equals("1") && !lab.running().contains("a");
             assertAll(
                     Stream.of(StoredThing.values())
-                            .filter(thing -> !(withoutItsNode && STAYING.contains(thing)))
                             .map(
                                     thing ->
                                             () ->

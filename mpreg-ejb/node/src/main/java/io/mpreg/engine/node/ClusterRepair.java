@@ -5,6 +5,7 @@ import io.mpreg.api.MpregException;
 import io.mpreg.api.MpregRequestException;
 import io.mpreg.engine.cluster.Cluster;
 import io.mpreg.engine.consensus.spi.LostGroup;
+import io.mpreg.engine.pubsub.spi.TopicCollector;
 import io.mpreg.engine.queue.QueueEngine;
 import io.mpreg.engine.queue.QueueReplicas;
 import io.mpreg.engine.registry.ClusterRegistry;
@@ -17,7 +18,8 @@ import java.util.stream.Collectors;
 
 /**
  * An operator's commands for nodes that are gone for good. Nothing that such a node has stored is
- * given up: if it returns, its definitions and messages are imported.
+ * given up: if it returns, its definitions and messages are imported. Only the events that were
+ * collected for its workflows go.
  *
  * <p><b>Threads.</b> Thread-safe. Every method blocks.
  */
@@ -26,6 +28,7 @@ public final class ClusterRepair {
     private final ClusterRegistry registry;
     private final QueueEngine queues;
     private final QueueReplicas replicas;
+    private final Optional<TopicCollector.Source> collectors;
 
     /**
      * The parts of the cluster that have lost their majority.
@@ -39,6 +42,7 @@ public final class ClusterRepair {
         this.registry = registry;
         this.queues = systems.queues();
         this.replicas = systems.replicas();
+        this.collectors = systems.exchange().collectors();
     }
 
     static Optional<ClusterRepair> of(Systems systems) {
@@ -57,7 +61,9 @@ public final class ClusterRepair {
                     Map.of("node", node));
         }
         List<String> groups = replicas.groupsOn(node);
-        if (!cluster.standing().nodes().contains(node)
+        boolean collected = collectors.map(all -> all.forget(node)).orElse(false);
+        if (!collected
+                && !cluster.standing().nodes().contains(node)
                 && queues.ownership().ownedBy(node).isEmpty()
                 && groups.isEmpty()) {
             throw MpregRequestException.notFound("node", node);

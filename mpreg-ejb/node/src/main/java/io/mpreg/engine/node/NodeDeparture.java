@@ -8,11 +8,14 @@ import io.mpreg.engine.cluster.spi.Member;
 import io.mpreg.engine.queue.spi.QueueGauges;
 import io.mpreg.engine.queue.spi.subscription.QueueSubscription;
 import io.mpreg.engine.registry.ClusterRegistry;
+import io.mpreg.engine.rpc.cluster.CallMoves;
+import io.mpreg.engine.rpc.durable.CallQueue;
 import io.mpreg.engine.session.Sessions;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,6 +41,8 @@ public final class NodeDeparture {
     /** An object that stands for the present drain; null while there is none. */
     private volatile @Nullable Object drain;
 
+    private volatile long drainsSince;
+
     /**
      * The work that a node still has.
      *
@@ -47,6 +52,7 @@ public final class NodeDeparture {
      *     text
      * @param groups the replica groups that it leads
      * @param ownQueues the queues with messages that belong to this node, and never move
+     * @param transactions its branches and commits that have not ended
      */
     public record Remains(
             boolean handingOver,
@@ -54,7 +60,9 @@ public final class NodeDeparture {
             Map<String, String> queues,
             List<String> groups,
             boolean leadsRegistry,
-            List<String> ownQueues) {}
+            List<String> ownQueues,
+            long workflows,
+            long transactions) {}
 
     NodeDeparture(Systems systems, Sessions sessions) {
         this.systems = systems;
@@ -118,6 +126,7 @@ public final class NodeDeparture {
                                 + other.get().node()
                                 + "' is draining; stop or resume that one first");
             }
+            drainsSince = systems.platform().clock().millis();
             drain = begun;
             handOvers++;
             systems.queues().ownership().drain(true);
@@ -157,8 +166,15 @@ public final class NodeDeparture {
             handingOver = handOvers > 0;
         }
         Optional<String> self = Optional.of(systems.info().node());
+        // The applications in the server go on, so their latest work must not hold the drain up.
+        Duration age =
+                Duration.ofMillis(
+                        Math.min(
+                                GRACE.toMillis(),
+                                systems.platform().clock().millis() - drainsSince));
+        Optional<CallMoves> calls = systems.rpc().moves();
         return new Remains(
-                handingOver,
+                handingOver || !calls.map(CallMoves::hasOfferedAll).orElse(true),
                 sessions.clientNames().size(),
                 systems.queues().ownership().unmoved(),
                 systems.replicas().inUse().stream()
@@ -175,7 +191,10 @@ public final class NodeDeparture {
                                                         .isReplicated(queue.getKey())
                                                 && hasMessages(queue.getValue()))
                         .map(Map.Entry::getKey)
-                        .toList());
+                        .filter(queue -> !queue.equals(CallQueue.OWN))
+                        .toList(),
+                calls.map(moves -> moves.remaining(age)).orElse(0L),
+                systems.transactions().lasting(age));
     }
 
     private static boolean hasMessages(QueueGauges queue) {
@@ -210,9 +229,23 @@ public final class NodeDeparture {
         systems.queues().ownership().announceLeaving();
         systems.cache().leave();
         systems.replicas().leave();
-        // In a drain the queues leave in the background, and a later stop waits for the rest.
+        // In a drain the queues and workflows leave in the background, and a later stop waits for
+        // the rest.
         if (stops) {
+            Optional<CompletableFuture<?>> workflows =
+                    systems.rpc()
+                            .moves()
+                            .map(
+                                    moves ->
+                                            moves.handOver(
+                                                    systems.settings()
+                                                            .queue()
+                                                            .owners()
+                                                            .handOverTime()));
             systems.queues().ownership().handOver();
+            workflows.ifPresent(moved -> systems.cluster().orElseThrow().await(moved));
+        } else {
+            systems.rpc().moves().ifPresent(CallMoves::leave);
         }
         systems.exchange().leave();
         systems.sharedRegistry().ifPresent(ClusterRegistry::leave);
@@ -235,6 +268,7 @@ public final class NodeDeparture {
         systems.sharedRegistry().ifPresent(ClusterRegistry::stay);
         systems.replicas().stay();
         systems.queues().ownership().stay();
+        systems.rpc().moves().ifPresent(CallMoves::stay);
         systems.exchange().stay();
         systems.locks().stay();
         sessions.resume();

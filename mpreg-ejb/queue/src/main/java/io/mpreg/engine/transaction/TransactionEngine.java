@@ -13,6 +13,7 @@ import io.mpreg.engine.queue.QueueEngine;
 import io.mpreg.engine.queue.spi.hold.HoldPart;
 import io.mpreg.engine.time.Clock;
 import io.mpreg.engine.time.Platform;
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -101,6 +102,16 @@ public final class TransactionEngine implements AutoCloseable {
     /** Returns the number of transactions that have not ended. */
     public long open() {
         return table.all().count();
+    }
+
+    /**
+     * Returns the number of transactions that wait for an operator or a receiver, and of the
+     * branches if one has an age.
+     */
+    public long lasting(Duration age) {
+        return (oldestBranchSeconds() >= age.toMillis() / 1e3 ? branches() : 0)
+                + undecided()
+                + table.delayed();
     }
 
     /** Passes each metric to a registry. */

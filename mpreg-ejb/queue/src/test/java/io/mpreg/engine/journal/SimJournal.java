@@ -14,14 +14,24 @@ import java.util.Random;
 /** A journal on a simulated disk, for the tests of stores. */
 public final class SimJournal {
 
-    private static final int SEGMENT = 32 << 10;
+    public static final int SEGMENT = 32 << 10;
     private static final String STREAMS = "streams";
 
     private final Platform platform;
+    private final int segment;
     private SimDisk disk = new SimDisk();
     private Journal journal;
 
     public SimJournal(Platform platform) {
+        this(platform, SEGMENT);
+    }
+
+    /**
+     * Creates a journal with a size of segment, which must hold what is written between two turns
+     * of its work.
+     */
+    public SimJournal(Platform platform, int segment) {
+        this.segment = segment;
         this.platform = platform;
     }
 
@@ -54,14 +64,14 @@ public final class SimJournal {
     }
 
     private Journal open(ReplayListener replay, Relocation relocation) {
-        JournalSettings settings = JournalTestSettings.compacting(SEGMENT, 0.6);
+        JournalSettings settings = JournalTestSettings.compacting(segment, 0.6);
         journal = Journal.open(disk, settings, platform, replay, relocation);
         return journal;
     }
 
     /** Opens a further journal in a folder of the disk. */
     public Journal open(String folder, ReplayListener replay, Relocation relocation) {
-        JournalSettings settings = JournalTestSettings.compacting(SEGMENT, 0.6);
+        JournalSettings settings = JournalTestSettings.compacting(segment, 0.6);
         return Journal.open(disk.folder(folder), settings, platform, replay, relocation);
     }
 

@@ -76,7 +76,7 @@ record ClientWorkflows(QueuedCalls own, @Nullable ClusterRpc cluster, ClientCont
                 ? here.get()
                         .thenCompose(
                                 answer ->
-                                        answer.equals(ifUnknown) && own.hasLeft(id)
+                                        answer.equals(ifUnknown) && !own.has(id)
                                                 ? elsewhere.apply(others)
                                                 : CompletableFuture.completedFuture(answer))
                 : elsewhere.apply(others);

@@ -17,6 +17,7 @@ import io.mpreg.engine.pubsub.spi.TopicCollector;
 import io.mpreg.engine.queue.spi.client.NodeQueueClient;
 import io.mpreg.engine.route.Router;
 import io.mpreg.engine.rpc.await.EventWaitRegistry;
+import io.mpreg.engine.rpc.cluster.CallMoves;
 import io.mpreg.engine.rpc.cluster.ClusterRpc;
 import io.mpreg.engine.rpc.cluster.FederatedRpc;
 import io.mpreg.engine.rpc.collect.CollectedTopics;
@@ -256,6 +257,11 @@ public final class RpcEngine implements AutoCloseable {
     /** Returns the ids of the first submitted requests that need an operator. */
     public List<String> stuckRequests() {
         return workflows.stuck();
+    }
+
+    /** Returns the moves of durable requests; empty for a node that is alone. */
+    public Optional<CallMoves> moves() {
+        return Optional.ofNullable(cluster).map(ClusterRpc::moves);
     }
 
     /** Returns the port for calls between clusters. */

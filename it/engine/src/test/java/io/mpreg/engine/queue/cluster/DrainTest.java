@@ -55,7 +55,8 @@ class DrainTest {
 
         assertThat(node.departure().remains())
                 .isEqualTo(
-                        new NodeDeparture.Remains(false, 0, Map.of(), List.of(), false, List.of()));
+                        new NodeDeparture.Remains(
+                                false, 0, Map.of(), List.of(), false, List.of(), 0, 0));
         assertThat(node.isReady()).isFalse();
         assertThat(lab.waiting("a", "q")).isEqualTo(numbers(0, 10));
         assertThat(lab.owner("b", "later")).isNotEqualTo("a");

@@ -106,6 +106,49 @@ class SagaSimulationTest {
     }
 
     @Test
+    void sagasWithoutReplicasOutlastFaultsInADrain() {
+        Map<String, String> keys = Map.of("mpreg.queue.replicas", "mpreg.#=1, 3");
+        assertVaried(
+                SeedRun.all(
+                        "draining sagas",
+                        6,
+                        (seed, report) -> {
+                            try (WorkflowSteps nodes =
+                                    new WorkflowSteps(seed, keys, "a", "b", "c")) {
+                                Run lab = new Run(nodes);
+                                for (int i = 0; i < 3; i++) {
+                                    drainWithAFault(lab);
+                                }
+                                lab.finish(report);
+                            }
+                        }));
+    }
+
+    /* Without replicas, a submission must not be repeated while it is being stored or its node is away. */
+    private static void drainWithAFault(Run lab) {
+        WorkflowSteps nodes = lab.nodes;
+        lab.racesSubmissions = false;
+        lab.load(6_000, () -> false);
+        nodes.node(NODES.get(lab.random.nextInt(NODES.size()))).departure().drain();
+        nodes.pass(lab.random.nextInt(300));
+        List<Fault> faults =
+                List.of(
+                        Fault.KILL,
+                        Fault.KILL_ALL,
+                        Fault.STOP,
+                        Fault.ISOLATE,
+                        Fault.CUT_ONE_WAY,
+                        Fault.PAUSE);
+        strike(lab, faults.get(lab.random.nextInt(faults.size())));
+        nodes.pass(lab.random.nextInt(7_000));
+        repair(lab);
+        NODES.forEach(id -> nodes.node(id).departure().resume());
+        // The views merge.
+        nodes.pass(10_000);
+        nodes.settle();
+    }
+
+    @Test
     void sagasOutlastFaultsWhileTheyMoveToReplicas() {
         Map<String, String> keys = Map.of("mpreg.queue.replicas", "auto");
         assertVaried(
@@ -204,6 +247,7 @@ class SagaSimulationTest {
 
         final WorkflowSteps nodes;
         final Random random;
+        boolean racesSubmissions = true;
         final List<String> faults = new ArrayList<>();
 
         private final SagaAudit audit;
@@ -294,7 +338,10 @@ class SagaSimulationTest {
                     audit.sagas.put(saga.id, saga);
                     submit(rpc, saga);
                 } else if (choice == 5) {
-                    submit(rpc, recent());
+                    RandomSaga saga = recent();
+                    if (saga.confirmed || racesSubmissions) {
+                        submit(rpc, saga);
+                    }
                 } else if (choice == 6) {
                     RandomSaga saga = recent();
                     saga.cancelTried = true;

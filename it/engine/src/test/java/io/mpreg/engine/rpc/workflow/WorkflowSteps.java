@@ -25,6 +25,7 @@ final class WorkflowSteps extends SimulatedNodes {
                 ConfigKeys.with(keys, "mpreg.monitor.capacity", "2000"),
                 new NodeDisks(
                         NodeDisks.Queues.JOURNAL, 32 << 10, new SplittableRandom(seed).nextLong()));
+        disks().journalSegment = 256 << 10;
         // The faults fill the log.
         log.setLevel(Level.OFF);
         List.of(ids).forEach(this::launch);

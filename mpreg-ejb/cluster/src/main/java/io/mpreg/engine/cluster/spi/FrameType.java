@@ -45,6 +45,7 @@ public enum FrameType {
     REPLICATED_CALL_STORE(110),
     REPLICATED_CALL_QUERY(111),
     REPLICATED_CALL_MOVE(38),
+    CALL_MOVE(39),
 
     // Sessions, administration and monitoring.
     SESSION_LIST(48),

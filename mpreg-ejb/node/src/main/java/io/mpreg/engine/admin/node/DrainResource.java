@@ -104,6 +104,16 @@ public final class DrainResource {
                     "further queues that have not moved: "
                             + (remains.queues().size() - named.size()));
         }
+        if (remains.workflows() > 0) {
+            waits.add(
+                    "workflows that have not moved, because a call runs, their end is not announced or no node has room: "
+                            + remains.workflows());
+        }
+        if (remains.transactions() > 0) {
+            waits.add(
+                    "transactions that have not ended, see 'mpreg branch ls' and 'mpreg transaction ls': "
+                            + remains.transactions());
+        }
         remains.groups().forEach(group -> waits.add("it still leads group " + group));
         if (remains.leadsRegistry()) {
             waits.add("it still leads the registry");

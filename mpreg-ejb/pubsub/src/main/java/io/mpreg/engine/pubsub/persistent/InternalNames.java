@@ -54,4 +54,14 @@ record InternalNames(
                 replicas,
                 listener);
     }
+
+    @Override
+    public boolean forget(String node) {
+        String queue = new PersistentName(QueueSubscription.NODE, OF_NODE + node).queue();
+        boolean exists = queues.find(queue).isPresent();
+        if (exists) {
+            queues.delete(queue);
+        }
+        return exists;
+    }
 }

@@ -74,11 +74,7 @@ final class NameUpkeep {
         long allowed = internal ? Math.max(lifetime, INTERNAL_LIFETIME.toMillis()) : lifetime;
         long idle =
                 queues.gauges(receiver.queue())
-                        .filter(
-                                gauges ->
-                                        gauges.guaranteed() == 0
-                                                || internal
-                                                || shared.settings.dropsNames())
+                        .filter(gauges -> gauges.guaranteed() == 0 || shared.settings.dropsNames())
                         .map(gauges -> gauges.idleMillis().orElse(0))
                         .orElse(0L);
         if (idle >= allowed) {

@@ -26,6 +26,14 @@ public interface TopicCollector {
         /** Returns the collector that belongs to this node. */
         TopicCollector own(Listener listener);
 
+        /**
+         * Deletes the collector of a node that is gone for good; returns false if it has none. It
+         * blocks.
+         */
+        default boolean forget(String node) {
+            return false;
+        }
+
         /** Returns the collector of the cluster, which one node at a time uses. */
         TopicCollector replicated(int replicas, Listener listener);
     }

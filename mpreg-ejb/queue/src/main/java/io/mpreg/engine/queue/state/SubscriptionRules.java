@@ -111,7 +111,7 @@ public final class SubscriptionRules {
                             + queue
                             + "' is full of events for the stored requests of node '"
                             + terms.node()
-                            + "', which does not read them. Start that node, or delete the queue if it is gone for good",
+                            + "', which does not read them. Start that node, or delete the queue if it is gone for good, as 'mpreg node forget' does",
                     limits.messages(),
                     RETRY_AFTER_MS);
         }

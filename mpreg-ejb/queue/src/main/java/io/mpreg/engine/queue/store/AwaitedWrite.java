@@ -39,6 +39,10 @@ final class AwaitedWrite implements AppendListener, Progress {
         outcome.completeExceptionally(reason);
     }
 
+    boolean isDone() {
+        return outcome.isDone();
+    }
+
     /** Waits like {@link #await} for a write that cannot be taken back, however long it takes. */
     long awaitWithoutLimit() {
         return Futures.join(outcome);

@@ -190,7 +190,9 @@ public final class JournalStore implements QueueStore {
         if (position != null) {
             AwaitedWrite written = new AwaitedWrite();
             work().release(position, 0, Durability.DISK, written);
-            work().journal.drive();
+            while (work().journal.drive() && !written.isDone()) {
+                // A round may end before this record.
+            }
             written.await();
         }
         for (long ref : refs) {

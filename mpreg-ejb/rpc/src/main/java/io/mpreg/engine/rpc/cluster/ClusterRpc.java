@@ -31,6 +31,7 @@ public final class ClusterRpc {
     private final RemoteRequests requests;
     private final ReplicatedCalls replicated;
     private final ClusterListing listing;
+    private final CallMoves moves;
 
     public ClusterRpc(
             RpcHost host,
@@ -57,12 +58,26 @@ public final class ClusterRpc {
         ClientContext answering =
                 new ClientContext(own.caller(), own.codec(), own.gate(), cluster.workers());
         replicated = new ReplicatedCalls(cluster, leaders, durable, answering);
-        requests = new RemoteRequests(host, cluster, durable, replicated);
+        OtherStores stores = new OtherStores(cluster, replicated);
+        moves = new CallMoves(stores, durable.own(), host.platform().clock());
+        requests = new RemoteRequests(host, cluster, durable, replicated, moves);
         listing = new ClusterListing(cluster, replicated);
         triggers.yieldTo(functions::isProvidedElsewhere);
         open.nameNodeInIds();
+        QueryAnswers answers = new QueryAnswers(open, durable::own, answering);
         cluster.questions()
-                .answerLater(RequestQuery.OWN, new QueryAnswers(open, durable::own, answering));
+                .answerLater(
+                        RequestQuery.OWN,
+                        (from, query) ->
+                                answers.answer(from, query)
+                                        .thenCompose(
+                                                answer ->
+                                                        stores.following(
+                                                                durable.own(), query, answer)));
+    }
+
+    public CallMoves moves() {
+        return moves;
     }
 
     public FunctionCatalog functions() {

@@ -103,7 +103,7 @@ final class QueryAnswers implements Questions.Handler<RequestQuery, Fields> {
     private static CompletableFuture<Fields> decision(
             QueuedCalls durable, String id, CompletableFuture<Boolean> made) {
         return made.thenCompose(
-                done -> now(!done && durable.hasLeft(id) ? NO : Map.of(RequestQuery.DONE, done)));
+                done -> now(!done && !durable.has(id) ? NO : Map.of(RequestQuery.DONE, done)));
     }
 
     private static CompletableFuture<Fields> now(Map<String, ?> answer) {

@@ -54,10 +54,17 @@ public final class RemoteRequests {
     private final Questions questions;
     private final KeptCalls durable;
     private final ReplicatedCalls replicated;
+    private final CallMoves moves;
 
     private record Answer(Member from, Fields object) {}
 
-    RemoteRequests(RpcHost host, Cluster cluster, KeptCalls durable, ReplicatedCalls replicated) {
+    RemoteRequests(
+            RpcHost host,
+            Cluster cluster,
+            KeptCalls durable,
+            ReplicatedCalls replicated,
+            CallMoves moves) {
+        this.moves = moves;
         this.replicated = replicated;
         this.host = host;
         this.cluster = cluster;
@@ -121,7 +128,8 @@ public final class RemoteRequests {
 
     /**
      * Asks the other nodes and the keeper of the replicated requests. A generated id is at the node
-     * that it names or at the keeper, unless a caller has reused it, so these two come first.
+     * that it names or at the keeper, unless it has moved or a caller has reused it, so these two
+     * come first.
      */
     private CompletableFuture<Fields> search(RequestQuery query) {
         Set<String> unheard = new ConcurrentSkipListSet<>(cluster.standing().away());
@@ -157,9 +165,14 @@ public final class RemoteRequests {
                                 : CompletableFuture.completedFuture(answer));
     }
 
-    private static void requireAllHeard(String requestId, Set<String> unheard) {
+    private void requireAllHeard(String requestId, Set<String> unheard) {
         List<String> holders =
                 RequestIdentity.nodeOf(requestId)
+                        .filter(
+                                named ->
+                                        unheard.contains(named)
+                                                || moves.hasStayedAt(
+                                                        named, RequestIdentity.millisOf(requestId)))
                         .map(named -> unheard.contains(named) ? List.of(named) : List.<String>of())
                         .orElseGet(() -> List.copyOf(unheard));
         if (!holders.isEmpty()) {

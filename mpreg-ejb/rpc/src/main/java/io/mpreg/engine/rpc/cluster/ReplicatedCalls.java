@@ -14,8 +14,8 @@ import io.mpreg.engine.memory.MemoryAccount;
 import io.mpreg.engine.queue.QueueLeaders;
 import io.mpreg.engine.rpc.durable.CallDraft;
 import io.mpreg.engine.rpc.durable.CallQueue;
+import io.mpreg.engine.rpc.durable.CallStore;
 import io.mpreg.engine.rpc.durable.KeptCalls;
-import io.mpreg.engine.rpc.durable.Successor;
 import io.mpreg.engine.rpc.run.OpenRequest;
 import io.mpreg.engine.rpc.run.OpenRequests;
 import io.mpreg.engine.rpc.spi.RpcHost;
@@ -38,16 +38,15 @@ import java.util.concurrent.Executor;
  *
  * <p><b>Threads.</b> Thread-safe; no method blocks.
  */
-final class ReplicatedCalls implements Successor {
+final class ReplicatedCalls implements CallStore {
     private static final Duration PATIENCE = Duration.ofSeconds(15);
     private static final Duration PAUSE = Duration.ofMillis(100);
-    private static final Duration BETWEEN_MOVES = Duration.ofSeconds(5);
 
     /**
      * The longest wait for the result of a request that has moved. Its caller has a timer of its
      * own.
      */
-    private static final Duration MOVED_WAIT = Duration.ofDays(1);
+    static final Duration MOVED_WAIT = Duration.ofDays(1);
 
     /** A request in its stored format, and the number of replicas for its queues. */
     @SuppressWarnings("ArrayRecordComponent") // It is neither copied nor compared.
@@ -64,13 +63,7 @@ final class ReplicatedCalls implements Successor {
                     .within(PATIENCE);
 
     private static final MemberQuestion<MoveStep, MoveStep.Answer> MOVE =
-            MemberQuestion.of(
-                            FrameType.REPLICATED_CALL_MOVE,
-                            BodyCodec.binary(MoveStep::write, MoveStep::read),
-                            BodyCodec.of(FieldTypes.TEXT)
-                                    .convert(MoveStep.Answer::valueOf, MoveStep.Answer::name))
-                    .in(Lane.BULK)
-                    .within(PATIENCE);
+            moveQuestion(FrameType.REPLICATED_CALL_MOVE);
 
     private final Cluster cluster;
     private final QueueLeaders leaders;
@@ -81,7 +74,7 @@ final class ReplicatedCalls implements Successor {
     private final CallKeeper keeper;
 
     private final Set<Asking<?, ?>> open = ConcurrentHashMap.newKeySet();
-    private volatile CompletableFuture<?> moving = CompletableFuture.completedFuture(true);
+
     private volatile boolean closed;
 
     ReplicatedCalls(Cluster cluster, QueueLeaders leaders, KeptCalls kept, ClientContext own) {
@@ -107,32 +100,36 @@ final class ReplicatedCalls implements Successor {
                                         .thenComposeAsync(
                                                 one ->
                                                         keeper.calls(Math.max(3, replicas()))
-                                                                .take(one),
+                                                                .take(one, from.node(), true),
                                                 storing));
-        cluster.workers().repeat(BETWEEN_MOVES, this::moveOwn);
     }
 
-    /* An absent node may be of 0.3.0, and could not read the records of a move. */
-    private void moveOwn() {
-        if (moving.isDone() && cluster.standing().isCurrent()) {
-            moving =
-                    kept.own()
-                            .moveTo(
-                                    this,
-                                    leaders.isAuto(CallQueue.OWN)
-                                            && replicas() > 1
-                                            && leaders.allTakeBacklogs()
-                                            && cluster.standing().away().isEmpty());
-        }
+    static MemberQuestion<MoveStep, MoveStep.Answer> moveQuestion(FrameType type) {
+        return MemberQuestion.of(
+                        type,
+                        BodyCodec.binary(MoveStep::write, MoveStep::read),
+                        BodyCodec.of(FieldTypes.TEXT)
+                                .convert(MoveStep.Answer::valueOf, MoveStep.Answer::name))
+                .in(Lane.BULK)
+                .within(PATIENCE);
     }
 
-    @Override
-    public CompletableFuture<MoveStep.Answer> send(MoveStep step) {
+    /**
+     * Returns whether the nodes' own requests move here. An absent node may be of 0.3.0, and could
+     * not read the records of a move.
+     */
+    boolean takesAll() {
+        return leaders.isAuto(CallQueue.OWN)
+                && replicas() > 1
+                && leaders.allTakeBacklogs()
+                && cluster.standing().away().isEmpty();
+    }
+
+    CompletableFuture<MoveStep.Answer> send(MoveStep step) {
         return cluster.questions().ask(keeperNode(), MOVE, step);
     }
 
-    @Override
-    public CompletableFuture<RpcResult> awaitResult(String id, ClientContext caller) {
+    CompletableFuture<RpcResult> awaitResult(String id, ClientContext caller) {
         return result(id, caller, MOVED_WAIT, MOVED_WAIT);
     }
 

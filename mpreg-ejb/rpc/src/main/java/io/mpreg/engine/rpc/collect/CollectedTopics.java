@@ -208,10 +208,10 @@ public final class CollectedTopics implements AwaitedTopics {
     }
 
     @Override
-    public void dropUnused() {
+    public CompletableFuture<?> dropUnused() {
         // The first sweep only marks a cover.
         loop.execute(this::sweep);
-        loop.execute(this::sweep);
+        return CompletableFuture.runAsync(this::sweep, loop);
     }
 
     private void sweep() {

@@ -17,6 +17,7 @@ import io.mpreg.engine.rpc.run.OpenRequests;
 import io.mpreg.engine.rpc.spi.KnownRequest;
 import io.mpreg.engine.rpc.spi.RpcHost;
 import io.mpreg.engine.rpc.workflow.MoveStep;
+import io.mpreg.engine.rpc.workflow.OutgoingMoves;
 import io.mpreg.engine.rpc.workflow.Workflows;
 import io.mpreg.engine.time.Scheduler;
 import io.mpreg.engine.time.Timers;
@@ -27,6 +28,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -48,7 +50,7 @@ public final class QueuedCalls implements CallStore {
     private @Nullable Workflows opening;
 
     private volatile @Nullable Workflows workflows;
-    private volatile @Nullable Successor successor;
+    private volatile @Nullable Successors successors;
     private volatile boolean closed;
 
     /** The reason why stored requests could not be opened at the start; empty if there is none. */
@@ -161,39 +163,40 @@ public final class QueuedCalls implements CallStore {
                 .submit(draft.call(), draft.caller().permissions(), () -> record(draft.call()))
                 .thenApply(stored -> draft.id())
                 .exceptionallyCompose(
-                        failure -> follow(draft.id(), failure, next -> next.submit(draft)));
+                        failure ->
+                                follow(
+                                        draft.id(),
+                                        failure,
+                                        (next, store) -> next.repeat(store, draft)));
     }
 
     private <T> CompletableFuture<T> follow(
-            String id, Throwable failure, Function<Successor, CompletableFuture<T>> question) {
-        return hasLeft(id)
-                ? question.apply(Objects.requireNonNull(successor))
-                : CompletableFuture.failedFuture(failure);
+            String id,
+            Throwable failure,
+            BiFunction<Successors, String, CompletableFuture<T>> question) {
+        return destination(id)
+                .map(store -> question.apply(Objects.requireNonNull(successors), store))
+                .orElseGet(() -> CompletableFuture.failedFuture(failure));
     }
 
-    /** Returns whether a request has just moved to the successor. */
-    public boolean hasLeft(String id) {
-        Workflows open = workflows;
-        return open != null && open.outgoing().hasLeft(id);
+    /** Sets the way to the stores that requests move to. */
+    public void followTo(Successors stores) {
+        successors = stores;
     }
 
-    /**
-     * Completes the moves that were cut short, and with {@code all} tries to move all other
-     * requests.
-     */
-    public CompletableFuture<?> moveTo(Successor next, boolean all) {
-        successor = next;
-        Workflows open = workflows;
-        if (open == null) {
-            return CompletableFuture.completedFuture(true);
-        }
-        CompletableFuture<?> finished = open.outgoing().finish(next);
-        return all ? finished.thenCompose(any -> open.outgoing().moveAll(next)) : finished;
+    /** Returns the store to which a request has just moved. */
+    public Optional<String> destination(String id) {
+        return outgoing().flatMap(moves -> moves.destination(id));
+    }
+
+    /** Returns the moves of the requests, once these have been read. */
+    public Optional<OutgoingMoves> outgoing() {
+        return Optional.ofNullable(workflows).map(Workflows::outgoing);
     }
 
     /** Takes a step of a request that moves here. */
-    public CompletableFuture<MoveStep.Answer> take(MoveStep step) {
-        return created().take(step);
+    public CompletableFuture<MoveStep.Answer> take(MoveStep step, String from, boolean welcome) {
+        return created().take(step, from, welcome);
     }
 
     private void record(StoredCall call) {
@@ -258,7 +261,11 @@ public final class QueuedCalls implements CallStore {
                 .queries()
                 .awaitResult(id, caller)
                 .exceptionallyCompose(
-                        failure -> follow(id, failure, next -> next.awaitResult(id, caller)));
+                        failure ->
+                                follow(
+                                        id,
+                                        failure,
+                                        (next, store) -> next.awaitResult(store, id, caller)));
     }
 
     /** Fails as {@link #submit} would fail now. */
@@ -316,7 +323,10 @@ public final class QueuedCalls implements CallStore {
 
     /** Ends the pauses of a request; yields false if it has none. */
     public CompletableFuture<Boolean> retry(String id, Permissions by) {
-        return askIfOpen(open -> open.retry(id, by), false);
+        Successors stores = successors;
+        return askIfOpen(
+                open -> open.retry(id, by, store -> stores != null && stores.isForgotten(store)),
+                false);
     }
 
     /** Lets a request go on without a call; yields false if the request is not open. */

@@ -131,13 +131,34 @@ public sealed interface Fact {
             String reason,
             Optional<String> announcement,
             List<WorkflowStatus.Step> steps)
-            implements Fact {}
+            implements Fact {
+
+        /** Returns this end for a store whose clock is ahead by some milliseconds. */
+        public End shifted(long millis) {
+            return new End(
+                    at + millis,
+                    state,
+                    digest,
+                    owner,
+                    functions,
+                    correlationId,
+                    reason,
+                    announcement,
+                    steps);
+        }
+    }
 
     /** The request may have moved to another store. It is no part of its history. */
-    record Departure(long at) implements Fact {}
+    record Departure(long at, String to) implements Fact {}
 
     /** The request has come from a store that may still have it. It is no part of its history. */
-    record Receipt(long at) implements Fact {}
+    record Receipt(long at, String from) implements Fact {}
+
+    /**
+     * The request has moved to a store whose clock is ahead by some milliseconds, and keeps its own
+     * time. It is no part of its history.
+     */
+    record Shift(long at, long millis) implements Fact {}
 
     static CommandOutcome.Error shortened(CommandOutcome.Error error) {
         return error.message().length() <= MAX_MESSAGE

@@ -51,6 +51,7 @@ public record FactRecord(String requestId, long since, Fact fact, Payload value)
                     new Kind<>("stop", Fact.Stop.class, Form.of(Fact.Stop.class)),
                     new Kind<>("departure", Fact.Departure.class, Form.of(Fact.Departure.class)),
                     new Kind<>("receipt", Fact.Receipt.class, Form.of(Fact.Receipt.class)),
+                    new Kind<>("shift", Fact.Shift.class, Form.of(Fact.Shift.class)),
                     new Kind<>("end", Fact.End.class, Form.of(Fact.End.class)));
 
     public static boolean isFact(Payload stored) {

@@ -1,8 +1,10 @@
 package io.mpreg.engine.rpc.run;
 
 import io.mpreg.api.Correlation;
+import io.mpreg.api.MpregException;
 import io.mpreg.api.MpregRequestException;
 import io.mpreg.api.MpregSystem;
+import io.mpreg.api.Ulid;
 import io.mpreg.api.rpc.RpcRequest;
 import io.mpreg.engine.time.UlidSource;
 import io.mpreg.wire.name.SegmentEscape;
@@ -60,6 +62,19 @@ public record RequestIdentity(
     public static Optional<String> nodeOf(String requestId) {
         Matcher parts = GENERATED.matcher(requestId);
         return parts.matches() ? Optional.of(parts.group(1)) : Optional.empty();
+    }
+
+    /**
+     * Returns the time at which an id was generated, in milliseconds since 1970; 0 if it only looks
+     * generated.
+     */
+    public static long millisOf(String generatedId) {
+        int from = MpregSystem.RPC.trackingPrefix().length();
+        try {
+            return Ulid.parse(generatedId.substring(from, generatedId.indexOf('-', from))).millis();
+        } catch (IllegalArgumentException | MpregException chosen) {
+            return 0;
+        }
     }
 
     /** Checks that the escaped id fits into a topic. */

@@ -53,7 +53,7 @@ public interface AwaitedTopics {
     void remove(Waiter waiter);
 
     /** Stops collecting now what has no wait, because no further one will come. */
-    void dropUnused();
+    CompletableFuture<?> dropUnused();
 
     /** Begins the offers, after the waits of all stored requests have been added. */
     void start();

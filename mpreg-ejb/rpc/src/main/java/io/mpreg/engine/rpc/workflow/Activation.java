@@ -139,7 +139,7 @@ final class Activation implements SerialExecutor.Handler<Runnable> {
             wakeAt = open == null ? Waits.NEVER : open.advance();
         } catch (RuntimeException e) {
             // The facts are whole, so the next turn decides anew.
-            wakeAt = store.now() + RETRY_AFTER_MS;
+            wakeAt = store.now(resident) + RETRY_AFTER_MS;
             if (!store.isClosed() && store.records.isCurrent()) {
                 if (!resident.stuck && !(e instanceof MpregException)) {
                     LOG.log(

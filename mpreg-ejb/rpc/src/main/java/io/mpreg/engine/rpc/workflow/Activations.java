@@ -157,8 +157,9 @@ final class Activations {
         try {
             LoadedCall call = LoadedCall.of(store.request(resident.ref), store.services);
             History history = call.history(resident, store);
+            resident.uncertainUntil = store.now(resident);
             long quietUntil = new Waits(history, call.request()).quietUntil();
-            if (quietUntil > store.now() && call.refusal().isEmpty()) {
+            if (quietUntil > store.now(resident) && call.refusal().isEmpty()) {
                 alarms.set(resident, quietUntil);
             }
             return resume(resident, call, history);

@@ -89,4 +89,10 @@ final class Admission {
             }
         }
     }
+
+    /** Returns a request for which this store answers. */
+    @Nullable Resident findOwn(String id) {
+        Resident resident = find(id);
+        return resident == null || resident.offered ? null : resident;
+    }
 }

@@ -39,8 +39,12 @@ final class Alarms {
         this.wake = wake;
     }
 
-    /** Replaces the time of a request; {@link Waits#NEVER} for none. */
-    void set(Resident resident, long time) {
+    /** Replaces the time of a request, given by its own clock; {@link Waits#NEVER} for none. */
+    void set(Resident resident, long ownTime) {
+        long time =
+                ownTime >= Waits.NEVER - Math.abs(resident.shift)
+                        ? ownTime
+                        : ownTime + resident.shift;
         if (resident.wakeAt == time) {
             return;
         }

@@ -29,9 +29,11 @@ final class Arrivals {
     private final Waits waits;
     private final FactWriter writer;
     private final Watches watches;
+    private final long shift;
     private final List<Pending> pending = new ArrayList<>(0);
 
-    Arrivals(History history, Waits waits, FactWriter writer, Watches watches) {
+    Arrivals(History history, Waits waits, FactWriter writer, Watches watches, long shift) {
+        this.shift = shift;
         this.history = history;
         this.waits = waits;
         this.writer = writer;
@@ -53,7 +55,7 @@ final class Arrivals {
         EventPlan plan = history.graph.events().get(event);
         EventMatcher matcher = new EventMatcher(plan);
         String id = message.id().toString();
-        long at = Math.min(now, Math.max(history.since, message.timestamp()));
+        long at = Math.min(now, Math.max(history.since, message.timestamp() - shift));
         if (!takesFacts(event)
                 || at > waits.expiry(event)
                 || history.hasArrived(event, id)
@@ -87,7 +89,7 @@ final class Arrivals {
         for (int event = 0; event < history.graph.events().size(); event++) {
             if (takesFacts(event) && pending(event).isEmpty()) {
                 long expiry = waits.expiry(event);
-                if (expiry <= now && watches.haveOfferedAll(expiry)) {
+                if (expiry <= now && watches.haveOfferedAll(expiry + shift)) {
                     var unused =
                             writer.write(
                                     new Fact.WaitEnd(event, expiry, Optional.empty()),

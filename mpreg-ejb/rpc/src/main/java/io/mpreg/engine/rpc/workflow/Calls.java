@@ -80,7 +80,8 @@ final class Calls {
                         .drive(
                                 call.request(),
                                 call.graph(),
-                                Duration.ofMillis(Math.max(0, store.now() - resident.since)),
+                                Duration.ofMillis(
+                                        Math.max(0, store.now(resident) - resident.since)),
                                 call.caller(),
                                 serial,
                                 this::ended);

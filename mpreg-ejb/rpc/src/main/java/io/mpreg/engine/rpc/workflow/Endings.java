@@ -173,7 +173,7 @@ final class Endings {
 
     private CompletionStage<?> send(Pending end, StoredCall call, Payload result) {
         if (call.publication().isPresent()) {
-            return publishValue(call, result);
+            return publishValue(end.resident, call, result);
         }
         if (end.announcement.id().isEmpty()) {
             return CompletableFuture.completedFuture(true);
@@ -202,7 +202,7 @@ final class Endings {
     }
 
     /** Publishes the value of a call that a topic has caused, until the call is too old. */
-    private CompletionStage<?> publishValue(StoredCall call, Payload result) {
+    private CompletionStage<?> publishValue(Resident resident, StoredCall call, Payload result) {
         Optional<Payload> value =
                 ResultComposer.decode(result, services.own().codec()).results().values().stream()
                         .map(Value::payload)
@@ -222,7 +222,7 @@ final class Endings {
                 .handle(
                         (receipt, failure) -> {
                             if (failure != null
-                                    && store.now() - call.since()
+                                    && store.now(resident) - call.since()
                                             < services.settings().lifetime().toMillis()) {
                                 throw OpenRequest.failure(failure);
                             }

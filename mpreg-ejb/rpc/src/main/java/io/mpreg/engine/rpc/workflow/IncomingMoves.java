@@ -31,6 +31,8 @@ final class IncomingMoves {
     /** The time after which a try without a further step is given up. */
     static final Duration PATIENCE = Duration.ofSeconds(30);
 
+    private static final long TRANSIT_MS = 500;
+
     /** A request that collects its events, but is not stored yet. */
     private static final class Offer {
         final Resident resident;
@@ -75,14 +77,26 @@ final class IncomingMoves {
         }
     }
 
-    CompletableFuture<Answer> take(MoveStep step) {
+    CompletableFuture<Answer> take(MoveStep step, String from, boolean welcome) {
         return switch (step.kind()) {
-            case OFFER -> offer(step);
+            case OFFER -> offer(step, welcome);
             case FACT -> addFact(current(step), step.record());
-            case ADOPT -> adopt(current(step));
+            case ADOPT -> adopt(current(step), from, lead(step));
             case RELEASE -> results.release(step.requestId()).thenApply(any -> Answer.TAKEN);
-            case RESULT -> addResult(step.record());
+            case RESULT ->
+                    welcome
+                            ? addResult(step.record(), lead(step))
+                            : CompletableFuture.completedFuture(Answer.REFUSED);
         };
+    }
+
+    /**
+     * Returns the milliseconds by which this store's clock is ahead of the source's, unless the way
+     * here explains them.
+     */
+    private long lead(MoveStep step) {
+        long lead = store.now() - step.sentAt();
+        return Math.abs(lead) <= TRANSIT_MS ? 0 : lead;
     }
 
     /** Ends an earlier try, so that the answer stays true. */
@@ -102,7 +116,7 @@ final class IncomingMoves {
         }
     }
 
-    private CompletableFuture<Answer> offer(MoveStep step) {
+    private CompletableFuture<Answer> offer(MoveStep step, boolean welcome) {
         StoredCall call = StoredCall.read(step.record());
         Resident resident =
                 new Resident(call, store.origin(call.caller().owner(), call.functions()));
@@ -110,11 +124,13 @@ final class IncomingMoves {
                 activations.watchesOf(resident, LoadedCall.of(call, store.services), any -> true);
         resident.storing = new PendingStore();
         resident.begun = true;
+        resident.offered = true;
         resident.uncertainUntil = step.uncertainUntil();
         synchronized (submissions) {
             Answer answer = answerFor(resident.id, resident.since);
-            if (answer != Answer.CONTINUE) {
-                return CompletableFuture.completedFuture(answer);
+            if (answer != Answer.CONTINUE || !welcome) {
+                return CompletableFuture.completedFuture(
+                        answer == Answer.TAKEN ? answer : Answer.REFUSED);
             }
             try {
                 open.admit(
@@ -124,7 +140,7 @@ final class IncomingMoves {
             } catch (MpregException full) {
                 store.services
                         .counts()
-                        .warn(resident.id, "is not replicated yet: " + full.getMessage());
+                        .warn(resident.id, "has not moved yet: " + full.getMessage());
                 return CompletableFuture.completedFuture(Answer.REFUSED);
             }
             Offer offer = new Offer(resident, step);
@@ -169,9 +185,16 @@ final class IncomingMoves {
                         });
     }
 
-    private CompletableFuture<Answer> adopt(Offer offer) {
+    private CompletableFuture<Answer> adopt(Offer offer, String from, long lead) {
         Resident resident = offer.resident;
-        return store.append(resident, new Fact.Receipt(store.now()))
+        CompletableFuture<?> shifted =
+                lead == 0
+                        ? CompletableFuture.completedFuture(true)
+                        : store.append(resident, new Fact.Shift(store.now(), lead))
+                                .thenAccept(resident::addFact);
+        return shifted.thenComposeAsync(
+                        any -> store.append(resident, new Fact.Receipt(store.now(), from)),
+                        store::onWorker)
                 .thenComposeAsync(
                         receipt -> {
                             results.retain(resident.id, receipt);
@@ -184,6 +207,7 @@ final class IncomingMoves {
                                 offer.adopting = false;
                                 if (failure == null) {
                                     offers.remove(resident.id);
+                                    resident.offered = false;
                                     activations.begin(resident, ref, null);
                                 } else {
                                     var unused = results.release(resident.id);
@@ -207,9 +231,12 @@ final class IncomingMoves {
         }
     }
 
-    private CompletableFuture<Answer> addResult(Payload stored) {
-        FactRecord result = FactRecord.decode(stored);
+    private CompletableFuture<Answer> addResult(Payload sent, long lead) {
+        FactRecord result = FactRecord.decode(sent);
         String id = result.requestId();
+        Fact.End end = ((Fact.End) result.fact()).shifted(lead);
+        Payload stored =
+                lead == 0 ? sent : new FactRecord(id, result.since(), end, result.value()).encode();
         Answer answer = answerFor(id, result.since());
         if (answer != Answer.CONTINUE || !results.hasRoom(stored.size())) {
             return CompletableFuture.completedFuture(
@@ -218,19 +245,14 @@ final class IncomingMoves {
         return store.append(stored)
                 .thenApplyAsync(
                         ref -> {
-                            results.add(
-                                    id,
-                                    result.since(),
-                                    (Fact.End) result.fact(),
-                                    ref,
-                                    stored.size());
+                            results.add(id, result.since(), end, ref, stored.size());
                             results.unpin(id);
                             return Answer.TAKEN;
                         },
                         store::onWorker);
     }
 
-    private static MpregException interrupted() {
+    static MpregException interrupted() {
         return MpregException.of(
                 ErrorCode.UNAVAILABLE, "the request is moving here from another node; try again");
     }

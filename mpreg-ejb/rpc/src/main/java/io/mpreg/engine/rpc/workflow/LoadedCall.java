@@ -10,6 +10,7 @@ import io.mpreg.engine.gate.Permissions;
 import io.mpreg.engine.rpc.graph.CommandPlan;
 import io.mpreg.engine.rpc.graph.Graph;
 import io.mpreg.engine.rpc.graph.GraphBuilder;
+import io.mpreg.engine.rpc.history.Fact;
 import io.mpreg.engine.rpc.history.FactRecord;
 import io.mpreg.engine.rpc.history.History;
 import io.mpreg.engine.rpc.history.StoredCall;
@@ -72,10 +73,16 @@ record LoadedCall(
     /** Reads the facts of the request. */
     History history(Resident resident, WorkflowStore store) {
         History history = new History(graph, stored.since(), ref -> store.fact(ref).value());
+        long shift = 0;
         for (long ref : resident.facts) {
             FactRecord record = store.fact(ref);
-            history.add(record.fact(), ref, record.value());
+            if (record.fact() instanceof Fact.Shift move) {
+                shift += move.millis();
+            } else {
+                history.add(record.fact(), ref, record.value());
+            }
         }
+        resident.shift = shift;
         return history;
     }
 }

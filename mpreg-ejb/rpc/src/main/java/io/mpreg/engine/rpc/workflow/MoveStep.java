@@ -9,11 +9,17 @@ import java.util.concurrent.CompletableFuture;
  * One step of a request's move to another store, as its source sends it.
  *
  * @param attempt the number that the steps of one try share
+ * @param sentAt the time by the source's clock
  * @param uncertainUntil the time until which a former owner may have started commands
  * @param record the request, one of its facts or its result; JSON null for the other kinds
  */
 public record MoveStep(
-        Kind kind, String requestId, long attempt, long uncertainUntil, Payload record) {
+        Kind kind,
+        String requestId,
+        long attempt,
+        long sentAt,
+        long uncertainUntil,
+        Payload record) {
 
     /** The steps in their order. Their names are part of the protocol. */
     public enum Kind {
@@ -39,17 +45,24 @@ public record MoveStep(
         REFUSED
     }
 
-    /** The store to which requests move. */
-    @FunctionalInterface
-    public interface Target {
+    /** The other stores of a cluster. Each is named by its node, or is {@link #REPLICATED}. */
+    public interface Stores {
+
+        /** The name of the replicated store. */
+        String REPLICATED = "";
+
         /** Sends a step once. After a failure its effect is unknown. */
-        CompletableFuture<Answer> send(MoveStep step);
+        CompletableFuture<Answer> send(String store, MoveStep step);
+
+        /** Returns whether the cluster has forgotten the node of a store. */
+        boolean isForgotten(String store);
     }
 
     public void write(BinaryWriter out) {
         out.text(kind.name())
                 .text(requestId)
                 .fixed(attempt)
+                .fixed(sentAt)
                 .number(uncertainUntil)
                 .text(record.contentType())
                 .sized(record.bytes());
@@ -59,6 +72,7 @@ public record MoveStep(
         return new MoveStep(
                 Kind.valueOf(in.text()),
                 in.text(),
+                in.fixed(),
                 in.fixed(),
                 in.number(),
                 new Payload(in.text(), in.sized()));

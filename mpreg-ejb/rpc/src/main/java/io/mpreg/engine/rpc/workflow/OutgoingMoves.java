@@ -11,8 +11,11 @@ import io.mpreg.engine.rpc.run.OpenRequest;
 import io.mpreg.engine.rpc.run.OpenRequests;
 import io.mpreg.engine.rpc.workflow.MoveStep.Answer;
 import io.mpreg.engine.rpc.workflow.MoveStep.Kind;
+import io.mpreg.engine.rpc.workflow.MoveStep.Stores;
 import io.mpreg.engine.time.Timers;
 import io.mpreg.wire.text.LogText;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.Collections;
@@ -22,11 +25,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -47,10 +52,12 @@ import org.jspecify.annotations.Nullable;
  */
 public final class OutgoingMoves {
 
-    private static final int PARALLEL = 16;
+    private static final int PARALLEL = 32;
 
-    /** Many more than can leave while one question is being answered. */
-    private static final int REMEMBERED = 4_096;
+    /** Many more than can leave while one question is being answered, and a much longer time. */
+    private static final int REMEMBERED = 16_384;
+
+    private static final long REMEMBERED_MS = 60_000;
 
     private static final CompletableFuture<Boolean> DONE = CompletableFuture.completedFuture(true);
 
@@ -61,14 +68,16 @@ public final class OutgoingMoves {
     private final BiConsumer<Resident, CompletableFuture<?>> gone;
     private final Set<Resident> moving = ConcurrentHashMap.newKeySet();
 
-    /** The departures of the requests that the target may have. */
-    private final Map<Resident, Long> inDoubt = new ConcurrentHashMap<>();
+    /** The departures of the requests that their targets may have. */
+    private final Map<Resident, Departure> inDoubt = new ConcurrentHashMap<>();
 
-    /** The ids of removed requests, by the departures that they have left. */
-    private final Map<Long, String> unreleased = new ConcurrentHashMap<>();
+    /** The departures of removed requests. */
+    private final Set<Departure> unreleased = ConcurrentHashMap.newKeySet();
 
-    private final Set<String> left =
-            Collections.synchronizedSet(RecentMap.setOfLastAdded(REMEMBERED));
+    private final Map<String, Fact.Departure> left =
+            Collections.synchronizedMap(RecentMap.lastAdded(REMEMBERED));
+
+    private record Departure(long ref, String id, String to) {}
 
     OutgoingMoves(
             Admission open,
@@ -83,47 +92,137 @@ public final class OutgoingMoves {
     }
 
     /** Takes a departure that an earlier period has left. */
-    void recover(long ref, FactRecord departure) {
-        Resident resident = open.find(departure.requestId());
-        if (resident == null || resident.since != departure.since()) {
-            unreleased.put(ref, departure.requestId());
+    void recover(long ref, FactRecord record) {
+        Resident resident = open.find(record.requestId());
+        Departure departure =
+                new Departure(ref, record.requestId(), ((Fact.Departure) record.fact()).to());
+        if (resident == null || resident.since != record.since()) {
+            unreleased.add(departure);
         } else {
-            inDoubt.put(resident, ref);
-            keepHalted(resident);
+            inDoubt.put(resident, departure);
+            keepHalted(resident, departure.to);
         }
     }
 
-    /** Returns whether a request has just moved away, so that the target answers for it. */
-    public boolean hasLeft(String id) {
-        return left.contains(id);
+    /** Returns the store to which a request has just moved, and which answers for it. */
+    public Optional<String> destination(String id) {
+        return Optional.ofNullable(left.get(id))
+                .filter(move -> store.now() - move.at() < REMEMBERED_MS)
+                .map(Fact.Departure::to);
+    }
+
+    /**
+     * Notes that another store offers a request; returns false if it may be on its way from here to
+     * there.
+     */
+    boolean mayReturn(String id) {
+        Resident resident = open.find(id);
+        left.remove(id);
+        return (resident == null || !(moving.contains(resident) || inDoubt.containsKey(resident)))
+                && unreleased.stream().noneMatch(departure -> departure.id.equals(id));
+    }
+
+    /**
+     * Returns the number of requests that are open and have an age, or whose targets have yet to
+     * hear that they are gone.
+     */
+    public long remaining(Duration age) {
+        long until = store.now() - age.toMillis();
+        return open.all().stream()
+                        .filter(one -> one.since + one.shift <= until || age.isZero())
+                        .count()
+                + unreleased.size();
+    }
+
+    /** Returns whether a move is under way, or waits for a call to end. */
+    public boolean isMoving() {
+        return !moving.isEmpty();
     }
 
     /** Completes the moves that were cut short. */
-    public CompletableFuture<?> finish(MoveStep.Target target) {
-        return each(inDoubt.keySet(), resident -> move(resident, target))
-                .thenCompose(
-                        moved ->
-                                each(
-                                        unreleased.entrySet(),
-                                        one -> release(one.getKey(), one.getValue(), target)));
+    public CompletableFuture<?> finish(Stores stores) {
+        Map<String, List<Supplier<CompletableFuture<?>>>> byTarget = new TreeMap<>();
+        inDoubt.forEach(
+                (resident, one) ->
+                        byTarget.computeIfAbsent(one.to, to -> new ArrayList<>())
+                                .add(
+                                        () ->
+                                                inDoubt.containsKey(resident)
+                                                        ? move(resident, stores, one.to)
+                                                        : DONE));
+        unreleased.forEach(
+                one ->
+                        byTarget.computeIfAbsent(one.to, to -> new ArrayList<>())
+                                .add(() -> release(one, stores)));
+        return Futures.forAll(byTarget.values(), steps -> each(steps, Supplier::get));
+    }
+
+    /**
+     * Lets a request go on here that a forgotten node may have taken; returns false for any other.
+     */
+    boolean takeBack(String id, Predicate<String> forgotten) {
+        Resident resident = open.find(id);
+        Departure departure = resident == null ? null : inDoubt.get(resident);
+        if (resident == null
+                || departure == null
+                || !forgotten.test(departure.to)
+                || !inDoubt.remove(resident, departure)) {
+            return false;
+        }
+        store.discard(departure.ref);
+        resident.halt = null;
+        activations.lineUp(resident, null);
+        return true;
     }
 
     /**
      * Tries to move every request and result. The future does not wait for requests whose calls
      * run.
+     *
+     * @param targets gives the store for each; empty once they are to stay
      */
-    public CompletableFuture<?> moveAll(MoveStep.Target target) {
+    public CompletableFuture<?> moveAll(Stores stores, Supplier<Optional<String>> targets) {
         return each(
                         open.all().stream()
                                 .sorted(Comparator.comparingLong(one -> one.since))
                                 .toList(),
                         resident -> {
                             boolean busy = resident.isActive();
-                            CompletableFuture<?> move = move(resident, target);
+                            CompletableFuture<?> move =
+                                    targets.get()
+                                            .filter(
+                                                    to ->
+                                                            !inDoubt.containsKey(resident)
+                                                                    && hasArrived(
+                                                                            resident.id, stores))
+                                            .<CompletableFuture<?>>map(
+                                                    to -> move(resident, stores, to))
+                                            .orElse(DONE);
                             return busy ? DONE : move;
                         })
-                .thenRun(activations.watches::dropUnused)
-                .thenCompose(moved -> each(results.all(), result -> move(result, target)));
+                .thenCompose(moved -> activations.watches.dropUnused())
+                .thenCompose(
+                        moved ->
+                                each(
+                                        results.all(),
+                                        result ->
+                                                targets.get()
+                                                        .filter(
+                                                                to ->
+                                                                        hasArrived(
+                                                                                result.id(),
+                                                                                stores))
+                                                        .<CompletableFuture<?>>map(
+                                                                to -> move(result, stores, to))
+                                                        .orElse(DONE)));
+    }
+
+    /* Its source would offer it again if it did not find it here. */
+    private boolean hasArrived(String id, Stores stores) {
+        Optional<String> source =
+                results.receipt(id).map(ref -> ((Fact.Receipt) store.fact(ref).fact()).from());
+        source.filter(stores::isForgotten).ifPresent(node -> results.release(id));
+        return source.isEmpty();
     }
 
     /** Runs a few actions at a time, until the target is unavailable. */
@@ -162,40 +261,65 @@ public final class OutgoingMoves {
         return code == ErrorCode.UNAVAILABLE || code == ErrorCode.TIMED_OUT;
     }
 
-    private CompletableFuture<?> move(Resident resident, MoveStep.Target target) {
-        return store.records.hold(resident.since).isEmpty() && moving.add(resident)
-                ? new Attempt(resident, target).run()
+    private CompletableFuture<?> move(Resident resident, Stores stores, String to) {
+        return store.records.hold(resident.since + resident.shift).isEmpty()
+                        && resident.storing == null
+                        && moving.add(resident)
+                ? new Attempt(resident, stores, to).run()
                 : DONE;
     }
 
-    private CompletableFuture<?> move(ResultIndex.Entry result, MoveStep.Target target) {
+    private CompletableFuture<?> move(ResultIndex.Entry result, Stores stores, String to) {
         Optional<FactRecord> record =
                 results.isPinned(result.id()) ? Optional.empty() : results.read(result);
         return record.isEmpty()
                 ? DONE
-                : target.send(new MoveStep(Kind.RESULT, result.id(), 0, 0, record.get().encode()))
+                : stores.send(
+                                to,
+                                new MoveStep(
+                                        Kind.RESULT,
+                                        result.id(),
+                                        0,
+                                        store.now(),
+                                        0,
+                                        record.get().encode()))
                         .thenAccept(
                                 answer -> {
                                     if (answer == Answer.TAKEN) {
-                                        left.add(result.id());
+                                        left.put(result.id(), new Fact.Departure(store.now(), to));
                                         results.remove(result);
                                     }
                                 });
     }
 
-    private CompletableFuture<?> release(long departure, String id, MoveStep.Target target) {
-        return target.send(new MoveStep(Kind.RELEASE, id, 0, 0, Payload.NULL))
-                .thenRun(
-                        () -> {
-                            if (unreleased.remove(departure) != null) {
-                                store.discard(departure);
-                            }
-                        });
+    private CompletableFuture<?> release(Departure departure, Stores stores) {
+        CompletableFuture<?> told =
+                stores.isForgotten(departure.to)
+                        ? DONE
+                        : stores.send(
+                                departure.to,
+                                new MoveStep(
+                                        Kind.RELEASE,
+                                        departure.id,
+                                        0,
+                                        store.now(),
+                                        0,
+                                        Payload.NULL));
+        return told.thenComposeAsync(
+                any ->
+                        unreleased.remove(departure)
+                                ? store.records.remove(departure.ref).thenApply(removed -> true)
+                                : DONE,
+                store::onWorker);
     }
 
-    private void keepHalted(Resident resident) {
+    private void keepHalted(Resident resident, String to) {
         String reason =
-                "it is moving to the replicated requests, and waits until a majority of their nodes runs";
+                to.equals(Stores.REPLICATED)
+                        ? "it is moving to the replicated requests, and waits until a majority of their nodes runs"
+                        : "it may have moved to node '"
+                                + to
+                                + "'. Start that node; if it is gone for good, forget it and retry the workflow";
         resident.halt =
                 CompletableFuture.failedFuture(
                         MpregException.of(
@@ -212,13 +336,16 @@ public final class OutgoingMoves {
     private final class Attempt {
 
         private final Resident resident;
-        private final MoveStep.Target target;
+        private final Stores stores;
+        private final String to;
         private final long number = store.services.host().ulids().next().low();
         private final CompletableFuture<Boolean> over = new CompletableFuture<>();
 
-        Attempt(Resident resident, MoveStep.Target target) {
+        Attempt(Resident resident, Stores stores, String wanted) {
             this.resident = resident;
-            this.target = target;
+            this.stores = stores;
+            // Only the target of an earlier try knows how that has ended.
+            this.to = Optional.ofNullable(inDoubt.get(resident)).map(Departure::to).orElse(wanted);
         }
 
         CompletableFuture<?> run() {
@@ -242,8 +369,11 @@ public final class OutgoingMoves {
             if (answer == Answer.TAKEN) {
                 return whenIdle(this::remove);
             }
-            Optional.ofNullable(inDoubt.remove(resident)).ifPresent(store::discard);
-            return answer == Answer.REFUSED
+            boolean doubted = inDoubt.containsKey(resident);
+            Optional.ofNullable(inDoubt.remove(resident))
+                    .ifPresent(departure -> store.discard(departure.ref));
+            // A node that has returned keeps what it still has.
+            return answer == Answer.REFUSED || doubted
                     ? DONE
                     : earlierEvents().thenCompose(offered -> whenIdle(this::copy));
         }
@@ -270,11 +400,11 @@ public final class OutgoingMoves {
                 copied = copied.thenCompose(any -> send(Kind.FACT, fact));
             }
             return copied.thenComposeAsync(
-                            any -> store.append(resident, new Fact.Departure(store.now())),
+                            any -> store.append(resident, new Fact.Departure(store.now(), to)),
                             store::onWorker)
                     .thenCompose(
                             departure -> {
-                                inDoubt.put(resident, departure);
+                                inDoubt.put(resident, new Departure(departure, resident.id, to));
                                 return send(Kind.ADOPT, 0);
                             })
                     .thenCompose(taken -> whenIdle(this::remove));
@@ -283,11 +413,13 @@ public final class OutgoingMoves {
         private CompletableFuture<Answer> send(Kind kind, long ref) {
             return DONE.thenComposeAsync(
                     any ->
-                            target.send(
+                            stores.send(
+                                    to,
                                     new MoveStep(
                                             kind,
                                             resident.id,
                                             number,
+                                            store.now(),
                                             resident.uncertainUntil,
                                             ref == 0
                                                     ? Payload.NULL
@@ -296,9 +428,9 @@ public final class OutgoingMoves {
         }
 
         private CompletableFuture<Boolean> remove() {
-            left.add(resident.id);
+            left.put(resident.id, new Fact.Departure(store.now(), to));
             resident.moved = true;
-            Long departure = inDoubt.remove(resident);
+            Departure departure = inDoubt.remove(resident);
             CompletableFuture<?> removed = store.records.remove(resident.ref);
             Arrays.stream(resident.facts).forEach(store::discard);
             activations.watches.retain(resident, event -> false);
@@ -309,9 +441,8 @@ public final class OutgoingMoves {
                     ? DONE
                     : removed.thenComposeAsync(
                             any -> {
-                                unreleased.put(departure, resident.id);
-                                return release(departure, resident.id, target)
-                                        .thenApply(released -> true);
+                                unreleased.add(departure);
+                                return release(departure, stores).thenApply(released -> true);
                             },
                             store::onWorker);
         }
@@ -323,11 +454,11 @@ public final class OutgoingMoves {
                             .counts()
                             .warn(
                                     resident.id,
-                                    "is not replicated yet: "
+                                    "has not moved yet: "
                                             + OpenRequest.failure(failure).getMessage());
                 }
                 if (inDoubt.containsKey(resident)) {
-                    keepHalted(resident);
+                    keepHalted(resident, to);
                 } else {
                     resident.halt = null;
                     activations.lineUp(resident, null);

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 final class Resident {
 
     /** The approximate heap size with two facts, its alarm and its place in the index. */
-    static final int BYTES = 270;
+    static final int BYTES = 278;
 
     private static final long[] NO_FACTS = {};
     private static final Watch[] NO_WATCHES = {};
@@ -41,6 +41,9 @@ final class Resident {
     long[] facts = NO_FACTS;
 
     volatile Watch[] watches = NO_WATCHES;
+
+    /** The milliseconds by which the store's clock is ahead of the times in its records. */
+    volatile long shift;
 
     /** The time until which a former owner may have started commands; 0 if there was none. */
     long uncertainUntil;
@@ -74,6 +77,9 @@ final class Resident {
 
     /** The end of the move during which it starts nothing; failed while that move is in doubt. */
     volatile @Nullable CompletableFuture<?> halt;
+
+    /** True while another store offers it, and still answers for it. */
+    volatile boolean offered;
 
     /** True once another store has it. */
     volatile boolean moved;

@@ -111,6 +111,10 @@ final class ResultIndex {
         Optional.ofNullable(receipts.put(id, receipt)).ifPresent(store::discard);
     }
 
+    synchronized Optional<Long> receipt(String id) {
+        return Optional.ofNullable(receipts.get(id));
+    }
+
     /** Removes a request's receipt; the future completes when that is durable. */
     synchronized CompletableFuture<?> release(String id) {
         Long receipt = receipts.remove(id);

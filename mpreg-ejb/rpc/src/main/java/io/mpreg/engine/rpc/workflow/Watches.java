@@ -78,8 +78,8 @@ final class Watches {
         return until <= offeredUntil.get();
     }
 
-    void dropUnused() {
-        topics.dropUnused();
+    CompletableFuture<?> dropUnused() {
+        return topics.dropUnused();
     }
 
     void start() {

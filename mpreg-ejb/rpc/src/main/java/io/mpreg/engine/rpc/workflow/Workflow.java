@@ -76,7 +76,7 @@ final class Workflow {
         this.writer = new FactWriter(store, resident, history, activation.serial);
         this.calls =
                 new Calls(store, resident, call, history, waits, activation.serial, this::tryEnded);
-        this.arrivals = new Arrivals(history, waits, writer, all.watches);
+        this.arrivals = new Arrivals(history, waits, writer, all.watches, resident.shift);
         this.view = new WorkflowView(history, waits, this::isBusy, () -> resident.retryAt);
         this.stopping = new Stopping(resident, call, history, waits, writer, calls);
     }
@@ -88,9 +88,9 @@ final class Workflow {
             Optional.ofNullable(idle).ifPresent(move -> move.complete(false));
             return wakeAt;
         }
-        long now = store.now();
+        long now = store.now(resident);
         if (!finishing && resident.halt == null && history.isComplete() && isIdle()) {
-            finish(now);
+            finish();
         }
         CompletableFuture<Boolean> awaited = idle;
         if (awaited != null && (finishing || isIdle())) {
@@ -182,7 +182,7 @@ final class Workflow {
                 || store.isClosed()) {
             return;
         }
-        long now = store.now();
+        long now = store.now(resident);
         boolean command = history.isCommand(index);
         Verdicts.Verdict verdict =
                 verdicts.of(
@@ -233,11 +233,11 @@ final class Workflow {
         var unused = writer.write(fact, value);
     }
 
-    private void finish(long now) {
+    private void finish() {
         ResultComposer composer = new ResultComposer(call.stored(), history, call.caller().codec());
         Endings.Announcement announcement = all.endings.prepare(call.stored());
         ResultComposer.Composed result =
-                composer.compose(view, announcement.id(), now, store.records.maxBytes());
+                composer.compose(view, announcement.id(), store.now(), store.records.maxBytes());
         finishing = true;
         writer.writeEnd(
                 result.end(),
@@ -269,13 +269,14 @@ final class Workflow {
     CompletableFuture<Boolean> offer(int event, UnifiedMessage message) {
         return stopping.hasBegun()
                 ? CompletableFuture.completedFuture(false)
-                : arrivals.offer(event, message, store.now());
+                : arrivals.offer(event, message, store.now(resident));
     }
 
     /** Returns the decisions that are open to a caller, or refuses a caller who may not cancel. */
     Decisions decisions(Permissions by) {
         CallRights.authorizeCancel(by, call.stored().caller(), call.request());
-        return new Decisions(resident, history, waits, writer, stopping, this::isBusy, store.now());
+        return new Decisions(
+                resident, history, waits, writer, stopping, this::isBusy, store.now(resident));
     }
 
     /** Describes the request. */
@@ -284,6 +285,6 @@ final class Workflow {
                 info,
                 call.stored().correlationId(),
                 writer.trouble().orElseGet(view::reason),
-                view.steps(store.now()));
+                view.steps(store.now(resident)));
     }
 }

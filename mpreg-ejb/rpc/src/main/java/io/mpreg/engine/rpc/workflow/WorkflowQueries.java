@@ -44,7 +44,7 @@ public final class WorkflowQueries {
 
     /** Returns whether a request is open or has a result. */
     public boolean has(String id) {
-        boolean known = open.find(id) != null || results.find(id).isPresent();
+        boolean known = open.findOwn(id) != null || results.find(id).isPresent();
         store.requireOpen();
         return known;
     }
@@ -80,12 +80,12 @@ public final class WorkflowQueries {
 
     /** Returns the latest failure of a request whose result is awaited; empty if there is none. */
     public String obstacle(String id) {
-        return Optional.ofNullable(open.find(id)).map(Resident::obstacle).orElse("");
+        return Optional.ofNullable(open.findOwn(id)).map(Resident::obstacle).orElse("");
     }
 
     /** Yields the state of a request and its commands; empty if the request is unknown. */
     public CompletableFuture<Optional<WorkflowStatus>> status(String id, Permissions reader) {
-        Resident resident = open.find(id);
+        Resident resident = open.findOwn(id);
         CompletableFuture<Optional<WorkflowStatus>> ofOpen =
                 CompletableFuture.completedFuture(Optional.empty());
         if (resident != null) {
@@ -120,7 +120,7 @@ public final class WorkflowQueries {
      * Returns the summary of a request without reading storage; empty if the request is unknown.
      */
     public Optional<WorkflowInfo> info(String id, Permissions reader) {
-        Resident resident = open.find(id);
+        Resident resident = open.findOwn(id);
         Optional<ResultIndex.Entry> result = results.find(id);
         store.requireOpen();
         result.map(ResultIndex.Entry::origin)
@@ -154,14 +154,14 @@ public final class WorkflowQueries {
     }
 
     private boolean isStuck(String id) {
-        Resident resident = open.find(id);
+        Resident resident = open.findOwn(id);
         return resident != null && resident.stuck;
     }
 
     /** Lists a page of the requests that a caller may see. */
     public WorkflowPage list(WorkflowQuery query, Permissions reader) {
         WorkflowListing listing = new WorkflowListing(query, reader);
-        List<Resident> residents = List.copyOf(open.all());
+        List<Resident> residents = open.all().stream().filter(one -> !one.offered).toList();
         Set<String> ended = new HashSet<>();
         for (ResultIndex.Entry result : results.all()) {
             ended.add(result.id());

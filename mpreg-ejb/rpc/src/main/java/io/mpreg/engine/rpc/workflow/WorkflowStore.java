@@ -53,9 +53,14 @@ final class WorkflowStore {
         return clock.getAsLong();
     }
 
+    /** Returns the time by the clock with which a request has begun. */
+    long now(Resident resident) {
+        return now() - resident.shift;
+    }
+
     /** Returns whether a request is held back, and then runs an action at the end of the hold. */
     boolean postpones(Resident resident, Runnable afterwards) {
-        RecordQueue.Hold hold = records.hold(resident.since).orElse(null);
+        RecordQueue.Hold hold = records.hold(resident.since + resident.shift).orElse(null);
         if (hold != null) {
             services.counts().mark(resident, hold.reason());
             if (postponed.add(resident)) {

@@ -23,8 +23,10 @@ import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -86,9 +88,17 @@ public final class Workflows {
         return outgoing;
     }
 
-    /** Takes a step of a request that moves here. It may wait for room in the store. */
-    public CompletableFuture<MoveStep.Answer> take(MoveStep step) {
-        return incoming.take(step);
+    /**
+     * Takes a step of a request that moves here. It may wait for room in the store.
+     *
+     * @param welcome false if this store only tells what it has already
+     */
+    public CompletableFuture<MoveStep.Answer> take(MoveStep step, String from, boolean welcome) {
+        boolean begins = step.kind() == MoveStep.Kind.OFFER || step.kind() == MoveStep.Kind.RESULT;
+        if (begins && !outgoing.mayReturn(step.requestId())) {
+            throw IncomingMoves.interrupted();
+        }
+        return incoming.take(step, from, welcome && store.records.hold(Long.MIN_VALUE).isEmpty());
     }
 
     public WorkflowQueries queries() {
@@ -168,7 +178,7 @@ public final class Workflows {
             if (first.isPresent()) {
                 return first.get();
             }
-            if (outgoing.hasLeft(call.requestId())) {
+            if (outgoing.destination(call.requestId()).isPresent()) {
                 return CompletableFuture.failedFuture(OpenRequests.stopping());
             }
             open.admit(resident, waiting.stream().mapToLong(Watch::bytes).sum(), by.limits());
@@ -232,14 +242,16 @@ public final class Workflows {
      * is stored, and false if there is nothing to cancel.
      */
     public CompletableFuture<Boolean> cancel(String id, Permissions by) {
-        return decide(id, by, Decisions::cancel, endings::abandon);
+        return decide(id, by, () -> false, Decisions::cancel, endings::abandon);
     }
 
     /** Ends the pauses of a request; yields false if it has none. */
-    public CompletableFuture<Boolean> retry(String id, Permissions by) {
+    public CompletableFuture<Boolean> retry(
+            String id, Permissions by, Predicate<String> forgotten) {
         return decide(
                 id,
                 by,
+                () -> outgoing.takeBack(id, forgotten),
                 Decisions::retry,
                 ended -> CompletableFuture.completedFuture(endings.retry(ended)));
     }
@@ -249,6 +261,7 @@ public final class Workflows {
         return decide(
                 id,
                 by,
+                () -> false,
                 decisions -> decisions.skip(command),
                 ended -> CompletableFuture.completedFuture(false));
     }
@@ -256,9 +269,10 @@ public final class Workflows {
     private CompletableFuture<Boolean> decide(
             String id,
             Permissions by,
+            BooleanSupplier endsMove,
             Function<Decisions, CompletableFuture<Boolean>> decision,
             Function<String, CompletableFuture<Boolean>> ifEnded) {
-        Resident resident = open.find(id);
+        Resident resident = open.findOwn(id);
         store.requireOpen();
         if (resident == null) {
             return CompletableFuture.completedFuture(false);
@@ -268,10 +282,14 @@ public final class Workflows {
                     resident,
                     workflow -> {
                         Decisions decisions = workflow.decisions(by);
+                        if (endsMove.getAsBoolean()) {
+                            return CompletableFuture.completedFuture(true);
+                        }
                         CompletableFuture<?> move = resident.halt;
                         return move == null
                                 ? decision.apply(decisions)
-                                : move.thenCompose(over -> decide(id, by, decision, ifEnded));
+                                : move.thenCompose(
+                                        over -> decide(id, by, endsMove, decision, ifEnded));
                     },
                     false);
         }

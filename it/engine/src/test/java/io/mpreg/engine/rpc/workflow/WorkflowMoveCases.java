@@ -27,24 +27,28 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The workflows of node a, when its cluster grows to three nodes with {@code replicas=auto}. */
+/** The workflows of node a, which move when its cluster has grown to three nodes. */
 @Tag("slow")
-class WorkflowMoveTest {
+abstract class WorkflowMoveCases {
 
     private static final String OWN = "mpreg.rpc.calls";
 
-    private final WorkflowSteps lab =
-            new WorkflowSteps(
-                    1,
-                    Map.of(
-                            "mpreg.queue.replicas",
-                            "auto",
-                            "mpreg.rpc.durable-result-time",
-                            "2m",
-                            "mpreg.rpc.key-time",
-                            "1s"),
-                    "a");
-    private final List<String> calls = new ArrayList<>();
+    final WorkflowSteps lab;
+    final List<String> calls = new ArrayList<>();
+
+    WorkflowMoveCases(String replicas) {
+        lab =
+                new WorkflowSteps(
+                        1,
+                        Map.of(
+                                "mpreg.queue.replicas",
+                                replicas,
+                                "mpreg.rpc.durable-result-time",
+                                "2m",
+                                "mpreg.rpc.key-time",
+                                "1s"),
+                        "a");
+    }
 
     @BeforeEach
     void deploy() {
@@ -56,11 +60,11 @@ class WorkflowMoveTest {
         lab.close();
     }
 
-    private RpcClient rpc(String node) {
+    RpcClient rpc(String node) {
         return lab.application(node).rpc();
     }
 
-    private void provide(String node) {
+    void provide(String node) {
         rpc(node)
                 .register(FunctionSpec.named("note"), call -> calls.add(call.arg(0, String.class)));
     }
@@ -75,11 +79,11 @@ class WorkflowMoveTest {
                 .requestId(id);
     }
 
-    private void submit(String node, String id) {
+    void submit(String node, String id) {
         lab.await(rpc(node).submitAsync(order(id)));
     }
 
-    private CompletionStage<?> publish(String node, String id, String text) {
+    CompletionStage<?> publish(String node, String id, String text) {
         return lab.application(node)
                 .topics()
                 .publishAsync(
@@ -88,16 +92,16 @@ class WorkflowMoveTest {
                                 .guarantee(Guarantee.AT_LEAST_ONCE));
     }
 
-    private void grow() {
+    void grow() {
         lab.start("b", "c");
         List.of("b", "c").forEach(this::provide);
     }
 
-    private long own() {
+    long own() {
         return lab.application("a").queues().info(OWN).orElseThrow().stats().depth();
     }
 
-    private WorkflowState state(String node, String id) {
+    WorkflowState state(String node, String id) {
         return lab.blocking(() -> rpc(node).status(id)).orElseThrow().info().state();
     }
 
@@ -108,7 +112,7 @@ class WorkflowMoveTest {
         grow();
         lab.pass(20_000);
         assertThat(lab.application("b").queues().list())
-                .contains("mpreg.durable.node.awaited-events")
+                .anyMatch(queue -> queue.startsWith("mpreg.durable.node.awaited-events"))
                 .doesNotContain("mpreg.durable.node.awaited-events-a");
 
         lab.crash("a");
@@ -123,6 +127,41 @@ class WorkflowMoveTest {
         assertThat(state("c", "open"))
                 .isEqualTo(state("c", "ended"))
                 .isEqualTo(WorkflowState.SUCCEEDED);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {-3, 3})
+    void timesHoldWhateverTheNextClockSays(int hours) {
+        submit("a", "ended");
+        lab.await(publish("a", "ended", "paid"));
+        for (String id : List.of("heard", "unheard")) {
+            lab.await(
+                    rpc("a").submitAsync(
+                                    RpcRequest.of(
+                                                    Command.of(
+                                                            "step",
+                                                            "note",
+                                                            Ref.event("orders." + id)
+                                                                    .within(
+                                                                            Duration.ofSeconds(
+                                                                                    90))))
+                                            .requestId(id)));
+        }
+        List.of("b", "c").forEach(node -> lab.clockOffset(node, Duration.ofHours(hours)));
+        grow();
+        lab.pass(20_000);
+        assertThat(own()).isZero();
+        List.of("b", "c").forEach(lab::crash);
+        lab.start("b", "c").pass(20_000);
+        lab.await(publish("b", "heard", "paid"));
+        lab.pass(2_000);
+
+        assertThat(state("b", "ended"))
+                .isEqualTo(state("b", "heard"))
+                .isEqualTo(WorkflowState.SUCCEEDED);
+        assertThat(state("b", "unheard")).isEqualTo(WorkflowState.WAITING);
+        lab.pass(55_000);
+        assertThat(state("b", "unheard")).isEqualTo(WorkflowState.FAILED);
     }
 
     @Test
@@ -143,7 +182,7 @@ class WorkflowMoveTest {
     }
 
     /** Submits orders, and returns them when the first has left. */
-    private List<String> beginToMove(int count) {
+    List<String> beginToMove(int count) {
         List<String> ids = IntStream.range(0, count).mapToObj(n -> "o" + n).toList();
         ids.forEach(id -> submit("a", id));
         grow();
@@ -154,7 +193,7 @@ class WorkflowMoveTest {
         return ids;
     }
 
-    private void assertEachRanOnce(List<String> ids) {
+    void assertEachRanOnce(List<String> ids) {
         assertThat(calls)
                 .containsExactlyInAnyOrderElementsOf(
                         ids.stream()
@@ -165,7 +204,7 @@ class WorkflowMoveTest {
     @ParameterizedTest
     @ValueSource(ints = {0, 8, 16, 24, 32, 40})
     void theFirstEventWinsAtAnyMoment(int millis) {
-        List<String> ids = beginToMove(48);
+        List<String> ids = beginToMove(96);
         lab.pass(millis);
 
         ids.forEach(id -> List.of("paid", "paid again").forEach(text -> publish("b", id, text)));
@@ -177,7 +216,7 @@ class WorkflowMoveTest {
     @ParameterizedTest
     @ValueSource(strings = {"a", "b"})
     void aCancellationFollowsItsRequest(String node) {
-        List<String> ids = beginToMove(48);
+        List<String> ids = beginToMove(96);
         lab.pass(15);
 
         var answers = ids.stream().map(((SessionRpc) rpc(node))::cancelAsync).toList();
@@ -190,7 +229,7 @@ class WorkflowMoveTest {
     @ParameterizedTest
     @CsvSource({"a,0", "a,9", "a,18", "a,27", "b,0", "b,18", "c,0", "c,18", "abc,0", "abc,27"})
     void nothingRunsTwiceAfterAnAbsenceThatOutlastsTheResults(String nodes, int millis) {
-        List<String> ids = beginToMove(48);
+        List<String> ids = beginToMove(96);
         List<String> victims = List.of(nodes.split(""));
         lab.pass(millis);
 
