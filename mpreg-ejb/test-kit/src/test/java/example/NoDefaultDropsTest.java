@@ -8,8 +8,10 @@ import io.mpreg.api.MpregLimitException;
 import io.mpreg.api.queue.ConsumerSpec;
 import io.mpreg.api.queue.QueueBinding;
 import io.mpreg.api.queue.QueueClient;
+import io.mpreg.api.queue.QueueMessage;
 import io.mpreg.api.queue.QueueSpec;
 import io.mpreg.api.queue.Refusal;
+import io.mpreg.api.queue.SendStrategy;
 import io.mpreg.api.topic.Publication;
 import io.mpreg.api.topic.SubscriptionSpec;
 import io.mpreg.api.topic.TopicClient;
@@ -152,5 +154,27 @@ class NoDefaultDropsTest {
         }
 
         assertThat(queues.sendVia("orders.paid", 1).queues()).hasSize(reached);
+    }
+
+    @Test
+    void sendViaFailsForAFullQueueAndItsRepetitionDoublesNothing() {
+        start("mpreg.queue.strategy", "FANOUT_ALL");
+        queues.create(QueueSpec.builder("q").maxDepth(1).build());
+        queues.create(QueueSpec.named("roomy"));
+        List.of("q", "roomy").forEach(queue -> queues.bind(QueueBinding.of(queue, "orders")));
+        queues.sendVia("orders", 1);
+        QueueMessage second = QueueMessage.of(2).guarantee(Guarantee.EXACTLY_ONCE).dedupeId("2");
+
+        assertThatThrownBy(() -> queues.sendVia("orders", second, SendStrategy.FANOUT_ALL))
+                .isInstanceOfSatisfying(
+                        MpregLimitException.class,
+                        full ->
+                                assertThat(full.details())
+                                        .containsEntry("queues", List.of("roomy"))
+                                        .containsKey("retryAfterMs"));
+        assertThat(consume("g")).containsExactly(1);
+        queues.sendVia("orders", second, SendStrategy.FANOUT_ALL);
+        assertThat(consume("g")).containsExactly(2);
+        assertThat(queues.browse("roomy", 9)).hasSize(2);
     }
 }

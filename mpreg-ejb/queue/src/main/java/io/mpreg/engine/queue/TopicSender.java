@@ -40,9 +40,9 @@ import java.util.concurrent.atomic.LongAdder;
 /**
  * Sends to the queues that are bound to a topic.
  *
- * <p>If several queues get a copy and some refuse it, the send succeeds and names the others; if
- * all refuse, it fails as the first one did. A queue that is away has not refused: the send fails,
- * as a guaranteed publication does.
+ * <p>The send fails if a queue is away, full or refuses its copy for another reason, as a
+ * guaranteed publication does. It passes over a queue that has just been deleted, or that a rule
+ * denies to the sender, unless no other is left.
  *
  * <p>Temporary queues take no part in any of that. Each gets an additional copy, unless the send
  * has failed at once.
@@ -259,6 +259,11 @@ final class TopicSender {
         }
         if (reached.isEmpty() && !failures.isEmpty()) {
             throw failures.values().iterator().next();
+        }
+        for (MpregException failure : failures.values()) {
+            if (failure.code() != ErrorCode.FORBIDDEN && failure.code() != ErrorCode.NOT_FOUND) {
+                throw incomplete(routed, failure, reached, failures);
+            }
         }
         return routed.receipt(reached, List.copyOf(patterns), time);
     }
