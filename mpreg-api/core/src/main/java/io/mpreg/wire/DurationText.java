@@ -73,6 +73,20 @@ public final class DurationText {
         throw new IllegalArgumentException(text);
     }
 
+    /**
+     * Returns the reason why a text is no clear retention, if it is none: other brokers take {@code
+     * M} for months.
+     */
+    public static Optional<String> ambiguity(String retention) {
+        String text = retention.strip();
+        return text.matches("[\\d.]+\\s*M")
+                ? Optional.of(
+                        "'"
+                                + text
+                                + "' may mean minutes or months; write min, or days such as 180d")
+                : Optional.empty();
+    }
+
     private static Duration sum(String text) {
         Matcher part = NUMBER_AND_UNIT.matcher(text);
         Duration sum = Duration.ZERO;

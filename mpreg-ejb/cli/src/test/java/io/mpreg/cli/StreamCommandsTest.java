@@ -59,6 +59,7 @@ class StreamCommandsTest extends ScriptedNode {
                 "create s retainBytes=0",
                 "create s retainBytes=999999999999TB",
                 "create s retainBytes=10 GB",
+                "create s retainMs=6M",
                 "create s retainMs=soon"
             })
     void wrongUseSendsNothing(String line) {

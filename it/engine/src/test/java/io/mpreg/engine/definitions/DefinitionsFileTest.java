@@ -111,6 +111,7 @@ class DefinitionsFileTest {
                     {'queues':{'a':{~'maxDepthMs':1}}}           | line 2: queue 'a': there is no setting 'maxDepthMs'
                     {'queues':{'a':{~'ttl':30}}}                 | line 2: queue 'a': ttl: '30' is not a duration with a unit
                     {'queues':{'a':{~'ttl':'1us'}}}              | line 2: queue 'a': ttl: '1us' is not a whole number of milliseconds
+                    {'queues':{'a':{~'retainTime':'6M'}}}        | line 2: queue 'a': retainTime: '6M' may mean minutes or months
                     {'queues':{'a':{'ttl':0,~'ttlMs':0}}}        | line 2: queue 'a': ttl: it is also given as ttlMs
                     {'queues':{'a':{~'retainBytes':'1,5GB'}}}    | line 2: queue 'a': retainBytes: '1,5GB' is not a size
                     {'queues':{'a':{~'ackTimeout':0}}}           | line 2: queue 'a': ackTimeout: it must be at least 1 ms

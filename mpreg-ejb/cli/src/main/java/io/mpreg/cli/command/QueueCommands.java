@@ -323,6 +323,13 @@ public final class QueueCommands extends BaseCommand {
             return SizeText.parse(text)
                     .orElseThrow(() -> unreadable(name, text, "a size such as 500MB or 10GiB"));
         }
+        if (name.equals("retainMs")) {
+            DurationText.ambiguity(text)
+                    .ifPresent(
+                            reason -> {
+                                throw CommandFailure.wrongUse(name + ": " + reason);
+                            });
+        }
         if (name.endsWith("Ms") && !text.matches("\\d+")) {
             Optional<Duration> duration = DurationText.parse(text);
             if (duration.isPresent()) {

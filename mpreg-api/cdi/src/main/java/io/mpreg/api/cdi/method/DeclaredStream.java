@@ -3,6 +3,7 @@ package io.mpreg.api.cdi.method;
 import io.mpreg.api.MpregRequestException;
 import io.mpreg.api.stream.MpregStream;
 import io.mpreg.api.stream.StreamPosition;
+import io.mpreg.wire.DurationText;
 import io.mpreg.wire.InstantText;
 import io.mpreg.wire.SizeText;
 import java.time.DateTimeException;
@@ -22,6 +23,14 @@ record DeclaredStream(
      * @throws MpregRequestException if a member is invalid
      */
     static DeclaredStream of(MpregStream annotation) {
+        DurationText.ambiguity(annotation.retainTime())
+                .ifPresent(
+                        reason ->
+                                System.getLogger(DeclaredStream.class.getName())
+                                        .log(
+                                                System.Logger.Level.WARNING,
+                                                "@MpregStream takes its retainTime for minutes: {0}",
+                                                reason));
         return new DeclaredStream(
                 DeclaredQueues.duration("retainTime", annotation.retainTime(), 1),
                 given(annotation.retainBytes()).map(DeclaredStream::size),

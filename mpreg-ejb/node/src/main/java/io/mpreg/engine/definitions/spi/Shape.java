@@ -2,6 +2,7 @@ package io.mpreg.engine.definitions.spi;
 
 import io.mpreg.api.MpregException;
 import io.mpreg.api.MpregRequestException;
+import io.mpreg.wire.DurationText;
 import io.mpreg.wire.Fields;
 import io.mpreg.wire.form.Form;
 import io.mpreg.wire.json.Json;
@@ -150,6 +151,13 @@ public final class Shape<T> {
         }
         Object value = json.plain();
         try {
+            if (name.equals("retainTime")) {
+                DurationText.ambiguity(String.valueOf(value))
+                        .ifPresent(
+                                reason -> {
+                                    throw new IllegalArgumentException(reason);
+                                });
+            }
             if (value != null
                     && fields.put(key.field, keys.containsKey(name) ? key.unit.read(value) : value)
                             != null) {
