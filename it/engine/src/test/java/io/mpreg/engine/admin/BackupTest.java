@@ -433,6 +433,10 @@ class BackupTest extends BackupFixture {
         assertThat(send(400, "POST /restores @").row("details")).containsEntry("backup", "failed");
         pass(15_000);
         assertThat(send(503, "GET /backup").text("detail")).contains("node 'c'");
+        assertThat(send(200, "GET /backup?partial=true")).isEmpty();
+        assertThat(send(200, "POST /restores @").row("backup"))
+                .containsEntry("missing", List.of("mail"))
+                .containsEntry("messages", 1L);
         assertThat(send(200, "GET /backup?queue=other")).isEmpty();
         assertThat(send(200, "POST /restores @").row("backup").list("leftOut").toString())
                 .contains("node 'c'");
@@ -494,5 +498,22 @@ class BackupTest extends BackupFixture {
         String id = upload();
         caller = OPERATOR;
         send(403, "POST /restores/" + id + "/run {'merge':true}");
+    }
+
+    @Test
+    void thePlanWarnsOfARetentionThatRemovesTheRestoredMessages() {
+        begin("a");
+        send(201, "PUT /queues/log {'retainMs':60000}");
+        fill("log", 0, 5);
+        send(200, "GET /backup");
+        send(200, "DELETE /queues/log");
+        assertThat(restore("{'dryRun':true}").list("notes")).isEmpty();
+        pass(70_000);
+        assertThat(restore("{'dryRun':true}").list("notes").toString()).contains("longer retainMs");
+
+        send(201, "PUT /queues/log {'retainMs':86400000}");
+        assertThat(restore("{}").list("notes").toString()).doesNotContain("longer retainMs");
+        pass(10_000);
+        assertThat(queues(at).read("log", StreamPosition.FIRST, 10).messages()).hasSize(5);
     }
 }

@@ -68,6 +68,7 @@ class RecordedRestTest extends RestFixture {
                     "Outcome.error.refusal",
                     "Sent.provisional",
                     "Restore.error",
+                    "BackupReport.missing",
                     "Subscription.group",
                     "Event.target");
 

@@ -1,5 +1,6 @@
 package io.mpreg.cli.backup;
 
+import io.mpreg.api.MpregException;
 import io.mpreg.cli.command.BaseCommand;
 import io.mpreg.cli.command.Confirmation;
 import io.mpreg.cli.connection.Connector;
@@ -20,6 +21,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -32,7 +34,11 @@ import picocli.CommandLine.Parameters;
         name = "backup",
         description =
                 "Saves the queues, counters and definitions of the running cluster in a file.")
-public final class BackupCommand extends BaseCommand implements Runnable {
+public final class BackupCommand extends BaseCommand implements Callable<Integer> {
+
+    /** The exit code of a backup that lacks queues. */
+    private static final int PARTIAL = 4;
+
     @Parameters(paramLabel = "FILE")
     Path file = Path.of("");
 
@@ -49,7 +55,7 @@ public final class BackupCommand extends BaseCommand implements Runnable {
     }
 
     @Override
-    public void run() {
+    public Integer call() {
         // The JDK's client reads 16 KiB at a time by default, and takes this only before its first
         // use.
         System.getProperties().putIfAbsent("jdk.httpclient.bufsize", "262144");
@@ -66,15 +72,41 @@ public final class BackupCommand extends BaseCommand implements Runnable {
             confirmation.require(terminal, "This replaces " + file + ".");
         }
         try {
-            Row report = save(folder);
-            terminal.result(
-                    report.with("file", file.toString()), BackupFile.describe("Saved", report));
+            Row report = saveWhatIsServed(folder);
+            terminal.result(report, BackupFile.describe("Saved", report));
+            if (isWhole(report)) {
+                return 0;
+            }
+            terminal.note(
+                    report.text("file")
+                            + " lacks queues. Start their nodes, and repeat the backup.");
+            return PARTIAL;
         } catch (IOException e) {
             throw BackupFile.failure(file, e);
         }
     }
 
-    private Row save(Path folder) throws IOException {
+    private static boolean isWhole(Row report) {
+        return report.texts("missing").isEmpty();
+    }
+
+    private Row saveWhatIsServed(Path folder) throws IOException {
+        try {
+            return save(folder, false);
+        } catch (CommandFailure | MpregException first) {
+            if (!CommandFailure.of(first).isOutage()) {
+                throw first;
+            }
+            try {
+                return save(folder, true);
+            } catch (CommandFailure | MpregException second) {
+                // A node of 0.3.0 makes no partial backups.
+                throw first;
+            }
+        }
+    }
+
+    private Row save(Path folder, boolean partial) throws IOException {
         // Only its owner can read a temporary file.
         Path part = Files.createTempFile(folder, ".mpreg-", ".part");
         part.toFile().deleteOnExit();
@@ -89,12 +121,17 @@ public final class BackupCommand extends BaseCommand implements Runnable {
                                                             "queue",
                                                             queues.isEmpty()
                                                                     ? null
-                                                                    : String.join(",", queues))))) {
+                                                                    : String.join(",", queues),
+                                                            "partial",
+                                                            partial ? true : null)))) {
                 report = receive(download, out);
                 out.force(true);
             }
-            Files.move(part, file, StandardCopyOption.ATOMIC_MOVE);
-            return report;
+            // An earlier backup may have the only copy of the missing queues.
+            Path name =
+                    isWhole(report) ? file : file.resolveSibling(file.getFileName() + ".partial");
+            Files.move(part, name, StandardCopyOption.ATOMIC_MOVE);
+            return report.with("file", name.toString());
         } finally {
             Files.deleteIfExists(part);
         }

@@ -9,6 +9,7 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
@@ -41,6 +42,8 @@ final class AccessPolicy {
     private volatile InForce inForce = new InForce(StoredAccess.NONE, Map.of());
     private volatile BooleanSupplier starting = () -> false;
     private volatile UnaryOperator<String> regionOwners = region -> "";
+    volatile Function<String, List<String>> queuePatterns = queue -> List.of();
+    volatile Function<String, Optional<String>> scheduleOwners = schedule -> Optional.empty();
 
     AccessPolicy(AccessSettings settings, Clock clock) {
         this.settings = settings;

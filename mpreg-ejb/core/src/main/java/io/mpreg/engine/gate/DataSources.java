@@ -13,6 +13,7 @@ import io.mpreg.engine.topic.TopicPattern;
 import io.mpreg.wire.json.Json;
 import io.mpreg.wire.json.RawPaths;
 import io.mpreg.wire.name.SegmentEscape;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -24,6 +25,7 @@ import java.util.regex.Pattern;
  */
 public final class DataSources {
     private static final String TOPIC_QUEUES = TopicQueues.name("");
+    private static final List<String> JMS_SUBSCRIPTIONS = List.of("jms.durable.", "jms.shared.");
     private static final RawPaths UNPARSED = RawPaths.of("payload", "value", "values", "result");
 
     private static final Pattern REGION_EVENTS =
@@ -141,6 +143,9 @@ public final class DataSources {
         if (name.startsWith(TopicName.CONTROL_PREFIX)) {
             // A temporary queue, and so its parking queue, has one client's replies and topics.
             return reader.overseesAllCalls() && !name.contains(TemporaryQueue.PREFIX);
+        }
+        if (JMS_SUBSCRIPTIONS.stream().anyMatch(name::startsWith)) {
+            return reader.subscribesToAllOf(name);
         }
         return !name.startsWith(TOPIC_QUEUES)
                 || pattern(name).map(reader.grant(Action.SUBSCRIBE)::covers).orElse(true);

@@ -12,9 +12,12 @@ import io.mpreg.engine.topic.TopicName;
 import io.mpreg.wire.json.Utf8;
 import io.mpreg.wire.name.NameGrammar;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
@@ -125,6 +128,16 @@ public final class Gate {
     /** Sets the lookup of a region's owner, which must not block. */
     public void findRegionOwnersBy(UnaryOperator<String> lookup) {
         policy.findRegionOwnersBy(lookup);
+    }
+
+    /** Sets the lookup of the patterns that fill a queue, which must not block. */
+    public void findQueuePatternsBy(Function<String, List<String>> lookup) {
+        policy.queuePatterns = lookup;
+    }
+
+    /** Sets the lookup of a schedule's owner, which must not block. */
+    public void findScheduleOwnersBy(Function<String, Optional<String>> lookup) {
+        policy.scheduleOwners = lookup;
     }
 
     public Denials denials() {

@@ -3,6 +3,7 @@ package io.mpreg.engine.gate;
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.cache.GuardedRegions;
+import io.mpreg.api.schedule.MpregSchedule;
 import io.mpreg.engine.topic.TopicName;
 import io.mpreg.engine.topic.TopicPattern;
 import java.util.HashMap;
@@ -292,6 +293,18 @@ public final class Permissions {
             }
             throw refusal(action, name, grant(action).denyingRule(name));
         }
+        if (action == Action.SEND && !isUnrestricted() && name.startsWith(MpregSchedule.QUEUES)) {
+            authorizeRun(name.substring(MpregSchedule.QUEUES.length()));
+        }
+    }
+
+    /* Each message in the queue of a scheduled method runs that method. */
+    private void authorizeRun(String schedule) {
+        Optional<String> owner = policy.scheduleOwners.apply(schedule);
+        if (owner.filter(caller.owner()::equals).isEmpty()) {
+            authorize(Action.SCHEDULE, schedule);
+            authorizeOwned(Action.ADMINISTER, schedule, owner.orElse(""), true);
+        }
     }
 
     /**
@@ -397,6 +410,35 @@ public final class Permissions {
         return isUnrestricted()
                 || temporaries.test(name)
                 || (allows(action, name) && DataSources.readsContents(this, action, name));
+    }
+
+    /**
+     * Checks that the caller may save a queue in a backup. Unless it {@link #reads} the queue, each
+     * message needs {@link #authorizeSaving(String, String)} too.
+     */
+    public void authorizeSaving(String queue) {
+        if (queue.startsWith(Gate.NAME_QUEUES) && oversees() && subscribesToAllOf(queue)) {
+            authorize(Action.BROWSE, queue);
+        } else {
+            authorizeRead(Action.BROWSE, queue);
+        }
+    }
+
+    /**
+     * Checks that the caller may save a message of a persistent name, which may stem from a former
+     * pattern.
+     */
+    public void authorizeSaving(String queue, String topic) {
+        if (topic.startsWith(TopicName.CONTROL_PREFIX) || !allows(Action.SUBSCRIBE, topic)) {
+            authorizeRead(Action.BROWSE, queue);
+        }
+    }
+
+    /** Returns whether the caller may subscribe to each pattern that fills a queue. */
+    boolean subscribesToAllOf(String queue) {
+        return policy.queuePatterns.apply(queue).stream()
+                .map(TopicPattern::of)
+                .allMatch(grant(Action.SUBSCRIBE)::covers);
     }
 
     /** Returns whether the caller has made a region of this node. */

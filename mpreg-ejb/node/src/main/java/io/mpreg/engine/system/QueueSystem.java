@@ -43,6 +43,7 @@ public record QueueSystem(QueueEngine engine, QueueStore store, ReplicaDisk repl
                                 store,
                                 node.memory(),
                                 node.cluster().map(cluster -> membership(node, cluster, disk))));
+        node.gate().findQueuePatternsBy(engine::patternsOf);
         monitor.gauge("queue.leftOut", engine::leftOut);
         monitor.activities().add(MpregSystem.QUEUE, engine::activities);
         if (store instanceof JournalStore journal) {

@@ -318,6 +318,57 @@ public final class NodeSchedules implements ScheduleClient, ApplicationDeclarer 
         return node.book.after("").stream().filter(rights::sees).map(this::info).toList();
     }
 
+    /**
+     * Returns the schedules with their authors and pauses, for a backup. An application declares
+     * its own again, so those count only if they are paused.
+     */
+    public List<byte[]> save() {
+        return node.book.after("").stream()
+                .filter(
+                        one ->
+                                rights.sees(one)
+                                        && (rights.readsPayload(one)
+                                                || one.payload().equals(Payload.NULL)))
+                .filter(one -> one.paused() || !one.isDeclared())
+                .map(StoredSchedule::toBytes)
+                .toList();
+    }
+
+    /**
+     * Restores a schedule of {@link #save}, for a caller who may name any author. One that an
+     * application has declared since takes only the pause.
+     */
+    public void restore(byte[] bytes) {
+        StoredSchedule saved = StoredSchedule.of(bytes);
+        ScheduleSpec spec = admitted(saved.spec());
+        Optional<String> declarer = saved.application().filter(any -> saved.isDeclared());
+        long now = node.clock.millis();
+        StoredSchedule fresh =
+                StoredSchedule.create(
+                        spec, saved.author(), declarer, Definition.idOf(node.ulids.next()), now);
+        node.registry.await(
+                node.registry.update(
+                        StoredSchedule.KIND,
+                        spec.name(),
+                        present -> {
+                            Optional<StoredSchedule> old = present.map(StoredSchedule::of);
+                            old.ifPresentOrElse(rights::authorizeChange, () -> checkRoom(spec));
+                            StoredSchedule next =
+                                    old.map(
+                                                    one ->
+                                                            one.isDeclared()
+                                                                    ? one
+                                                                    : one.redefined(
+                                                                            spec,
+                                                                            saved.author(),
+                                                                            declarer,
+                                                                            now))
+                                            .orElse(fresh);
+                            return Optional.of(
+                                    next.withPause(saved.paused() || next.paused(), now).toBytes());
+                        }));
+    }
+
     /** Returns whether a schedule exists, and the caller may change it. */
     public boolean mayChange(String schedule) {
         return node.book.find(schedule).filter(rights::mayChange).isPresent();

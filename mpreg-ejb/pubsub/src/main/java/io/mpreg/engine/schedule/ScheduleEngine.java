@@ -49,6 +49,11 @@ public final class ScheduleEngine implements AutoCloseable {
             UlidSource ulids,
             MemoryBudget memory) {
         ScheduleBook book = new ScheduleBook(registry, memory);
+        receivers
+                .node
+                .gate()
+                .findScheduleOwnersBy(
+                        name -> book.find(name).map(schedule -> schedule.author().owner()));
         ScheduleSender sender =
                 new ScheduleSender(receivers.queues, receivers.exchange, receivers.node);
         shared =

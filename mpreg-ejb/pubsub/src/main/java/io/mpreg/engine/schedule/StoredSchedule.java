@@ -56,7 +56,15 @@ record StoredSchedule(
     }
 
     static StoredSchedule of(Definition definition) {
-        return FORM.fromBytes(definition.value());
+        return of(definition.value());
+    }
+
+    static StoredSchedule of(byte[] bytes) {
+        return FORM.fromBytes(bytes);
+    }
+
+    boolean isDeclared() {
+        return application.isPresent() && !undeclared;
     }
 
     byte[] toBytes() {

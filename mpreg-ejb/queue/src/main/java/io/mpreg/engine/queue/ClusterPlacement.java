@@ -1,6 +1,7 @@
 package io.mpreg.engine.queue;
 
 import io.mpreg.api.queue.Durability;
+import io.mpreg.api.queue.QueueBinding;
 import io.mpreg.api.queue.QueueSettings;
 import io.mpreg.api.queue.QueueSpec;
 import io.mpreg.api.queue.SendReceipt;
@@ -198,6 +199,11 @@ final class ClusterPlacement implements QueuePlacement {
     @Override
     public Optional<QueueSubscription> subscription(String name) {
         return known(name).flatMap(queue -> queue.definition().subscription());
+    }
+
+    @Override
+    public List<QueueBinding> bindingsOf(String name) {
+        return known(name).map(queue -> queue.definition().bindings()).orElse(List.of());
     }
 
     @Override

@@ -32,6 +32,7 @@ import io.mpreg.engine.queue.spi.client.NodeConsumer;
 import io.mpreg.engine.queue.spi.hold.QueueHolds;
 import io.mpreg.engine.queue.spi.subscription.QueueSubscription;
 import io.mpreg.engine.registry.spi.Definition;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -134,6 +135,13 @@ record LonePlacement(ServedQueues served) implements QueuePlacement {
     public Optional<QueueSubscription> subscription(String name) {
         return Optional.ofNullable(served.own().find(name))
                 .flatMap(queue -> queue.definition().subscription());
+    }
+
+    @Override
+    public List<QueueBinding> bindingsOf(String name) {
+        return Optional.ofNullable(served.own().find(name))
+                .map(queue -> queue.definition().bindings())
+                .orElse(List.of());
     }
 
     @Override

@@ -2,6 +2,7 @@ package io.mpreg.engine.queue;
 
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.NodeInfo;
+import io.mpreg.api.queue.QueueBinding;
 import io.mpreg.api.queue.QueueClient;
 import io.mpreg.api.queue.QueueSettings;
 import io.mpreg.api.queue.QueueSpec;
@@ -29,6 +30,7 @@ import io.mpreg.engine.queue.spi.client.NodeQueueClient;
 import io.mpreg.engine.queue.spi.client.OrderedSends;
 import io.mpreg.engine.queue.spi.client.SubscriptionQueues;
 import io.mpreg.engine.queue.spi.hold.QueueHolds;
+import io.mpreg.engine.queue.spi.subscription.QueueSubscription;
 import io.mpreg.engine.queue.state.QueueState;
 import io.mpreg.engine.registry.spi.SharedRegistry;
 import io.mpreg.engine.route.Router;
@@ -43,6 +45,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * The queues of one node, and its way to those of its cluster.
@@ -172,6 +175,15 @@ public final class QueueEngine implements AutoCloseable {
     /** Ends the temporary queues of an application in this JVM that has stopped. */
     public void left(String application) {
         temporaries.left(application);
+    }
+
+    /** Returns the patterns of a queue's bindings, or of its persistent name. */
+    public List<String> patternsOf(String queue) {
+        return Stream.concat(
+                        placement.bindingsOf(queue).stream().map(QueueBinding::patterns),
+                        placement.subscription(queue).stream().map(QueueSubscription::patterns))
+                .flatMap(List::stream)
+                .toList();
     }
 
     /** Returns the sends that wait for a commit. */

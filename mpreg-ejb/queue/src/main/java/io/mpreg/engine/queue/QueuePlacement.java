@@ -14,6 +14,7 @@ import io.mpreg.engine.queue.live.LiveQueue;
 import io.mpreg.engine.queue.spi.client.NodeConsumer;
 import io.mpreg.engine.queue.spi.hold.QueueHolds;
 import io.mpreg.engine.queue.spi.subscription.QueueSubscription;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -70,6 +71,9 @@ interface QueuePlacement
 
     /** Returns the durable name that a queue on any node collects for. */
     Optional<QueueSubscription> subscription(String name);
+
+    /** Returns the bindings of a queue; none if it does not exist. */
+    List<QueueBinding> bindingsOf(String name);
 
     /** Waits until this node knows a queue, or can tell that there is none. */
     void awaitKnown(String name);

@@ -18,6 +18,7 @@ import io.mpreg.engine.gate.Action;
 import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.queue.backup.QueueBackups;
 import io.mpreg.engine.queue.backup.QueueHead;
+import io.mpreg.engine.queue.backup.SavedMessage;
 import io.mpreg.engine.time.Clock;
 import io.mpreg.wire.Fields;
 import io.mpreg.wire.json.Json;
@@ -48,6 +49,7 @@ final class BackupRun {
     private final Map<String, Optional<String>> owners = new HashMap<>();
     private final Set<String> leftOut = new TreeSet<>();
     private final Set<String> silent = new TreeSet<>();
+    private final Set<String> missing = new TreeSet<>();
     private final Clock clock;
     private final TransitBackup transit;
     private final Map<String, Map<String, Long>> moves = new HashMap<>();
@@ -64,12 +66,15 @@ final class BackupRun {
                         in.text("queue").isEmpty()
                                 ? List.of()
                                 : List.of(in.text("queue").split(",", -1)));
-        this.names = choice.among(queues.names());
+        this.names = new ArrayList<>(choice.among(queues.names()));
         for (String queue : names) {
-            in.permissions().authorizeRead(Action.BROWSE, queue);
+            in.permissions().authorizeSaving(queue);
             owners.put(queue, queues.onlyOwner(queue));
         }
         MemberAnswers<MemberSurvey> all = settled();
+        if (in.given().flag("partial")) {
+            skipUnavailable(all);
+        }
         for (String queue : names) {
             owners.getOrDefault(queue, Optional.empty())
                     .filter(node -> !all.byNode().containsKey(node))
@@ -96,6 +101,17 @@ final class BackupRun {
                         .with("cluster", in.node().info().cluster())
                         .with("version", in.node().info().version())
                         .with("createdAt", clock.instant());
+    }
+
+    private void skipUnavailable(MemberAnswers<MemberSurvey> all) {
+        missing.addAll(in.node().queues().ownership().ownerless());
+        owners.forEach(
+                (queue, owner) ->
+                        owner.filter(node -> !all.byNode().containsKey(node))
+                                .ifPresent(node -> missing.add(queue)));
+        missing.retainAll(owners.keySet());
+        names.removeAll(missing);
+        missing.forEach(queue -> leftOut.add("queue '" + queue + "', which no node serves now"));
     }
 
     private List<String> silent(MemberAnswers<MemberSurvey> all) {
@@ -185,10 +201,16 @@ final class BackupRun {
                 in.permissions().authorizeUnlessDenied(Action.COUNT, counter.counter());
                 values.put(counter.counter(), Long.toString(counter.value()));
             }
+            Row state =
+                    new Row().with("counters", values).with("fence", in.node().locks().lastFence());
+            SavedRights rights = SavedRights.read(in, leftOut::add);
+            // Earlier releases skip an unknown field, but no unknown block.
             out.write(
                     BackupBlock.json(
                             BackupBlock.Kind.COUNTERS,
-                            Map.of("counters", values, "fence", in.node().locks().lastFence())));
+                            rights.equals(SavedRights.NONE)
+                                    ? state
+                                    : state.with("rights", SavedRights.FORM.json(rights))));
             out.write(new BackupBlock(BackupBlock.Kind.DEFINITIONS, 0, definitions()));
         }
         long messages =
@@ -196,10 +218,11 @@ final class BackupRun {
                         + saved.stream()
                                 .mapToLong(queue -> Fields.of(queue).whole("messages"))
                                 .sum();
+        Row end = missing.isEmpty() ? report : report.with("missing", List.copyOf(missing));
         out.write(
                 BackupBlock.json(
                         BackupBlock.Kind.END,
-                        report.with("messages", messages)
+                        end.with("messages", messages)
                                 .with("counters", counters.size())
                                 .with("queues", saved)
                                 .with("leftOut", List.copyOf(leftOut))));
@@ -269,6 +292,10 @@ final class BackupRun {
                         e.details(),
                         e);
             }
+            if (block.kind() == BackupBlock.Kind.MESSAGES
+                    && !in.permissions().reads(Action.BROWSE, queue)) {
+                authorizeEach(queue, block);
+            }
             out.write(block);
             messages += block.kind() == BackupBlock.Kind.MESSAGES ? block.count() : 0;
         } while (block.kind() != BackupBlock.Kind.QUEUE_END);
@@ -290,5 +317,12 @@ final class BackupRun {
                             + "'; their messages are saved as waiting ones");
         }
         return new Row().with("queue", queue).with("messages", messages);
+    }
+
+    private void authorizeEach(String queue, BackupBlock messages) {
+        in.permissions().authorizeSaving(queue);
+        for (SavedMessage one : SavedMessage.all(messages.body())) {
+            in.permissions().authorizeSaving(queue, one.message().content().topic().orElse(queue));
+        }
     }
 }

@@ -4,6 +4,8 @@ import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.MpregLimitException;
 import io.mpreg.api.MpregRequestException;
+import io.mpreg.api.queue.QueueInfo;
+import io.mpreg.api.queue.QueueSettings;
 import io.mpreg.engine.admin.inquiry.Inquiry;
 import io.mpreg.engine.admin.inquiry.Row;
 import io.mpreg.engine.cluster.spi.MemberAnswers;
@@ -80,6 +82,7 @@ final class RestorePlan {
                             queues.replicas(saved.head()));
             targets.put(queue, target);
             note(target);
+            noteRetention(in, target, queues.millis());
         }
         this.transit =
                 new TransitRestore(
@@ -94,6 +97,14 @@ final class RestorePlan {
                     counter -> in.permissions().authorize(Action.COUNT, counter.counter()));
         }
         this.definitions = backup.definitions.filter(any -> all).map(file -> check(in, file));
+        if (all) {
+            notes.addAll(backup.rights.plan(in));
+        }
+        if (backup.rights.schedules().isEmpty()
+                && definitions.filter(file -> !file.schedules().isEmpty()).isPresent()) {
+            notes.add(
+                    "the backup has no authors, so its schedules send with the rights of this user; have their authors create them anew");
+        }
         members.byNode()
                 .forEach(
                         (node, member) ->
@@ -147,6 +158,26 @@ final class RestorePlan {
                     "the messages of stream '"
                             + target.name
                             + "' get new offsets, and its groups keep their present places");
+        }
+    }
+
+    private void noteRetention(Inquiry in, Target target, long now) {
+        if (target.saved.oldest() == Long.MAX_VALUE) {
+            return;
+        }
+        QueueSettings settings =
+                in.client()
+                        .queues()
+                        .info(target.name)
+                        .map(QueueInfo::settings)
+                        .orElse(target.saved.head().definition().settings());
+        if (settings.retainTime()
+                .filter(time -> now - target.saved.oldest() > time.toMillis())
+                .isPresent()) {
+            notes.add(
+                    "stream '"
+                            + target.name
+                            + "' has messages that its retention removes at once; to keep them, first create it with a longer retainMs");
         }
     }
 

@@ -8,7 +8,6 @@ import io.mpreg.engine.admin.inquiry.Row;
 import io.mpreg.engine.admin.spi.RestResponse;
 import io.mpreg.engine.backup.BackupBlock;
 import io.mpreg.engine.backup.BackupReader;
-import io.mpreg.engine.definitions.NodeDefinitions;
 import io.mpreg.engine.queue.backup.QueueBackups;
 import io.mpreg.engine.queue.backup.QueueHead;
 import io.mpreg.wire.text.LogText;
@@ -126,6 +125,7 @@ final class StagedRestore {
         // They come first, so that nobody who gets a restored message is given a value again.
         if (steps.all) {
             in.node().locks().restore(backup().counters, backup().fence);
+            backup().rights.restrictUsers(in);
         }
         try (InputStream stream = Files.newInputStream(file.path)) {
             BackupReader reader = new BackupReader(stream);
@@ -144,7 +144,7 @@ final class StagedRestore {
         steps.transit.run(file.path, this::write);
         steps.targets.values().forEach(target -> queues.bind(target.name(), target.saved().head()));
         // A schedule that is due would create its queue, so the queues come first.
-        steps.definitions.ifPresent(new NodeDefinitions(in.node(), in.caller())::apply);
+        steps.definitions.ifPresent(file -> backup().rights.define(in, file));
         resume(in, steps);
     }
 

@@ -39,15 +39,23 @@ final class VerifiedBackup {
     long fence = -1;
 
     Optional<DefinitionsFile> definitions = Optional.empty();
+    SavedRights rights = SavedRights.NONE;
 
     /**
      * A queue of the backup.
      *
      * @param waiting its messages that cost heap, which those of a stream do not
      * @param largest the size of its largest message
+     * @param oldest the time of a stream's first message, in milliseconds since 1970
      */
     record SavedQueue(
-            QueueHead head, long messages, long waiting, long dead, long bytes, int largest) {}
+            QueueHead head,
+            long messages,
+            long waiting,
+            long dead,
+            long bytes,
+            int largest,
+            long oldest) {}
 
     /** Reads a backup to its end, or throws its fault. */
     VerifiedBackup(BackupReader in) throws IOException {
@@ -72,6 +80,7 @@ final class VerifiedBackup {
                                                         new CounterInfo(
                                                                 name, Long.parseLong(value))));
                         fence = block.fields().whole("fence");
+                        rights = SavedRights.FORM.read(block.fields().object("rights"));
                     }
                     case DEFINITIONS ->
                             definitions = Optional.of(DefinitionsFile.read(block.body()));
@@ -116,6 +125,7 @@ final class VerifiedBackup {
         long waiting = 0;
         long dead = 0;
         int largest = 0;
+        long oldest = Long.MAX_VALUE;
         BackupBlock block;
         for (block = in.next(); block.kind() != BackupBlock.Kind.QUEUE_END; block = in.next()) {
             if (block.kind() == BackupBlock.Kind.KEYS) {
@@ -128,6 +138,8 @@ final class VerifiedBackup {
                     throw in.damaged("a message of an ordinary queue has an offset");
                 }
                 messages++;
+                oldest =
+                        one.isRetained() ? Math.min(oldest, one.message().head().sentAt()) : oldest;
                 waiting += one.isRetained() ? 0 : 1;
                 dead += one.copies().dead().size();
                 largest = Math.max(largest, one.message().content().size());
@@ -152,7 +164,8 @@ final class VerifiedBackup {
                                         waiting,
                                         dead,
                                         in.position() - begin,
-                                        largest))
+                                        largest,
+                                        oldest))
                         != null) {
             throw in.damaged("it has a queue twice, or one of a node itself");
         }

@@ -107,7 +107,7 @@ final class BackupSessions {
                             ? QueueBackups.CREATE
                             : QueueBackups.RESTORE);
         } else if (step.verb() == BackupStep.Verb.OPEN) {
-            by.authorizeRead(Action.BROWSE, step.queue());
+            by.authorizeSaving(step.queue());
         } else {
             by.authorize(Action.ADMINISTER, step.queue());
             by.authorize(Action.SEND, step.queue());

@@ -210,6 +210,11 @@ public final class QueueBackups {
         return shared.memory.limit() - shared.memory.used();
     }
 
+    /** Returns the time by this node's clock, in milliseconds since 1970. */
+    public long millis() {
+        return shared.millis();
+    }
+
     /** Takes the snapshot of a queue; empty if the queue does not exist any more. */
     public Optional<Session> open(Caller caller, String queue) {
         return atOwner(step(BackupStep.Verb.OPEN, caller, queue, 0, false, BackupStep.NONE));

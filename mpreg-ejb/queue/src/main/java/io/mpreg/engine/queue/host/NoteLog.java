@@ -2,7 +2,6 @@ package io.mpreg.engine.queue.host;
 
 import io.mpreg.api.MpregException;
 import io.mpreg.api.queue.Durability;
-
 import io.mpreg.engine.queue.spi.QueueStore;
 import io.mpreg.engine.queue.spi.StoredNote;
 import java.nio.ByteBuffer;

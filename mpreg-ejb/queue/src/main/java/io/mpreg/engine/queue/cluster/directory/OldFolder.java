@@ -93,7 +93,7 @@ public final class OldFolder {
     public void review() {
         boolean starting = context.registry().isStarting();
         synchronized (this) {
-            for (LiveQueue queue : held) {
+            for (LiveQueue queue : List.copyOf(held)) {
                 if (queue.isClosed() && held.remove(queue)) {
                     announce(queue);
                 }
