@@ -9,7 +9,10 @@ import io.mpreg.engine.pubsub.spi.TopicCollector;
 import io.mpreg.engine.queue.QueueEngine;
 import io.mpreg.engine.queue.QueueReplicas;
 import io.mpreg.engine.registry.ClusterRegistry;
+import io.mpreg.engine.rpc.cluster.CallMoves;
+import io.mpreg.engine.rpc.durable.CallQueue;
 import io.mpreg.engine.session.spi.ClusterAdministration.Forgotten;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -28,6 +31,7 @@ public final class ClusterRepair {
     private final ClusterRegistry registry;
     private final QueueEngine queues;
     private final QueueReplicas replicas;
+    private final Optional<CallMoves> calls;
     private final Optional<TopicCollector.Source> collectors;
 
     /**
@@ -42,6 +46,7 @@ public final class ClusterRepair {
         this.registry = registry;
         this.queues = systems.queues();
         this.replicas = systems.replicas();
+        this.calls = systems.rpc().moves();
         this.collectors = systems.exchange().collectors();
     }
 
@@ -69,7 +74,10 @@ public final class ClusterRepair {
             throw MpregRequestException.notFound("node", node);
         }
         registry.forget(node);
-        List<String> emptied = queues.ownership().replaceOwner(node);
+        List<String> emptied = new ArrayList<>(queues.ownership().replaceOwner(node));
+        if (calls.flatMap(all -> all.hadOpenRequests(node)).orElse(collected)) {
+            emptied.add(CallQueue.OWN);
+        }
         Map<Boolean, List<String>> moved =
                 groups.stream()
                         .collect(Collectors.partitioningBy(group -> replicas.replace(group, node)));

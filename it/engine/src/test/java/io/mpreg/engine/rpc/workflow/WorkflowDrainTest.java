@@ -14,6 +14,8 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Workflows without replicas move to the other nodes. */
 class WorkflowDrainTest extends WorkflowMoveCases {
@@ -109,5 +111,22 @@ class WorkflowDrainTest extends WorkflowMoveCases {
         assertThat(doubtful).allMatch(id -> state("c", id) == WorkflowState.SUCCEEDED);
         assertThat(lab.application("c").queues().list())
                 .doesNotContain("mpreg.durable.node.awaited-events-b");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void forgetNamesTheWorkflowsThatANodeHasKept(boolean handsOver) {
+        submit("a", "x");
+        super.grow();
+        lab.pass(5_000);
+        if (handsOver) {
+            lab.leave("a");
+        } else {
+            lab.crash("a");
+        }
+        lab.pass(10_000);
+
+        assertThat(lab.node("b").repair().orElseThrow().forget("a").emptied())
+                .isEqualTo(handsOver ? List.of() : List.of("mpreg.rpc.calls"));
     }
 }

@@ -3,17 +3,21 @@ package io.mpreg.engine.rpc.cluster;
 import io.mpreg.engine.cluster.Cluster;
 import io.mpreg.engine.cluster.spi.BodyCodec;
 import io.mpreg.engine.cluster.spi.Member;
+import io.mpreg.engine.memory.RecentMap;
 import io.mpreg.engine.rpc.durable.QueuedCalls;
 import io.mpreg.engine.rpc.workflow.OutgoingMoves;
 import io.mpreg.engine.time.Clock;
 import io.mpreg.wire.bin.BinaryReader;
 import java.lang.System.Logger;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Decides where the durable requests of this node go: to the replicated store with {@code
@@ -39,16 +43,24 @@ public final class CallMoves {
             BodyCodec.binary((millis, out) -> out.fixed(millis), BinaryReader::fixed);
     private static final long LEAVING = Long.MAX_VALUE;
 
+    /** The catalog entry in which a member says whether it has open requests. */
+    private static final String OPEN = "open-calls";
+
+    private static final int REMEMBERED_NODES = 256;
+
     private final Cluster cluster;
     private final OtherStores stores;
     private final QueuedCalls own;
     private final Clock clock;
+    private final Map<String, Boolean> lastOpen =
+            Collections.synchronizedMap(RecentMap.lastAdded(REMEMBERED_NODES));
     private final AtomicInteger turn = new AtomicInteger();
     private final AtomicBoolean handedOver = new AtomicBoolean();
     private volatile boolean leaving;
     private volatile CompletableFuture<?> firstRound = CompletableFuture.completedFuture(true);
 
     // Guarded by this.
+    private @Nullable Boolean announcedOpen;
     private CompletableFuture<?> rounds = CompletableFuture.completedFuture(true);
 
     CallMoves(OtherStores stores, QueuedCalls own, Clock clock) {
@@ -57,6 +69,15 @@ public final class CallMoves {
         this.own = own;
         this.clock = clock;
         own.followTo(stores);
+        announceOpen();
+        cluster.catalog()
+                .watch(
+                        OPEN,
+                        (member, key, value) -> {
+                            if (value != null) {
+                                lastOpen.put(member.node(), value[0] != 0);
+                            }
+                        });
         announce();
         cluster.questions()
                 .answerLater(
@@ -68,6 +89,22 @@ public final class CallMoves {
 
     private void announce() {
         cluster.catalog().put(KIND, "", SINCE.write(leaving ? LEAVING : clock.millis()));
+    }
+
+    private synchronized void announceOpen() {
+        Boolean open = own.outgoing().filter(OutgoingMoves::hasOpen).isPresent();
+        if (!open.equals(announcedOpen)) {
+            announcedOpen = open;
+            cluster.catalog().put(OPEN, "", new byte[] {(byte) (open ? 1 : 0)});
+        }
+    }
+
+    /**
+     * Returns whether a node had open requests when this one last heard of it; empty if it never
+     * has.
+     */
+    public Optional<Boolean> hadOpenRequests(String node) {
+        return Optional.ofNullable(lastOpen.get(node));
     }
 
     private Optional<Long> keepsSince(Member member) {
@@ -155,7 +192,8 @@ public final class CallMoves {
     private synchronized CompletableFuture<?> addRound() {
         rounds =
                 rounds.thenComposeAsync(any -> round(), cluster.workers())
-                        .handle((done, failure) -> true);
+                        .handle((done, failure) -> true)
+                        .thenRun(this::announceOpen);
         return rounds;
     }
 

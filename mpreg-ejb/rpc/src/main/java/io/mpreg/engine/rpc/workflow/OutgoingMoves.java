@@ -134,6 +134,10 @@ public final class OutgoingMoves {
                 + unreleased.size();
     }
 
+    public boolean hasOpen() {
+        return !open.all().isEmpty();
+    }
+
     /** Returns whether a move is under way, or waits for a call to end. */
     public boolean isMoving() {
         return !moving.isEmpty();
