@@ -14,6 +14,7 @@ import io.mpreg.bench.server.Product;
 import io.mpreg.bench.server.TestUsers;
 import io.mpreg.client.Receiver;
 import io.mpreg.client.RemoteMpregClient;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.EnumSet;
@@ -29,6 +30,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.CyclicBarrier;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.awaitility.core.ConditionTimeoutException;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
@@ -355,8 +357,12 @@ abstract class ApplicationCodeTable {
                                         .isDone());
     }
 
-    private static void goesOn(Cell cell) throws InterruptedException {
-        cell.causeUntilCalled();
+    private static void goesOn(Cell cell) throws InterruptedException, IOException {
+        try {
+            cell.causeUntilCalled();
+        } catch (ConditionTimeoutException e) {
+            throw new AssertionError("no call of " + cell.listing(), e);
+        }
         cell.answer("ok");
     }
 

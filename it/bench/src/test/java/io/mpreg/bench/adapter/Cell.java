@@ -140,10 +140,17 @@ final class Cell implements AutoCloseable {
                 .untilAsserted(() -> assertThat(server.written(name)).isEqualTo(rows));
     }
 
+    /**
+     * Returns the node's page of the method in both applications, which has the reason for a fault.
+     */
+    String listing() throws IOException {
+        return server.get("/mpreg/api/v1/receivers?filter=" + row.method(name));
+    }
+
     /** Returns the kind and state with which the node lists the method. */
     List<String> listed() throws IOException {
-        String page = server.get("/mpreg/api/v1/receivers?filter=" + row.method(name));
-        return Fields.of(Json.parse(page.getBytes(UTF_8))).objects("items").stream()
+
+        return Fields.of(Json.parse(listing().getBytes(UTF_8))).objects("items").stream()
                 .filter(item -> item.text("application").equals("table-" + name.substring(0, 3)))
                 .map(item -> item.text("kind") + " " + item.text("state"))
                 .toList();

@@ -2,6 +2,10 @@ package io.mpreg.api.spi;
 
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
+import java.lang.management.ManagementFactory;
+import javax.management.JMException;
+import javax.management.JMRuntimeException;
+import javax.management.ObjectName;
 
 /**
  * The application server in this JVM, as far as no standard API shows it.
@@ -22,6 +26,22 @@ public final class ServerRuntime {
     /** Returns whether this JVM is Open Liberty. */
     public static boolean isLiberty() {
         return System.getProperty("wlp.install.dir") != null;
+    }
+
+    /**
+     * Returns whether Open Liberty is starting an application; false if it knows none of that name.
+     */
+    public static boolean isStarting(String application) {
+        try {
+            ObjectName name =
+                    new ObjectName(
+                            "WebSphere:service=com.ibm.websphere.application.ApplicationMBean,name="
+                                    + application);
+            return "STARTING"
+                    .equals(ManagementFactory.getPlatformMBeanServer().getAttribute(name, "State"));
+        } catch (JMException | JMRuntimeException unknown) {
+            return false;
+        }
     }
 
     /** Returns whether Open Liberty shuts down, so that a node that has stopped will not return. */

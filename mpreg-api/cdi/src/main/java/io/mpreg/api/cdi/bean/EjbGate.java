@@ -4,16 +4,13 @@ import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.cdi.node.NodeTracker;
 import io.mpreg.api.spi.EjbLifecycle;
+import io.mpreg.api.spi.ServerRuntime;
 import jakarta.enterprise.inject.spi.BeanManager;
-import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import javax.management.JMException;
-import javax.management.JMRuntimeException;
-import javax.management.ObjectName;
 
 /**
  * Keeps calls away from EJBs that have not started or are stopping. Open Liberty starts an
@@ -26,8 +23,6 @@ import javax.management.ObjectName;
 public final class EjbGate implements EjbLifecycle {
 
     private static final Duration POLL = Duration.ofMillis(10);
-    private static final String APPLICATION_BEAN =
-            "WebSphere:service=com.ibm.websphere.application.ApplicationMBean,name=";
 
     private final EjbUsers users;
     private final NodeTracker node;
@@ -69,23 +64,10 @@ public final class EjbGate implements EjbLifecycle {
     public void open() {
         if (node.host().startsEjbsLate()
                 && !started.isDone()
-                && isStarting(node.application().name())) {
+                && ServerRuntime.isStarting(node.application().name())) {
             node.executeLater(POLL, this::open);
         } else {
             started.complete(null);
-        }
-    }
-
-    private static boolean isStarting(String application) {
-        try {
-            return "STARTING"
-                    .equals(
-                            ManagementFactory.getPlatformMBeanServer()
-                                    .getAttribute(
-                                            new ObjectName(APPLICATION_BEAN + application),
-                                            "State"));
-        } catch (JMException | JMRuntimeException otherName) {
-            return false;
         }
     }
 
