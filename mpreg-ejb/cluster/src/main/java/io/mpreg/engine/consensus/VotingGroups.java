@@ -5,6 +5,7 @@ import io.mpreg.engine.cluster.Cluster;
 import io.mpreg.engine.consensus.raft.ConsensusProtocol;
 import io.mpreg.engine.consensus.raft.ReplicaHost;
 import io.mpreg.engine.consensus.raft.StoreAge;
+import io.mpreg.engine.consensus.spi.AgeVerdict;
 import io.mpreg.engine.consensus.spi.ElasticMachine;
 import io.mpreg.engine.consensus.spi.MachineImage;
 import io.mpreg.engine.consensus.spi.ReplicaDisk;
@@ -87,7 +88,7 @@ public final class VotingGroups implements AutoCloseable {
         healing.start(accepted);
     }
 
-    public StoreAge age() {
+    public AgeVerdict age() {
         return age;
     }
 

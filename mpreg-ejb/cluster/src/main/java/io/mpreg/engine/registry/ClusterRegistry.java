@@ -62,6 +62,7 @@ public final class ClusterRegistry implements SharedRegistry, AutoCloseable {
 
     private final Cluster cluster;
     private final RegistryDisk disk;
+    private volatile long queuesAtOpen = -1;
     private final RegistryCopy copy;
     private final RegistryContext context;
     private final RegistryMember member;
@@ -151,12 +152,13 @@ public final class ClusterRegistry implements SharedRegistry, AutoCloseable {
 
     @Override
     public boolean hasOldFolder() {
-        return context.groups.age().wasOutdated();
+        return context.groups.age().wasOutdated()
+                && context.groups.age().knownSequence() > queuesAtOpen;
     }
 
     @Override
     public void awaitOnOldFolder(BooleanSupplier condition) {
-        context.groups.age().stayOutdatedUntil(condition);
+        context.groups.age().stayOutdatedUntil(() -> !hasOldFolder() || condition.getAsBoolean());
     }
 
     /** Returns the troubles of this node's journal. */
@@ -165,10 +167,12 @@ public final class ClusterRegistry implements SharedRegistry, AutoCloseable {
     }
 
     /**
-     * Lets the cluster notice an old copy of the data folder also by the writes of another store.
+     * Lets the cluster notice an old copy of the queues' journal by its sequence. Without that,
+     * they count as old whenever the registry is.
      */
-    public void countWrites(LongSupplier writes) {
-        disk.countAlso(writes);
+    public void stampAlso(LongSupplier sequence, long atOpen) {
+        disk.countAlso(sequence);
+        queuesAtOpen = atOpen;
     }
 
     @Override

@@ -69,6 +69,7 @@ public final class Journal implements AutoCloseable {
     private final Disk.Lock lock;
     private final RecoveryReport recovery;
     private final AppendLog log;
+    private final long sequenceAtOpen;
     private final JournalReader reader;
     private final JournalReader retained;
     private final JournalWriter writer;
@@ -92,6 +93,7 @@ public final class Journal implements AutoCloseable {
         this.latest = recovered.latest();
         this.maxRecordBytes = settings.maxRecordBytes();
         SegmentChain chain = recovered.chain();
+        this.sequenceAtOpen = recovered.nextSequence();
         this.log = new AppendLog(disk, settings, chain, recovered.end(), recovered.nextSequence());
         this.reader = new JournalReader(disk, log, false);
         this.retained = new JournalReader(disk, log, true);
@@ -360,6 +362,16 @@ public final class Journal implements AutoCloseable {
             log.with(SegmentChain::all).forEach(this::close);
             unlock(disk, lock);
         }
+    }
+
+    /** Returns a number that grows with each append and release, also over restarts. */
+    public long sequence() {
+        return log.sequence();
+    }
+
+    /** Returns the {@link #sequence} that the files had. */
+    public long sequenceAtOpen() {
+        return sequenceAtOpen;
     }
 
     /** Returns the segment number of a position, for messages. */

@@ -9,8 +9,7 @@ import io.mpreg.engine.pubsub.spi.TopicCollector;
 import io.mpreg.engine.queue.QueueEngine;
 import io.mpreg.engine.queue.QueueReplicas;
 import io.mpreg.engine.registry.ClusterRegistry;
-import io.mpreg.engine.rpc.cluster.CallMoves;
-import io.mpreg.engine.rpc.durable.CallQueue;
+import io.mpreg.engine.rpc.spi.RequestMoves;
 import io.mpreg.engine.session.spi.ClusterAdministration.Forgotten;
 import java.util.ArrayList;
 import java.util.List;
@@ -31,7 +30,7 @@ public final class ClusterRepair {
     private final ClusterRegistry registry;
     private final QueueEngine queues;
     private final QueueReplicas replicas;
-    private final Optional<CallMoves> calls;
+    private final Optional<RequestMoves> calls;
     private final Optional<TopicCollector.Source> collectors;
 
     /**
@@ -76,7 +75,7 @@ public final class ClusterRepair {
         registry.forget(node);
         List<String> emptied = new ArrayList<>(queues.ownership().replaceOwner(node));
         if (calls.flatMap(all -> all.hadOpenRequests(node)).orElse(collected)) {
-            emptied.add(CallQueue.OWN);
+            emptied.add(RequestMoves.QUEUE);
         }
         Map<Boolean, List<String>> moved =
                 groups.stream()

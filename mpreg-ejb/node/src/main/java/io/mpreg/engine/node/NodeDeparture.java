@@ -8,8 +8,7 @@ import io.mpreg.engine.cluster.spi.Member;
 import io.mpreg.engine.queue.spi.QueueGauges;
 import io.mpreg.engine.queue.spi.subscription.QueueSubscription;
 import io.mpreg.engine.registry.ClusterRegistry;
-import io.mpreg.engine.rpc.cluster.CallMoves;
-import io.mpreg.engine.rpc.durable.CallQueue;
+import io.mpreg.engine.rpc.spi.RequestMoves;
 import io.mpreg.engine.session.Sessions;
 import java.time.Duration;
 import java.util.List;
@@ -172,9 +171,9 @@ public final class NodeDeparture {
                         Math.min(
                                 GRACE.toMillis(),
                                 systems.platform().clock().millis() - drainsSince));
-        Optional<CallMoves> calls = systems.rpc().moves();
+        Optional<RequestMoves> calls = systems.rpc().moves();
         return new Remains(
-                handingOver || !calls.map(CallMoves::hasOfferedAll).orElse(true),
+                handingOver || !calls.map(RequestMoves::hasOfferedAll).orElse(true),
                 sessions.clientNames().size(),
                 systems.queues().ownership().unmoved(),
                 systems.replicas().inUse().stream()
@@ -191,7 +190,7 @@ public final class NodeDeparture {
                                                         .isReplicated(queue.getKey())
                                                 && hasMessages(queue.getValue()))
                         .map(Map.Entry::getKey)
-                        .filter(queue -> !queue.equals(CallQueue.OWN))
+                        .filter(queue -> !queue.equals(RequestMoves.QUEUE))
                         .toList(),
                 calls.map(moves -> moves.remaining(age)).orElse(0L),
                 systems.transactions().lasting(age));
@@ -245,7 +244,7 @@ public final class NodeDeparture {
             systems.queues().ownership().handOver();
             workflows.ifPresent(moved -> systems.cluster().orElseThrow().await(moved));
         } else {
-            systems.rpc().moves().ifPresent(CallMoves::leave);
+            systems.rpc().moves().ifPresent(RequestMoves::leave);
         }
         systems.exchange().leave();
         systems.sharedRegistry().ifPresent(ClusterRegistry::leave);
@@ -268,7 +267,7 @@ public final class NodeDeparture {
         systems.sharedRegistry().ifPresent(ClusterRegistry::stay);
         systems.replicas().stay();
         systems.queues().ownership().stay();
-        systems.rpc().moves().ifPresent(CallMoves::stay);
+        systems.rpc().moves().ifPresent(RequestMoves::stay);
         systems.exchange().stay();
         systems.locks().stay();
         sessions.resume();

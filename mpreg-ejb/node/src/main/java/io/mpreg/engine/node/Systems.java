@@ -193,11 +193,6 @@ final class Systems implements AutoCloseable {
     private void start(Cluster members) {
         MembershipEvents.register(events, members);
         ClusterRegistry registry = sharedRegistry().orElseThrow();
-        registry.countWrites(
-                () ->
-                        queues.storage()
-                                .map(journal -> journal.appended() + journal.releases())
-                                .orElse(0L));
         registry.start();
         members.workers()
                 .repeat(

@@ -48,6 +48,11 @@ public record QueueSystem(QueueEngine engine, QueueStore store, ReplicaDisk repl
         monitor.activities().add(MpregSystem.QUEUE, engine::activities);
         if (store instanceof JournalStore journal) {
             registerGauges(monitor, journal);
+            node.sharedRegistry()
+                    .ifPresent(
+                            registry ->
+                                    registry.stampAlso(
+                                            journal::sequence, journal.sequenceAtOpen()));
         }
         return new QueueSystem(engine, store, disk);
     }

@@ -16,13 +16,13 @@ import io.mpreg.engine.monitor.Activity;
 import io.mpreg.engine.monitor.Monitor;
 import io.mpreg.engine.queue.backup.QueueHomes;
 import io.mpreg.engine.queue.cluster.send.OrderedSender;
-import io.mpreg.engine.queue.host.NoteLog;
 import io.mpreg.engine.queue.host.ServedQueues;
 import io.mpreg.engine.queue.host.TemporaryQueues;
 import io.mpreg.engine.queue.host.UnusedQueues;
 import io.mpreg.engine.queue.live.LiveQueue;
 import io.mpreg.engine.queue.live.QueueContext;
 import io.mpreg.engine.queue.repair.InterruptedMoves;
+import io.mpreg.engine.queue.spi.NoteLog;
 import io.mpreg.engine.queue.spi.QueueEngineSettings;
 import io.mpreg.engine.queue.spi.QueueGauges;
 import io.mpreg.engine.queue.spi.QueueStore;
@@ -199,7 +199,8 @@ public final class QueueEngine implements AutoCloseable {
     /** Returns the log of a subject, whose name has at most 127 bytes. */
     public NoteLog notes(String subject) {
         return logs.computeIfAbsent(
-                subject, absent -> new NoteLog(served.own(), served.shared().store, subject));
+                subject,
+                absent -> new NoteLog(served.own()::takeNotes, served.shared().store, subject));
     }
 
     ServedQueues served() {

@@ -141,12 +141,13 @@ class TopicSenderTest {
     }
 
     @Test
-    void someQueuesMayRefuseTheirCopy() {
+    void aRefusedCopyFailsTheSend() {
         world.client.create(QueueSpec.builder("small").maxDepth(1).build());
         bind("small", 0, 1, "a.*");
         bind("large", 0, 1, "a.*");
         via("a.b", SendStrategy.FANOUT_ALL);
-        assertThat(via("a.b", SendStrategy.FANOUT_ALL).queues()).containsExactly("large");
+        assertThatThrownBy(() -> via("a.b", SendStrategy.FANOUT_ALL))
+                .hasMessageContainingAll("not kept by the queues [small]", "kept by [large]");
         world.client.delete("large");
         assertThatThrownBy(() -> via("a.b", SendStrategy.FANOUT_ALL))
                 .hasMessageContaining("capacity");

@@ -17,7 +17,6 @@ import io.mpreg.engine.pubsub.spi.TopicCollector;
 import io.mpreg.engine.queue.spi.client.NodeQueueClient;
 import io.mpreg.engine.route.Router;
 import io.mpreg.engine.rpc.await.EventWaitRegistry;
-import io.mpreg.engine.rpc.cluster.CallMoves;
 import io.mpreg.engine.rpc.cluster.ClusterRpc;
 import io.mpreg.engine.rpc.cluster.FederatedRpc;
 import io.mpreg.engine.rpc.collect.CollectedTopics;
@@ -31,6 +30,7 @@ import io.mpreg.engine.rpc.run.OpenRequests;
 import io.mpreg.engine.rpc.spi.AwaitedTopics;
 import io.mpreg.engine.rpc.spi.CallView;
 import io.mpreg.engine.rpc.spi.ForeignCalls;
+import io.mpreg.engine.rpc.spi.RequestMoves;
 import io.mpreg.engine.rpc.spi.RpcHost;
 import io.mpreg.engine.rpc.spi.RpcSettings;
 import io.mpreg.engine.rpc.spi.SessionRpc;
@@ -260,7 +260,7 @@ public final class RpcEngine implements AutoCloseable {
     }
 
     /** Returns the moves of durable requests; empty for a node that is alone. */
-    public Optional<CallMoves> moves() {
+    public Optional<RequestMoves> moves() {
         return Optional.ofNullable(cluster).map(ClusterRpc::moves);
     }
 

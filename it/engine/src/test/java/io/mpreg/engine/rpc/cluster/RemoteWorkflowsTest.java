@@ -103,15 +103,15 @@ class RemoteWorkflowsTest {
     class InOwnStores extends AnyStore {
 
         @ParameterizedTest
-        @ValueSource(strings = {"paused", "killed", "stopped"})
+        @ValueSource(strings = {"paused", "killed"})
         void aNodeThatCannotKnowRefusesAndAListNamesTheGap(String fate) {
             String generated = submit("a", PAUSING);
             submit("a", PAUSING.requestId("mine"));
             String other = submit("b", PAUSING);
-            switch (fate) {
-                case "paused" -> nodes.network().pause("a");
-                case "killed" -> nodes.kill("a");
-                default -> nodes.stop("a");
+            if (fate.equals("paused")) {
+                nodes.network().pause("a");
+            } else {
+                nodes.kill("a");
             }
             pass(fate.equals("paused") ? 0 : 5000);
             RpcClient rpc = rpc("c");
@@ -132,6 +132,18 @@ class RemoteWorkflowsTest {
                 }
             }
             assertThat(rpc.status(other)).isPresent();
+        }
+
+        @Test
+        void theRequestsOfAStoppedNodeAreFoundOnTheOthers() {
+            List<String> moved =
+                    List.of(submit("a", PAUSING), submit("a", PAUSING.requestId("mine")));
+            nodes.stop("a");
+            pass(5_000);
+
+            assertThat(ids(rpc("c").workflows(WorkflowQuery.all())))
+                    .containsExactlyInAnyOrderElementsOf(moved);
+            assertThat(moved).allMatch(id -> rpc("c").status(id).isPresent());
         }
 
         @Test

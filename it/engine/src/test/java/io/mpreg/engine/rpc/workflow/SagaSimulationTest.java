@@ -114,7 +114,7 @@ class SagaSimulationTest {
                         6,
                         (seed, report) -> {
                             try (WorkflowSteps nodes =
-                                    new WorkflowSteps(seed, keys, "a", "b", "c")) {
+                                    WorkflowSteps.forMoves(seed, keys, "a", "b", "c")) {
                                 Run lab = new Run(nodes);
                                 for (int i = 0; i < 3; i++) {
                                     drainWithAFault(lab);
@@ -156,7 +156,7 @@ class SagaSimulationTest {
                         "moving sagas",
                         6,
                         (seed, report) -> {
-                            try (WorkflowSteps nodes = new WorkflowSteps(seed, keys, "a")) {
+                            try (WorkflowSteps nodes = WorkflowSteps.forMoves(seed, keys, "a")) {
                                 Run lab = new Run(nodes);
                                 lab.load(6_000, () -> false);
                                 lab.undeploy("a");

@@ -38,7 +38,7 @@ abstract class WorkflowMoveCases {
 
     WorkflowMoveCases(String replicas) {
         lab =
-                new WorkflowSteps(
+                WorkflowSteps.forMoves(
                         1,
                         Map.of(
                                 "mpreg.queue.replicas",

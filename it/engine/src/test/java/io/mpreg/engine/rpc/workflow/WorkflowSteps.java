@@ -20,12 +20,21 @@ final class WorkflowSteps extends SimulatedNodes {
     private final Logger log = Logger.getLogger("io.mpreg");
 
     WorkflowSteps(long seed, Map<String, String> keys, String... ids) {
+        this(seed, SimJournal.SEGMENT, keys, ids);
+    }
+
+    /** Creates nodes whose journals take the bursts of moving workflows. */
+    static WorkflowSteps forMoves(long seed, Map<String, String> keys, String... ids) {
+        return new WorkflowSteps(seed, 256 << 10, keys, ids);
+    }
+
+    private WorkflowSteps(long seed, int segment, Map<String, String> keys, String... ids) {
         super(
                 seed,
                 ConfigKeys.with(keys, "mpreg.monitor.capacity", "2000"),
                 new NodeDisks(
                         NodeDisks.Queues.JOURNAL, 32 << 10, new SplittableRandom(seed).nextLong()));
-        disks().journalSegment = 256 << 10;
+        disks().journalSegment = segment;
         // The faults fill the log.
         log.setLevel(Level.OFF);
         List.of(ids).forEach(this::launch);

@@ -3,6 +3,7 @@ package io.mpreg.engine.consensus.raft;
 import io.mpreg.engine.cluster.Cluster;
 import io.mpreg.engine.cluster.spi.BodyCodec;
 import io.mpreg.engine.cluster.spi.Member;
+import io.mpreg.engine.consensus.spi.AgeVerdict;
 import io.mpreg.engine.consensus.spi.ReplicaDisk;
 import io.mpreg.engine.memory.RecentMap;
 import io.mpreg.wire.bin.BinaryReader;
@@ -30,9 +31,12 @@ import org.jspecify.annotations.Nullable;
  *
  * <p><b>Threads.</b> Thread-safe, with one thread at a time in {@link #tick}.
  */
-public final class StoreAge {
+public final class StoreAge implements AgeVerdict {
     private static final Logger LOG = System.getLogger(StoreAge.class.getName());
     private static final int REMEMBERED = 64;
+
+    /** A part of the checksum, so that a stamp of another format counts as torn. */
+    private static final int FORMAT = 2;
 
     /** The key of a member's own stamp. The others are ids of nodes. */
     private static final String OWN = "";
@@ -44,9 +48,10 @@ public final class StoreAge {
      *
      * @param store the incarnation of the node that has stamped it first
      * @param run the incarnation that has reached the count
+     * @param companion see {@link ReplicaDisk#companionSequence}
      */
-    private record Stamp(long store, long run, long count) {
-        static final Stamp NONE = new Stamp(0, 0, 0);
+    private record Stamp(long store, long run, long count, long companion) {
+        static final Stamp NONE = new Stamp(0, 0, 0, 0);
     }
 
     /** A stamp in the catalog, for an incarnation of its node. */
@@ -71,6 +76,7 @@ public final class StoreAge {
     private volatile long complete;
 
     private volatile long reported;
+    private volatile long knownSequence;
     private volatile boolean wasOutdated;
 
     /** The members whose memory of this store has been compared with it. */
@@ -94,23 +100,17 @@ public final class StoreAge {
         cluster.catalog().watch(kind, this::changed);
     }
 
-    /** Sets the listener for each member's verdict, which must not block. */
+    @Override
     public void onVerdict(Runnable listener) {
         onVerdict = listener;
     }
 
-    /**
-     * Keeps an outdated store so until a condition holds, so that a restart finds it outdated
-     * again.
-     */
+    @Override
     public void stayOutdatedUntil(BooleanSupplier condition) {
         noted = condition;
     }
 
-    /**
-     * Returns whether each member that keeps stamps has given its verdict, and an outdated store
-     * has been dealt with.
-     */
+    @Override
     public boolean isJudged() {
         return complete == 0
                 || (cluster.members().stream()
@@ -124,14 +124,16 @@ public final class StoreAge {
                         && (!wasOutdated || noted.getAsBoolean()));
     }
 
+    @Override
+    public long knownSequence() {
+        return knownSequence;
+    }
+
     public boolean isOutdated() {
         return reported > complete;
     }
 
-    /**
-     * Returns whether the node has started from an old copy, even if its replicas have caught up
-     * since.
-     */
+    @Override
     public boolean wasOutdated() {
         return wasOutdated;
     }
@@ -200,6 +202,7 @@ public final class StoreAge {
                 || last.count <= complete) {
             return;
         }
+        knownSequence = Math.max(knownSequence, last.companion);
         reported = Math.max(reported, last.count);
         if (!wasOutdated) {
             wasOutdated = true;
@@ -223,6 +226,7 @@ public final class StoreAge {
             }
         }
         long now = disk.writes();
+        long companion = disk.companionSequence();
         Stamp next;
         byte[] bytes;
         synchronized (this) {
@@ -236,7 +240,8 @@ public final class StoreAge {
                         new Stamp(
                                 own.count == 0 ? run : own.store,
                                 run,
-                                Math.max(own.count, reported) + 1);
+                                Math.max(own.count, reported) + 1,
+                                companion);
                 complete = Math.max(complete, reported);
                 writes = now;
             }
@@ -270,7 +275,8 @@ public final class StoreAge {
                                                 to.text(one.getKey())
                                                         .fixed(one.getValue().store)
                                                         .fixed(one.getValue().run)
-                                                        .number(one.getValue().count)));
+                                                        .number(one.getValue().count)
+                                                        .number(one.getValue().companion)));
         return ByteBuffer.allocate(2 * Integer.BYTES + body.length)
                 .putInt(body.length)
                 .putInt(checksum(body, 0, body.length))
@@ -296,6 +302,7 @@ public final class StoreAge {
                                                     new Stamp(
                                                             in.fixed(),
                                                             in.fixed(),
+                                                            in.number(),
                                                             in.number())))) {
                 if (one.getKey().equals(OWN)) {
                     own = one.getValue();
@@ -310,6 +317,7 @@ public final class StoreAge {
 
     private static int checksum(byte[] bytes, int from, int length) {
         CRC32C crc = new CRC32C();
+        crc.update(FORMAT);
         crc.update(bytes, from, length);
         return (int) crc.getValue();
     }

@@ -67,6 +67,13 @@ public interface ReplicaDisk extends AutoCloseable {
     long writes();
 
     /**
+     * Returns the sequence of another journal for which this one's stamp stands too; 0 for none.
+     */
+    default long companionSequence() {
+        return 0;
+    }
+
+    /**
      * Returns the bytes that were last stored with {@link #stamp(byte[])}, or what a crash has left
      * of them; none at first.
      */

@@ -151,6 +151,11 @@ public final class RegistryDisk implements ReplicaDisk {
         return journal.writes() + otherWrites.getAsLong();
     }
 
+    @Override
+    public long companionSequence() {
+        return otherWrites.getAsLong();
+    }
+
     /** Lets the stamp of this journal also stand for a store that has none. */
     public void countAlso(LongSupplier writes) {
         otherWrites = writes;

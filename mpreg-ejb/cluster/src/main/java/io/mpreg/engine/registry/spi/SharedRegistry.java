@@ -63,7 +63,7 @@ public interface SharedRegistry extends Registry {
     void onCurrent(Runnable listener);
 
     /**
-     * Returns whether a member knows a later state of this node's data folder than the one it has
+     * Returns whether a member knows a later state of this node's queues than the one it has
      * started with.
      */
     boolean hasOldFolder();

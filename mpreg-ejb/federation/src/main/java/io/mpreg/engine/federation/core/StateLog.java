@@ -1,7 +1,7 @@
 package io.mpreg.engine.federation.core;
 
 import io.mpreg.api.queue.QueueClient;
-import io.mpreg.engine.queue.host.NoteLog;
+import io.mpreg.engine.queue.spi.NoteLog;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;

@@ -8,7 +8,7 @@ import io.mpreg.engine.gate.Gate;
 import io.mpreg.engine.memory.MemoryBudget;
 import io.mpreg.engine.monitor.NodeMonitor;
 import io.mpreg.engine.query.Timelines;
-import io.mpreg.engine.queue.host.NoteLog;
+import io.mpreg.engine.queue.spi.NoteLog;
 import io.mpreg.engine.registry.spi.Registry;
 import io.mpreg.engine.route.RouterSettings;
 import io.mpreg.engine.route.UnifiedRouter;

@@ -72,6 +72,16 @@ public final class AppendLog {
         keeperWake.run();
     }
 
+    /** Returns the sequence of the next record. */
+    public long sequence() {
+        lock.lock();
+        try {
+            return nextSequence;
+        } finally {
+            lock.unlock();
+        }
+    }
+
     public void wakeWriter() {
         writerWake.run();
     }

@@ -145,6 +145,15 @@ public final class JournalStore implements QueueStore {
         return Optional.ofNullable(work).map(open -> open.streams.worsen(open.journal.status()));
     }
 
+    /** Returns {@link Journal#sequence}; 0 while the store is not open. */
+    public long sequence() {
+        return Optional.ofNullable(work).map(open -> open.journal.sequence()).orElse(0L);
+    }
+
+    public long sequenceAtOpen() {
+        return work().journal.sequenceAtOpen();
+    }
+
     @Override
     public void batchCallbacksWith(Consumer<Runnable> turn) {
         callbackWrapper = turn;

@@ -5,6 +5,7 @@ import io.mpreg.engine.cluster.spi.BodyCodec;
 import io.mpreg.engine.cluster.spi.Member;
 import io.mpreg.engine.memory.RecentMap;
 import io.mpreg.engine.rpc.durable.QueuedCalls;
+import io.mpreg.engine.rpc.spi.RequestMoves;
 import io.mpreg.engine.rpc.workflow.OutgoingMoves;
 import io.mpreg.engine.time.Clock;
 import io.mpreg.wire.bin.BinaryReader;
@@ -25,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p><b>Threads.</b> Thread-safe.
  */
-public final class CallMoves {
+final class CallMoves implements RequestMoves {
 
     private static final Logger LOG = System.getLogger(CallMoves.class.getName());
     private static final Duration BETWEEN_ROUNDS = Duration.ofSeconds(2);
@@ -99,10 +100,7 @@ public final class CallMoves {
         }
     }
 
-    /**
-     * Returns whether a node had open requests when this one last heard of it; empty if it never
-     * has.
-     */
+    @Override
     public Optional<Boolean> hadOpenRequests(String node) {
         return Optional.ofNullable(lastOpen.get(node));
     }
@@ -122,7 +120,7 @@ public final class CallMoves {
                 .isPresent();
     }
 
-    /** Begins to give the requests away, and takes no others. */
+    @Override
     public synchronized void leave() {
         if (!leaving) {
             leaving = true;
@@ -132,7 +130,7 @@ public final class CallMoves {
         }
     }
 
-    /** Undoes {@link #leave}. Whatever has moved stays where it is. */
+    @Override
     public synchronized void stay() {
         if (leaving) {
             leaving = false;
@@ -141,20 +139,17 @@ public final class CallMoves {
         }
     }
 
-    /** Returns the number of requests that have not moved, without those below an age. */
+    @Override
     public long remaining(Duration age) {
         return own.outgoing().map(moves -> moves.remaining(age)).orElse(0L);
     }
 
-    /** Returns whether each request and result has been offered since {@link #leave}. */
+    @Override
     public boolean hasOfferedAll() {
         return firstRound.isDone();
     }
 
-    /**
-     * Gives the requests away for a stop. The future completes when no more will move, or after a
-     * limit.
-     */
+    @Override
     public CompletableFuture<?> handOver(Duration limit) {
         if (limit.isZero() || handedOver.getAndSet(true)) {
             return CompletableFuture.completedFuture(true);

@@ -57,7 +57,7 @@ public final class ClusterListing {
 
     private CompletableFuture<WorkflowPage> ask(
             WorkflowPage own, RequestQuery question, int limit, boolean current) {
-        // A node that has stopped in order has taken its requests along too.
+        // A node that has stopped in order may have kept some requests too.
         Set<String> missing = new TreeSet<>(cluster.standing().away());
         CompletableFuture<Optional<Fields>> kept =
                 replicated

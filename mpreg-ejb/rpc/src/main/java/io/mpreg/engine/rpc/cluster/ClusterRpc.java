@@ -9,6 +9,7 @@ import io.mpreg.engine.queue.QueueLeaders;
 import io.mpreg.engine.rpc.durable.KeptCalls;
 import io.mpreg.engine.rpc.provider.Providers;
 import io.mpreg.engine.rpc.run.OpenRequests;
+import io.mpreg.engine.rpc.spi.RequestMoves;
 import io.mpreg.engine.rpc.spi.RpcHost;
 import io.mpreg.engine.rpc.trigger.TopicTriggers;
 import java.util.concurrent.CompletableFuture;
@@ -76,7 +77,7 @@ public final class ClusterRpc {
                                                                 durable.own(), query, answer)));
     }
 
-    public CallMoves moves() {
+    public RequestMoves moves() {
         return moves;
     }
 

@@ -5,6 +5,7 @@ import io.mpreg.api.queue.WaitingMessage;
 import io.mpreg.concurrent.Futures;
 import io.mpreg.engine.queue.spi.client.NodeQueueClient;
 import io.mpreg.engine.queue.spi.client.QueuePage;
+import io.mpreg.engine.rpc.spi.RequestMoves;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -21,7 +22,7 @@ public final class CallQueue {
      * The queue of a node's own requests. Its name decides whether new requests are replicated
      * instead.
      */
-    public static final String OWN = "mpreg.rpc.calls";
+    public static final String OWN = RequestMoves.QUEUE;
 
     /** The queue of the replicated requests of all nodes. */
     public static final String REPLICATED = "mpreg.rpc.replicated.calls";

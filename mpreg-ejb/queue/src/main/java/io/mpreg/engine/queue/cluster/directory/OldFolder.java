@@ -3,8 +3,8 @@ package io.mpreg.engine.queue.cluster.directory;
 import io.mpreg.engine.cluster.spi.Member;
 import io.mpreg.engine.queue.definition.KnownQueue;
 import io.mpreg.engine.queue.host.HeldQueue;
-import io.mpreg.engine.queue.host.NoteLog;
 import io.mpreg.engine.queue.live.LiveQueue;
+import io.mpreg.engine.queue.spi.NoteLog;
 import io.mpreg.engine.queue.spi.client.RecordQueue;
 import io.mpreg.engine.queue.spi.subscription.QueueSubscription;
 import io.mpreg.engine.queue.state.QueueContents;
@@ -55,7 +55,8 @@ public final class OldFolder {
     OldFolder(OwnerContext context, Consumer<String> changed) {
         this.context = context;
         this.changed = changed;
-        this.notes = new NoteLog(context.host().own(), context.shared().store, "old-folder");
+        this.notes =
+                new NoteLog(context.host().own()::takeNotes, context.shared().store, "old-folder");
         this.startedAt = context.shared().platform.clock().millis();
     }
 

@@ -1,14 +1,14 @@
-package io.mpreg.engine.queue.host;
+package io.mpreg.engine.queue.spi;
 
 import io.mpreg.api.MpregException;
 import io.mpreg.api.queue.Durability;
-import io.mpreg.engine.queue.spi.QueueStore;
-import io.mpreg.engine.queue.spi.StoredNote;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import java.util.function.Predicate;
 
 /**
  * The durable records of one subject, as notes in the store of the node's queues. A record is
@@ -23,15 +23,19 @@ import java.util.concurrent.CompletableFuture;
  */
 public final class NoteLog {
 
-    private final OwnQueues own;
+    private final Function<Predicate<StoredNote>, List<StoredNote>> recovered;
     private final QueueStore store;
     private final byte[] prefix;
 
     /** The references of the stored notes, oldest first. Guarded by this. */
     private final List<Long> refs = new ArrayList<>();
 
-    public NoteLog(OwnQueues own, QueueStore store, String subject) {
-        this.own = own;
+    /** Creates a log, with a function that takes its notes from those that the start has found. */
+    public NoteLog(
+            Function<Predicate<StoredNote>, List<StoredNote>> recovered,
+            QueueStore store,
+            String subject) {
+        this.recovered = recovered;
         this.store = store;
         byte[] name = subject.getBytes(StandardCharsets.UTF_8);
         prefix =
@@ -47,7 +51,7 @@ public final class NoteLog {
      */
     public synchronized List<byte[]> recover() {
         List<byte[]> records = new ArrayList<>();
-        for (StoredNote note : own.takeNotes(found -> found.startsWith(prefix))) {
+        for (StoredNote note : recovered.apply(found -> found.startsWith(prefix))) {
             byte[] record = new byte[note.content().remaining() - prefix.length];
             note.content().get(note.content().position() + prefix.length, record);
             records.add(record);
