@@ -129,4 +129,20 @@ class WorkflowDrainTest extends WorkflowMoveCases {
         assertThat(lab.node("b").repair().orElseThrow().forget("a").emptied())
                 .isEqualTo(handsOver ? List.of() : List.of("mpreg.rpc.calls"));
     }
+
+    @Test
+    void forgetNamesNothingAsSoonAsTheDrainIsDone() {
+        submit("a", "x");
+        lab.pass(3_000);
+        grow();
+        for (int ms = 0; lab.node("a").departure().remains().handingOver(); ms++) {
+            assertThat(ms).isLessThan(30_000);
+            lab.pass(1);
+        }
+        lab.pass(5);
+        lab.crash("a");
+        lab.pass(10_000);
+
+        assertThat(lab.node("b").repair().orElseThrow().forget("a").emptied()).isEmpty();
+    }
 }

@@ -93,10 +93,14 @@ final class CallMoves implements RequestMoves {
     }
 
     private synchronized void announceOpen() {
-        Boolean open = own.outgoing().filter(OutgoingMoves::hasOpen).isPresent();
+        Boolean open = hasOpen();
         if (!open.equals(announcedOpen)) {
             announcedOpen = open;
             cluster.catalog().put(OPEN, "", new byte[] {(byte) (open ? 1 : 0)});
+            if (leaving) {
+                // Sends it at once, because the node may stop next.
+                var unused = cluster.catalog().propagated();
+            }
         }
     }
 
@@ -145,8 +149,12 @@ final class CallMoves implements RequestMoves {
     }
 
     @Override
-    public boolean hasOfferedAll() {
-        return firstRound.isDone();
+    public synchronized boolean hasOfferedAll() {
+        return firstRound.isDone() && (hasOpen() || Boolean.FALSE.equals(announcedOpen));
+    }
+
+    private boolean hasOpen() {
+        return own.outgoing().filter(OutgoingMoves::hasOpen).isPresent();
     }
 
     @Override

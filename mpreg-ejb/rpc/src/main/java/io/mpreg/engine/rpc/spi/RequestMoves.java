@@ -29,7 +29,10 @@ public interface RequestMoves {
     /** Returns the number of requests that have not moved, without those below an age. */
     long remaining(Duration age);
 
-    /** Returns whether each request and result has been offered since {@link #leave}. */
+    /**
+     * Returns whether each request and result has been offered since {@link #leave}, and the
+     * members were told if none is left.
+     */
     boolean hasOfferedAll();
 
     /**
