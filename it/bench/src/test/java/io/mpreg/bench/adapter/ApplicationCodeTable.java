@@ -95,6 +95,16 @@ abstract class ApplicationCodeTable {
                 });
     }
 
+    @Test
+    @Order(1)
+    void aListenerOfStartupCodeMayReachAnEjb() {
+        assertThat(servers())
+                .allSatisfy(
+                        server ->
+                                assertThat(server.switchboard.first("war.early", "started"))
+                                        .succeedsWithin(Cell.PATIENCE));
+    }
+
     @TestFactory
     @Order(2)
     Stream<DynamicTest> blocksInASocket() {

@@ -130,9 +130,7 @@ public class MpregExtension implements Extension {
             ApplicationHost host,
             IntFunction<Application> capture) {
         this.configuration = configuration;
-        this.node =
-                new NodeTracker(
-                        () -> capture.apply(concurrency()).withCodec(codec::replacing), host);
+        this.node = new NodeTracker(() -> captured(capture), host);
         this.ejbs = new EjbGate(ejbUsers, node);
         this.transactions = new ApplicationTransactions(node, Clock.systemUTC());
         this.client = new InjectedClient(node, transactions);
@@ -143,8 +141,10 @@ public class MpregExtension implements Extension {
         this.regions = new RegionInjectionPoints();
     }
 
-    private int concurrency() {
-        return methods.concurrency();
+    private Application captured(IntFunction<Application> capture) {
+        Application application = capture.apply(methods.concurrency()).withCodec(codec::replacing);
+        ejbs.watchStart(application.threads());
+        return application;
     }
 
     void annotations(@Observes BeforeBeanDiscovery discovery) {
@@ -345,6 +345,7 @@ public class MpregExtension implements Extension {
             return;
         }
         try {
+
             transactions.start(methods.consumerTransactions());
             node.regions().start();
             methods.start(manager, node, ejbs);
@@ -376,6 +377,8 @@ public class MpregExtension implements Extension {
     void startup(@Observes @Priority(Integer.MAX_VALUE) Startup event) {
         if (serving) {
             ejbs.open();
+        } else {
+            ejbs.openNow();
         }
     }
 

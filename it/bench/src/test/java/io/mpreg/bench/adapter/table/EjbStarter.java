@@ -23,6 +23,7 @@ public class EjbStarter {
 
     @Inject Setup setup;
     @Inject Work work;
+    @Inject EarlyCaller early;
 
     @Inject
     @MpregTransactions(TransactionMode.IGNORE)
@@ -35,6 +36,15 @@ public class EjbStarter {
     void started() {
         setup.run();
         mpreg.queues().send("xxx.ejb.retrying", "started");
+        mpreg.queues().send("xxx.early", "started");
+        mpreg.queues()
+                .consume(
+                        "xxx.early",
+                        String.class,
+                        delivery -> {
+                            early.call(delivery.body());
+                            delivery.ack();
+                        });
         LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(500));
         receivers.destroy(receivers.get());
     }

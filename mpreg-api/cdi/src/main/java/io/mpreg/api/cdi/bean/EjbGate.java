@@ -5,6 +5,7 @@ import io.mpreg.api.MpregException;
 import io.mpreg.api.cdi.node.NodeTracker;
 import io.mpreg.api.spi.EjbLifecycle;
 import io.mpreg.api.spi.ServerRuntime;
+import io.mpreg.client.ClientThreads;
 import jakarta.enterprise.inject.spi.BeanManager;
 import java.time.Duration;
 import java.util.Queue;
@@ -23,6 +24,8 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 public final class EjbGate implements EjbLifecycle {
 
     private static final Duration POLL = Duration.ofMillis(10);
+
+    private static final Duration DEADLOCK_POLL = Duration.ofMillis(500);
 
     private final EjbUsers users;
     private final NodeTracker node;
@@ -67,7 +70,25 @@ public final class EjbGate implements EjbLifecycle {
                 && ServerRuntime.isStarting(node.application().name())) {
             node.executeLater(POLL, this::open);
         } else {
-            started.complete(null);
+            openNow();
+        }
+    }
+
+    public void openNow() {
+        started.complete(null);
+    }
+
+    /** Ends the deadlocks of calls that bypass this gate, until it has opened. */
+    public void watchStart(ClientThreads threads) {
+        if (node.host().startsEjbsLate() && !started.isDone()) {
+            // On the timer's thread, because the application's context may wait for the start too.
+            threads.after(
+                    DEADLOCK_POLL,
+                    () -> {
+                        if (new StartDeadlock().resolve()) {
+                            watchStart(threads);
+                        }
+                    });
         }
     }
 

@@ -1,5 +1,6 @@
 package io.mpreg.api.cdi.transaction;
 
+import io.mpreg.api.cdi.bean.ServerInternals;
 import java.util.Optional;
 
 /**

@@ -1,5 +1,6 @@
 package io.mpreg.api.cdi.transaction;
 
+import io.mpreg.api.cdi.bean.ServerInternals;
 import io.mpreg.wire.text.LogText;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;

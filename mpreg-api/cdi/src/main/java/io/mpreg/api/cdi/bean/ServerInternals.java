@@ -1,4 +1,4 @@
-package io.mpreg.api.cdi.transaction;
+package io.mpreg.api.cdi.bean;
 
 import java.lang.reflect.AccessibleObject;
 import java.lang.reflect.Field;
@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p><b>Threads.</b> Thread-safe.
  */
-final class ServerInternals {
+public final class ServerInternals {
 
     private static final String CALL = "()";
 
@@ -31,7 +31,7 @@ final class ServerInternals {
      * @param target an object, or the class of a static member
      * @param name the name of a field, or of a method followed by {@code ()}
      */
-    @Nullable Object find(Object target, String name) throws ReflectiveOperationException {
+    public @Nullable Object find(Object target, String name) throws ReflectiveOperationException {
         Class<?> type = target instanceof Class<?> given ? given : target.getClass();
         Map<String, AccessibleObject> known = members.get(type);
         AccessibleObject member = known.get(name);
@@ -44,7 +44,7 @@ final class ServerInternals {
     }
 
     /** Works like {@link #find} for a member that always has a value. */
-    Object read(Object target, String name) throws ReflectiveOperationException {
+    public Object read(Object target, String name) throws ReflectiveOperationException {
         return Objects.requireNonNull(find(target, name), name);
     }
 
@@ -63,7 +63,7 @@ final class ServerInternals {
     }
 
     /** Returns the class of a name that an object is an instance of, or null. */
-    static @Nullable Class<?> typeOf(Object object, String name) {
+    public static @Nullable Class<?> typeOf(Object object, String name) {
         Class<?> type = object.getClass();
         while (type != null && !type.getName().equals(name)) {
             type = type.getSuperclass();
