@@ -1,6 +1,7 @@
 package io.mpreg.network.fabric;
 
 import io.mpreg.api.MpregConfigException;
+import io.mpreg.engine.cluster.spi.Greetings;
 import io.mpreg.engine.cluster.spi.Group;
 import io.mpreg.engine.cluster.spi.Member;
 import io.mpreg.engine.system.NodeIdentity;
@@ -27,6 +28,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
 import javax.naming.InitialContext;
 
 /**
@@ -106,7 +108,8 @@ public final class Fabric implements AutoCloseable {
                         dials,
                         platform,
                         this::execute,
-                        counters);
+                        counters,
+                        new AtomicReference<>(Greetings.NONE));
         mesh = new Mesh(context, sources, settings.redialDelay());
         group = new ChannelGroup(context, mesh);
     }

@@ -9,6 +9,7 @@ import io.mpreg.engine.cluster.spi.ClusterSettings;
 import io.mpreg.engine.cluster.spi.Discovery;
 import io.mpreg.engine.cluster.spi.FrameHandler;
 import io.mpreg.engine.cluster.spi.FrameType;
+import io.mpreg.engine.cluster.spi.Greetings;
 import io.mpreg.engine.cluster.spi.Group;
 import io.mpreg.engine.cluster.spi.Lane;
 import io.mpreg.engine.cluster.spi.Member;
@@ -159,6 +160,11 @@ public final class Cluster implements AutoCloseable {
      */
     public long catalogVersion(Member member) {
         return catalog.version(member);
+    }
+
+    /** Sets the greetings, before the cluster starts. */
+    public void greetWith(Greetings greetings) {
+        group.greetWith(greetings);
     }
 
     public Discovery discovery() {

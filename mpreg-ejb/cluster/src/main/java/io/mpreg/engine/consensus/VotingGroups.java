@@ -86,6 +86,7 @@ public final class VotingGroups implements AutoCloseable {
                         });
         replicas.start();
         healing.start(accepted);
+        cluster.greetWith(age);
     }
 
     public AgeVerdict age() {

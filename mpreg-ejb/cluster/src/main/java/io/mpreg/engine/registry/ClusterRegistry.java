@@ -157,6 +157,18 @@ public final class ClusterRegistry implements SharedRegistry, AutoCloseable {
     }
 
     @Override
+    public void onOldFolder(Runnable listener) {
+        context.groups
+                .age()
+                .onVerdict(
+                        () -> {
+                            if (hasOldFolder()) {
+                                listener.run();
+                            }
+                        });
+    }
+
+    @Override
     public void awaitOnOldFolder(BooleanSupplier condition) {
         context.groups.age().stayOutdatedUntil(() -> !hasOldFolder() || condition.getAsBoolean());
     }

@@ -1,6 +1,7 @@
 package io.mpreg.engine.cluster;
 
 import io.mpreg.engine.cluster.spi.Discovery;
+import io.mpreg.engine.cluster.spi.Greetings;
 import io.mpreg.engine.cluster.spi.Group;
 import io.mpreg.engine.cluster.spi.Member;
 import io.mpreg.engine.time.Clock;
@@ -28,6 +29,7 @@ public final class SimulatedGroup implements Group {
     private volatile long clockOffset;
     volatile @Nullable Listener listener;
     volatile List<Member> view;
+    volatile Greetings greetings = Greetings.NONE;
     volatile boolean paused;
     volatile boolean dead;
     volatile long viewNumber;
@@ -106,6 +108,11 @@ public final class SimulatedGroup implements Group {
     @Override
     public Executor workers() {
         return task -> schedule(Duration.ZERO, task);
+    }
+
+    @Override
+    public void greetWith(Greetings given) {
+        greetings = given;
     }
 
     @Override

@@ -355,4 +355,11 @@ public final class SimulatedNetwork {
     public synchronized void takeId(String node) {
         takenIds.add(node);
     }
+
+    /** Lets a node call another that cannot call back. */
+    public void dial(String caller, String callee) {
+        SimulatedGroup from = Objects.requireNonNull(groups.get(caller));
+        SimulatedGroup to = Objects.requireNonNull(groups.get(callee));
+        from.greetings.greeted(to.self(), to.greetings.greet(from.self()));
+    }
 }

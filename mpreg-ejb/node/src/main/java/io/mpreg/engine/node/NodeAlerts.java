@@ -28,6 +28,7 @@ import java.io.File;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -92,22 +93,27 @@ final class NodeAlerts implements AutoCloseable {
                 AlertType.OLD_STORE,
                 () -> stores(store -> Optional.of(RESTORED).filter(any -> store.restored())),
                 Duration.ofHours(1));
-        alerts.watchNamed(AlertType.OLD_STORE, this::heldBack);
+        alerts.watchNamed(
+                AlertType.OLD_STORE,
+                () -> heldBack("queues", systems.queues().ownership().heldBack().values()));
+        alerts.watchNamed(
+                AlertType.OLD_STORE,
+                () -> heldBack("transactions", systems.transactions().heldBack()));
         alerts.reportTo(this::report);
         systems.metrics().add(this::reportMetrics);
         measureDisk();
         reviewLater();
     }
 
-    private Map<String, String> heldBack() {
-        Map<String, String> queues = systems.queues().ownership().heldBack();
-        return queues.values().stream()
+    private Map<String, String> heldBack(String kind, Collection<String> reasons) {
+        return reasons.stream()
                 .findAny()
                 .map(
                         reason ->
                                 Map.of(
-                                        systems.info().node() + "/queues",
-                                        "the data of " + queues.size() + " queues is " + reason))
+                                        systems.info().node() + "/" + kind,
+                                        "the data of %d %s is %s"
+                                                .formatted(reasons.size(), kind, reason)))
                 .orElse(Map.of());
     }
 

@@ -420,6 +420,16 @@ final class ClusterPlacement implements QueuePlacement {
     }
 
     @Override
+    public void awaitFolderCheck() {
+        cluster.directory.oldFolder().awaitVerdict();
+    }
+
+    @Override
+    public Optional<String> holdsWorkOf(long since) {
+        return cluster.directory.oldFolder().holdsWorkOf(since);
+    }
+
+    @Override
     public void releaseHeldBack() {
         cluster.directory.oldFolder().release();
     }

@@ -158,6 +158,19 @@ public final class DeferredSends {
         return placement.hasJoined();
     }
 
+    /** Waits a bounded time for the members' verdict on the age of the data folder. */
+    public void awaitFolderCheck() {
+        placement.awaitFolderCheck();
+    }
+
+    /**
+     * Returns the words after "it is" if work that began at a time stems from an old copy of the
+     * folder.
+     */
+    public Optional<String> holdsWorkOf(long since) {
+        return placement.holdsWorkOf(since);
+    }
+
     /** Returns whether this node has not known all bindings since its start. */
     public boolean lacksBindings() {
         return placement.lacksBindings();

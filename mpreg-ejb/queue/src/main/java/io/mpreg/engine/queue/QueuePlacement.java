@@ -98,6 +98,17 @@ interface QueuePlacement
     /** Returns whether this node has joined its cluster since its start, or serves without it. */
     boolean hasJoined();
 
+    /** Waits a bounded time for the members' verdict on the age of the data folder. */
+    default void awaitFolderCheck() {}
+
+    /**
+     * Returns the words after "it is" if work that began at a time stems from an old copy of the
+     * folder.
+     */
+    default Optional<String> holdsWorkOf(long since) {
+        return Optional.empty();
+    }
+
     /**
      * Returns whether this node has not known all bindings since its start, as one of a pair that
      * serves alone.

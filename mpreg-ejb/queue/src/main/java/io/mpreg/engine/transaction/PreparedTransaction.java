@@ -1,5 +1,6 @@
 package io.mpreg.engine.transaction;
 
+import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.Ulid;
 import io.mpreg.api.queue.Durability;
@@ -91,6 +92,7 @@ final class PreparedTransaction {
     private Durability decision = Durability.DISK;
 
     private volatile State state;
+    private volatile boolean recovered;
 
     /** Whether a decision to commit may be on the disk, although its write has failed. */
     private volatile boolean commitTried;
@@ -141,6 +143,16 @@ final class PreparedTransaction {
 
     boolean isBranch() {
         return head.isPresent() && head.get().isBranch();
+    }
+
+    /**
+     * Returns why its commit is held back: it stems from an old copy of the folder, so it may have
+     * had its effect.
+     */
+    Optional<String> heldBack() {
+        return recovered && state != State.ROLLED_BACK && state != State.COMMITTED
+                ? services.store().holdsWorkOf(since)
+                : Optional.empty();
     }
 
     /** Returns whether the only way on is the commit. */
@@ -261,6 +273,7 @@ final class PreparedTransaction {
 
     /** Ends the recovery. No client was told that a transaction in PREPARING is safe. */
     synchronized void recovered() {
+        recovered = true;
         if (state == State.PREPARING || state == State.ROLLED_BACK) {
             rolledBack();
         }
@@ -279,6 +292,14 @@ final class PreparedTransaction {
     synchronized Optional<MpregException> commit(long now) {
         if (state == State.ROLLED_BACK) {
             throw TransactionMessages.conflict(id, state);
+        }
+        if (recovered) {
+            services.store().awaitFolderCheck();
+        }
+        Optional<String> hold = heldBack();
+        if (hold.isPresent()) {
+            throw MpregException.of(
+                    ErrorCode.UNAVAILABLE, "transaction " + id + " is " + hold.get());
         }
         if (!state.isDecided() && !overdue) {
             committedAt = now;

@@ -114,6 +114,11 @@ public final class TransactionEngine implements AutoCloseable {
                 + table.delayed();
     }
 
+    /** Returns a reason for each transaction that stems from an old copy of the folder. */
+    public List<String> heldBack() {
+        return table.all().flatMap(one -> one.heldBack().stream()).toList();
+    }
+
     /** Passes each metric to a registry. */
     public void gauges(BiConsumer<String, Supplier<Long>> registry) {
         registry.accept("transactions.open", this::open);

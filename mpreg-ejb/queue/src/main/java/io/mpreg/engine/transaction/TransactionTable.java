@@ -223,6 +223,10 @@ final class TransactionTable {
 
     private boolean deliverEarly(PreparedTransaction transaction) {
         synchronized (transaction) {
+            if (transaction.heldBack().isPresent()) {
+                // Later ones pass it. The sweep brings it back once it is released.
+                return true;
+            }
             if (closed || !transaction.route()) {
                 return false;
             }
@@ -362,7 +366,10 @@ final class TransactionTable {
                     open.values().stream()
                             .filter(entry -> now - entry.due >= 0 && !entry.transaction.isIdle())
                             .map(entry -> entry.transaction)
-                            .filter(transaction -> !services.early().contains(transaction))
+                            .filter(
+                                    transaction ->
+                                            !services.early().contains(transaction)
+                                                    && transaction.heldBack().isEmpty())
                             .sorted(PreparedTransaction.OLDEST_FIRST)
                             .toList();
             for (PreparedTransaction transaction : due) {

@@ -2,6 +2,7 @@ package io.mpreg.network.fabric.jgroups;
 
 import io.mpreg.concurrent.WorkerPool;
 import io.mpreg.engine.cluster.spi.Discovery;
+import io.mpreg.engine.cluster.spi.Greetings;
 import io.mpreg.engine.cluster.spi.Group;
 import io.mpreg.engine.cluster.spi.Member;
 import io.mpreg.engine.time.Clock;
@@ -89,6 +90,11 @@ public final class ChannelGroup implements Group {
     @Override
     public Executor workers() {
         return workers;
+    }
+
+    @Override
+    public void greetWith(Greetings greetings) {
+        context.greetings().set(greetings);
     }
 
     @Override

@@ -48,7 +48,7 @@ public final class MeshCodec {
     }
 
     /** Returns the fields of a frame, which must be of the given kind. */
-    static DataInput open(byte kind, byte[] frame) throws ProtocolException {
+    static DataInputStream open(byte kind, byte[] frame) throws ProtocolException {
         if (frame.length == 0 || frame[0] != kind) {
             throw new ProtocolException("a frame of kind " + kind + " was expected");
         }

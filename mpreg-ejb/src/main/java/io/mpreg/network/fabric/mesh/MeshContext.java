@@ -1,9 +1,12 @@
 package io.mpreg.network.fabric.mesh;
 
+import io.mpreg.engine.cluster.spi.Greetings;
 import io.mpreg.engine.time.Platform;
 import io.mpreg.network.fabric.proof.MemberCredentials;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicReference;
 
 /**
  * The configuration and the services of a mesh.
@@ -21,8 +24,15 @@ public record MeshContext(
         DialPolicy policy,
         Platform platform,
         Executor threads,
-        MeshCounters counters) {
+        MeshCounters counters,
+        AtomicReference<Greetings> greetings) {
+
     MeshHandshake handshake(boolean dials) {
-        return new MeshHandshake(self, credentials.proofs(), platform.clock(), dials);
+        return new MeshHandshake(
+                self,
+                credentials.proofs(),
+                platform.clock(),
+                Objects.requireNonNull(greetings.get()),
+                dials);
     }
 }

@@ -1,10 +1,12 @@
 package io.mpreg.network.fabric.mesh;
 
+import io.mpreg.engine.cluster.spi.Greetings;
 import io.mpreg.engine.cluster.spi.Member;
 import io.mpreg.engine.time.Clock;
 import io.mpreg.network.fabric.proof.MembershipProof;
 import io.mpreg.network.fabric.seed.Seed;
 import java.io.DataInput;
+import java.io.DataInputStream;
 import java.io.IOException;
 import java.net.ProtocolException;
 import java.security.GeneralSecurityException;
@@ -35,9 +37,13 @@ final class MeshHandshake {
     private final PeerIdentity self;
     private final List<MembershipProof> proofs;
     private final Clock clock;
+    private final Greetings greetings;
     private final boolean dials;
     private final byte[] ownChallenge;
     private byte @Nullable [] otherChallenge;
+
+    /** The end of the acceptor's identity, which a node of 0.3.0 neither writes nor reads. */
+    private byte[] greeting = {};
 
     /**
      * A proven identity.
@@ -47,7 +53,13 @@ final class MeshHandshake {
      */
     record Proven(PeerIdentity peer, String dialled) {}
 
-    MeshHandshake(PeerIdentity self, List<MembershipProof> proofs, Clock clock, boolean dials) {
+    MeshHandshake(
+            PeerIdentity self,
+            List<MembershipProof> proofs,
+            Clock clock,
+            Greetings greetings,
+            boolean dials) {
+        this.greetings = greetings;
         this.self = self;
         this.proofs = proofs;
         this.clock = clock;
@@ -106,6 +118,7 @@ final class MeshHandshake {
                             out.writeUTF(self.url().toString());
                             out.writeLong(clock.nanos() - self.started());
                             out.writeUTF(dialled);
+                            out.write(greeting);
                         });
         return MeshCodec.of(
                 MeshCodec.IDENTITY,
@@ -128,7 +141,7 @@ final class MeshHandshake {
         DataInput outer = MeshCodec.open(MeshCodec.IDENTITY, frame);
         byte[] claim = MeshCodec.readBlock(outer);
         verify(transcript(!dials, claim), outer);
-        DataInput in = MeshCodec.open(MeshCodec.IDENTITY, claim);
+        DataInputStream in = MeshCodec.open(MeshCodec.IDENTITY, claim);
         PeerIdentity peer =
                 new PeerIdentity(
                         in.readUTF(),
@@ -150,7 +163,13 @@ final class MeshHandshake {
                             + self.cluster()
                             + "'; check mpreg.node.cluster and the seeds");
         }
-        return new Proven(peer, in.readUTF());
+        Proven proven = new Proven(peer, in.readUTF());
+        if (!dials) {
+            greeting = greetings.greet(peer.member());
+        } else if (in.available() > 0) {
+            greetings.greeted(peer.member(), in.readAllBytes());
+        }
+        return proven;
     }
 
     private void verify(byte[] transcript, DataInput in) throws IOException {

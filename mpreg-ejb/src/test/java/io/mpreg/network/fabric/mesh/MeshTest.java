@@ -3,6 +3,7 @@ package io.mpreg.network.fabric.mesh;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.mpreg.engine.cluster.spi.Greetings;
 import io.mpreg.engine.cluster.spi.Member;
 import io.mpreg.engine.time.Platform;
 import io.mpreg.engine.time.VirtualTime;
@@ -16,6 +17,7 @@ import io.mpreg.wire.ws.CloseCode;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -25,6 +27,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.LongSupplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -40,6 +43,20 @@ class MeshTest {
     private final List<Member> heard = new ArrayList<>();
     private final PeerIdentity caller =
             new PeerIdentity("c", new Member("b", 2), Seed.parse("127.0.0.1:2"), 0);
+    private final List<String> greeted = new ArrayList<>();
+    private final Greetings greetings =
+            new Greetings() {
+                @Override
+                public byte[] greet(Member member) {
+                    return member.node().getBytes(StandardCharsets.UTF_8);
+                }
+
+                @Override
+                public void greeted(Member by, byte[] greeting) {
+                    greeted.add(
+                            by.node() + " greets " + new String(greeting, StandardCharsets.UTF_8));
+                }
+            };
     private MemberCredentials credentials;
     private Mesh mesh;
 
@@ -76,7 +93,8 @@ class MeshTest {
                                 offline,
                                 new Platform(time, time, Runnable::run, Thread::new),
                                 Runnable::run,
-                                new MeshCounters()),
+                                new MeshCounters(),
+                                new AtomicReference<>(greetings)),
                         List.of(),
                         Duration.ofSeconds(5));
         mesh.start(
@@ -95,7 +113,8 @@ class MeshTest {
 
     private final class Call implements Channel {
         final List<byte[]> answers = new ArrayList<>();
-        final MeshHandshake handshake = new MeshHandshake(caller, credentials.proofs(), time, true);
+        final MeshHandshake handshake =
+                new MeshHandshake(caller, credentials.proofs(), time, greetings, true);
         final FrameReceiver node = mesh.accept("test", this);
         int closed;
         boolean hasThreads;
@@ -142,6 +161,14 @@ class MeshTest {
         second.node.frame(first.handshake.challenge());
         second.node.frame(identity);
         assertThat(second.refusal()).contains("wrong secret");
+    }
+
+    @Test
+    void aCallerIsGreetedWithoutALinkBack() throws IOException {
+        Call call = new Call();
+        call.join();
+        call.handshake.readIdentity(call.answers.get(1));
+        assertThat(greeted).containsExactly("a greets b");
     }
 
     @Test

@@ -3,6 +3,7 @@ package io.mpreg.network.fabric.mesh;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.mpreg.engine.cluster.spi.Discovery;
+import io.mpreg.engine.cluster.spi.Greetings;
 import io.mpreg.engine.cluster.spi.Member;
 import io.mpreg.engine.time.Platform;
 import io.mpreg.engine.time.VirtualTime;
@@ -14,6 +15,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -49,7 +51,8 @@ class SeedSurveyTest {
                                 null,
                                 new Platform(time, time, Runnable::run, Thread::new),
                                 Runnable::run,
-                                new MeshCounters()),
+                                new MeshCounters(),
+                                new AtomicReference<>(Greetings.NONE)),
                         book,
                         List.of(sources));
     }

@@ -3,6 +3,7 @@ package io.mpreg.engine.cluster;
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.engine.cluster.spi.Discovery;
+import io.mpreg.engine.cluster.spi.Greetings;
 import io.mpreg.engine.cluster.spi.Group;
 import io.mpreg.engine.cluster.spi.Member;
 import io.mpreg.engine.time.Platform;
@@ -117,6 +118,11 @@ public final class ThreadedGroup implements Group {
     @Override
     public void send(Member to, byte[] message, int length, Runnable done) {
         group.send(to, message, length, done);
+    }
+
+    @Override
+    public void greetWith(Greetings greetings) {
+        group.greetWith(greetings);
     }
 
     @Override

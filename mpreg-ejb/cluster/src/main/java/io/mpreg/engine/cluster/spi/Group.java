@@ -61,6 +61,9 @@ public interface Group extends AutoCloseable {
         }
     }
 
+    /** Sets the greetings, before the start. */
+    default void greetWith(Greetings greetings) {}
+
     /** Returns how far the nodes that the configuration names are found. */
     default Discovery discovery() {
         return Discovery.NOBODY;

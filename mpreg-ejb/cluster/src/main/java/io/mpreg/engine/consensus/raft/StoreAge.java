@@ -2,6 +2,7 @@ package io.mpreg.engine.consensus.raft;
 
 import io.mpreg.engine.cluster.Cluster;
 import io.mpreg.engine.cluster.spi.BodyCodec;
+import io.mpreg.engine.cluster.spi.Greetings;
 import io.mpreg.engine.cluster.spi.Member;
 import io.mpreg.engine.consensus.spi.AgeVerdict;
 import io.mpreg.engine.consensus.spi.ReplicaDisk;
@@ -17,6 +18,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BooleanSupplier;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
@@ -31,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p><b>Threads.</b> Thread-safe, with one thread at a time in {@link #tick}.
  */
-public final class StoreAge implements AgeVerdict {
+public final class StoreAge implements AgeVerdict, Greetings {
     private static final Logger LOG = System.getLogger(StoreAge.class.getName());
     private static final int REMEMBERED = 64;
 
@@ -82,7 +84,7 @@ public final class StoreAge implements AgeVerdict {
     /** The members whose memory of this store has been compared with it. */
     private final Set<Member> witnesses = ConcurrentHashMap.newKeySet();
 
-    private volatile Runnable onVerdict = () -> {};
+    private final List<Runnable> onVerdict = new CopyOnWriteArrayList<>();
     private volatile BooleanSupplier noted = () -> true;
 
     /** Watches the store with a name, whose replicas speak a protocol. */
@@ -102,7 +104,7 @@ public final class StoreAge implements AgeVerdict {
 
     @Override
     public void onVerdict(Runnable listener) {
-        onVerdict = listener;
+        onVerdict.add(listener);
     }
 
     @Override
@@ -157,6 +159,18 @@ public final class StoreAge implements AgeVerdict {
                 : ENTRY.read(mine).incarnation == cluster.self().incarnation();
     }
 
+    @Override
+    public synchronized byte[] greet(Member caller) {
+        return ENTRY.write(
+                new Entry(caller.incarnation(), others.getOrDefault(caller.node(), Stamp.NONE)));
+    }
+
+    @Override
+    public void greeted(Member by, byte[] greeting) {
+        judge(by, ENTRY.read(greeting).stamp);
+        onVerdict.forEach(Runnable::run);
+    }
+
     private void changed(Member member, String key, byte @Nullable [] value) {
         if (key.equals(OWN)) {
             if (value == null) {
@@ -182,7 +196,7 @@ public final class StoreAge implements AgeVerdict {
             if (memory.incarnation == cluster.self().incarnation()) {
                 witnesses.add(member);
             }
-            onVerdict.run();
+            onVerdict.forEach(Runnable::run);
         }
     }
 

@@ -9,7 +9,7 @@ import java.util.function.BooleanSupplier;
  */
 public interface AgeVerdict {
 
-    /** Sets the listener for each member's verdict, which must not block. */
+    /** Adds a listener for each member's verdict, which must not block. */
     void onVerdict(Runnable listener);
 
     /**

@@ -70,4 +70,7 @@ public interface SharedRegistry extends Registry {
 
     /** Sets the condition on which a node with an old folder becomes current. */
     void awaitOnOldFolder(BooleanSupplier condition);
+
+    /** Adds a listener for the finding that the folder is old. It must not block. */
+    void onOldFolder(Runnable listener);
 }

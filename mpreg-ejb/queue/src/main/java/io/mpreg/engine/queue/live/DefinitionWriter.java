@@ -43,6 +43,10 @@ final class DefinitionWriter {
         return definition;
     }
 
+    boolean isFrozen() {
+        return frozen;
+    }
+
     /** Ignores all later changes. */
     void freeze() {
         frozen = true;

@@ -222,6 +222,10 @@ public final class LiveQueue implements StreamHost, RecordHost {
         run(s -> s.groups().pause(true));
     }
 
+    public boolean isFrozen() {
+        return definition.isFrozen();
+    }
+
     /** Takes back {@link QueuePins#beginLeaving} and {@link #freeze}. */
     public void stay() {
         definition.thaw(() -> run(s -> s.groups().pause(closed || definition.last().paused())));

@@ -45,6 +45,8 @@ public final class QueueWriter {
     private final FullQueueRefusals refusals;
     private final CompletableFuture<MpregException> overflow = new CompletableFuture<>();
 
+    private volatile @Nullable String heldBack;
+
     private enum Mode {
         PLAIN,
         DRIVING,
@@ -208,6 +210,11 @@ public final class QueueWriter {
             throw e;
         }
         return pending.outcome;
+    }
+
+    /** Refuses new messages with the words that follow "it is"; null accepts them again. */
+    public void refuseBecause(@Nullable String reason) {
+        heldBack = reason;
     }
 
     /** Refuses a guarantee that the queue cannot give. */
@@ -377,6 +384,13 @@ public final class QueueWriter {
 
     /** Takes the capacity of a message, or throws if the queue or the node's memory is full. */
     public void reserveCapacity(int size) {
+        String reason = heldBack;
+        if (reason != null) {
+            throw MpregException.of(
+                    ErrorCode.UNAVAILABLE,
+                    "queue '" + queue.name() + "' is " + reason,
+                    Map.of("uncertain", false));
+        }
         if (!capacity.messages().take(1)) {
             throw refusals.ofMessages().refusal();
         }

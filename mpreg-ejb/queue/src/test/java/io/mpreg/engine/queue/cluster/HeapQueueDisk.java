@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
+import java.util.stream.LongStream;
 
 /**
  * The disk of a simulated node. A write takes a millisecond, so a kill loses those that are not
@@ -113,6 +114,20 @@ public final class HeapQueueDisk {
         public long putUrgentNote(byte[] note) {
             notes.put(++refs, note);
             return refs;
+        }
+
+        @Override
+        public long[] putNotesAhead(List<byte[]> more) {
+            return more.stream().mapToLong(this::putUrgentNote).toArray();
+        }
+
+        @Override
+        public long[] putAll(
+                long batch, List<StoredMessage> sent, List<byte[]> more, Durability level) {
+            return LongStream.concat(
+                            LongStream.of(QueueStore.super.putAll(batch, sent, List.of(), level)),
+                            LongStream.of(putNotesAhead(more)))
+                    .toArray();
         }
 
         @Override

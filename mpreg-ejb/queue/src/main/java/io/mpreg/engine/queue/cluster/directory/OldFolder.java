@@ -1,11 +1,14 @@
 package io.mpreg.engine.queue.cluster.directory;
 
+import io.mpreg.api.MpregException;
 import io.mpreg.engine.cluster.spi.Member;
 import io.mpreg.engine.queue.definition.KnownQueue;
 import io.mpreg.engine.queue.host.HeldQueue;
 import io.mpreg.engine.queue.live.LiveQueue;
 import io.mpreg.engine.queue.spi.NoteLog;
+import io.mpreg.engine.queue.spi.OwnerSettings;
 import io.mpreg.engine.queue.spi.client.RecordQueue;
+import io.mpreg.engine.queue.spi.message.TransitNames;
 import io.mpreg.engine.queue.spi.subscription.QueueSubscription;
 import io.mpreg.engine.queue.state.QueueContents;
 import io.mpreg.engine.time.Scheduler;
@@ -13,6 +16,7 @@ import io.mpreg.wire.bin.BinaryReader;
 import io.mpreg.wire.bin.BinaryWriter;
 import io.mpreg.wire.text.LogText;
 import java.lang.System.Logger;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -21,12 +25,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Holds back the messages and workflows of a data folder that is an old copy, until an operator
- * releases them. Nothing tells which of them were finished after the copy was made. Their queues
- * are neither served nor moved, as if this node were still away.
+ * Holds back the messages, workflows and transactions of a data folder that is an old copy, until
+ * an operator releases them. Nothing tells which of them were finished after the copy was made.
+ * Their queues are neither served nor moved, as if this node were still away.
  *
  * <p><b>Threads.</b> Thread-safe.
  */
@@ -43,13 +48,17 @@ public final class OldFolder {
     private final Consumer<String> changed;
     private final long startedAt;
     private final Set<LiveQueue> held = ConcurrentHashMap.newKeySet();
+
+    /** The forwarding queues that rest until the check. Guarded by this after the start. */
+    private final List<LiveQueue> unchecked = new ArrayList<>();
+
     private final CompletableFuture<Void> checked = new CompletableFuture<>();
     private volatile CompletableFuture<Void> released = new CompletableFuture<>();
 
     /** The storing of the hold; null until the folder is found old. */
     private volatile @Nullable CompletableFuture<?> noted;
 
-    /** The time up to which workflows are held. */
+    /** The time up to which workflows and transactions are held; 0 if nothing is. */
     private volatile long until;
 
     OldFolder(OwnerContext context, Consumer<String> changed) {
@@ -79,6 +88,13 @@ public final class OldFolder {
             queue.records().ifPresent(table -> table.holdBy(since -> holdOf(queue, since)));
         }
         context.registry().awaitOnOldFolder(() -> noted != null && noted.isDone());
+        for (LiveQueue queue : context.host().own().all()) {
+            if (forwards(queue) && hasOldWork(queue) && !held.contains(queue)) {
+                unchecked.add(queue);
+                queue.freeze();
+            }
+        }
+        context.registry().onOldFolder(() -> context.workers().execute(this::review));
         context.registry().onCurrent(() -> context.workers().execute(this::review));
         awaitCheck();
     }
@@ -102,9 +118,13 @@ public final class OldFolder {
             if (noted == null && context.registry().hasOldFolder()) {
                 until = startedAt;
                 hold(this::hasOldWork);
-                noted = store(held);
+                noted = store(held, until);
             } else if (noted != null && noted.isCompletedExceptionally()) {
-                noted = store(held);
+                noted = store(held, until);
+            }
+            if (!starting) {
+                unchecked.stream().filter(queue -> !held.contains(queue)).forEach(this::thaw);
+                unchecked.clear();
             }
         }
         if (!starting) {
@@ -117,10 +137,28 @@ public final class OldFolder {
         if (queue.records().isPresent()) {
             return queue.recordDepth() > 0;
         }
-        return !QueueSubscription.isNodeLocal(queue.name())
+        return (forwards(queue) || !QueueSubscription.isNodeLocal(queue.name()))
                 && !QueueSubscription.isInternal(queue.name())
                 && (queue.stream().isPresent()
                         || queue.call(state -> QueueContents.hasSince(state, Long.MIN_VALUE)));
+    }
+
+    /** Returns whether a queue has messages on their way to another. */
+    private static boolean forwards(LiveQueue queue) {
+        return Stream.of(OwnerSettings.PARKED, TransitNames.LINK, TransitNames.HELD)
+                .anyMatch(queue.name()::startsWith);
+    }
+
+    private void thaw(LiveQueue queue) {
+        queue.writer().refuseBecause(null);
+        try {
+            queue.stay();
+        } catch (MpregException e) {
+            LOG.log(
+                    Logger.Level.DEBUG,
+                    "the queue runs, and its next change saves its definition",
+                    e);
+        }
     }
 
     private void hold(Predicate<LiveQueue> chosen) {
@@ -128,6 +166,7 @@ public final class OldFolder {
             if (chosen.test(queue) && held.add(queue)) {
                 if (delivers(queue)) {
                     queue.freeze();
+                    queue.writer().refuseBecause(reason());
                 }
                 announce(queue);
             }
@@ -161,10 +200,10 @@ public final class OldFolder {
         return queue.records().isEmpty() && !queue.definition().isInTransit();
     }
 
-    private CompletableFuture<?> store(Set<LiveQueue> queues) {
+    private CompletableFuture<?> store(Set<LiveQueue> queues, long time) {
         return notes.replaceWith(
                 BinaryWriter.record(
-                        out -> out.fixed(until).texts(queues.stream().map(this::key).toList())));
+                        out -> out.fixed(time).texts(queues.stream().map(this::key).toList())));
     }
 
     /* A later queue of the name has another id. */
@@ -197,6 +236,16 @@ public final class OldFolder {
                 && !context.registry().isDeleted(new HeldQueue(context.here(), queue).id());
     }
 
+    /** Waits until the members have judged the folder, or none has answered in time. */
+    public void awaitVerdict() {
+        context.awaitDone(checked, context.settings().ownerWait());
+    }
+
+    /** Returns the reason for which work that began at a time is held back. */
+    public Optional<String> holdsWorkOf(long since) {
+        return since < until ? Optional.of(reason()) : Optional.empty();
+    }
+
     /** Returns the queues that are held back, sorted. */
     public List<String> names() {
         return held.stream().map(LiveQueue::name).filter(this::holds).sorted().toList();
@@ -217,19 +266,20 @@ public final class OldFolder {
 
     /** Ends the hold. It blocks. */
     public void release() {
-        if (held.isEmpty()) {
+        if (until == 0) {
             return;
         }
-        context.cluster().await(store(Set.of()));
+        context.cluster().await(store(Set.of(), 0));
         CompletableFuture<Void> end;
         synchronized (this) {
             for (LiveQueue queue : List.copyOf(held)) {
                 held.remove(queue);
                 if (delivers(queue)) {
-                    queue.stay();
+                    thaw(queue);
                 }
                 announce(queue);
             }
+            until = 0;
             end = released;
             released = new CompletableFuture<>();
         }

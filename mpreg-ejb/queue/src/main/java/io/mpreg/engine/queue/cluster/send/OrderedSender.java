@@ -268,7 +268,7 @@ public final class OrderedSender implements OrderedSends {
 
     private CompletableFuture<Integer> forwardOldest(String name, Optional<String> successor) {
         LiveQueue queue = queues.served().find(name);
-        if (queue == null || queue.isClosed()) {
+        if (queue == null || queue.isClosed() || queue.isFrozen()) {
             forwarding.remove(name);
             return CompletableFuture.completedFuture(0);
         }

@@ -232,7 +232,7 @@ final class ParkedMessages {
                 flush ->
                         (hopeless || flush.position <= forwarded.get())
                                 && flush.done.complete(true));
-        if (state != State.READY || queue.isClosed() || size() == 0) {
+        if (state != State.READY || queue.isClosed() || queue.isFrozen() || size() == 0) {
             return;
         }
         if (owner != null) {
