@@ -13,19 +13,25 @@ import io.mpreg.engine.session.Session;
 import io.mpreg.engine.transport.spi.Channel;
 import io.mpreg.wire.ws.CloseCode;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A message that killed each of its consumers stayed at its first attempt for ever. */
+/** Lost consumers cost no attempt, and have a count of their own. */
 class MessageThatKillsItsConsumerTest {
 
+    private static final int LOSSES = 11;
+
     private final MovingQueue lab =
-            new MovingQueue(Move.HAND_OVER, QueueSpec.builder("q").maxRetries(1));
+            new MovingQueue(
+                    Move.HAND_OVER,
+                    QueueSpec.builder("q").maxRetries(0).ackTimeout(Duration.ofHours(1)));
 
     @BeforeEach
     void send() {
@@ -54,22 +60,28 @@ class MessageThatKillsItsConsumerTest {
     private void assertOnlyTheFirstIsDead() {
         lab.pass(100);
         List<DeadLetter> dead = lab.at("a").deadLetters("q", 9);
-        assertThat(dead).extracting(DeadLetter::attempts).containsExactly(2);
+        assertThat(dead).extracting(DeadLetter::attempts).containsExactly(0);
         assertThat(dead.get(0).lastError()).contains("was lost");
-        assertThat(lab.hold("a", SPEC).attempts()).containsExactly("1/1", "2/1");
+        MovingQueue.Holder holder = lab.hold("a", SPEC);
+        lab.pass(16_000);
+        assertThat(holder.attempts()).containsExactly("1/1", "2/1");
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"a", "b"})
-    void aBrokenConnectionCostsItsOldestDeliveryAnAttempt(String node) {
-        connect(node).closed("the connection was reset");
+    void aBrokenConnectionCounts(String node) {
+        for (int i = 1; i < LOSSES; i++) {
+            connect(node).closed("the connection was reset");
+        }
+        assertThat(lab.at("a").deadLetters("q", 9)).isEmpty();
         connect(node).failed(new IllegalStateException("broken pipe"));
         assertOnlyTheFirstIsDead();
     }
 
     @Test
+    @Tag("slow")
     void soDoesAClientThatFallsSilent() {
-        for (int i = 0; i < 2; i++) {
+        for (int i = 0; i < LOSSES; i++) {
             connect("b");
             lab.pass(150_000);
         }
@@ -78,12 +90,23 @@ class MessageThatKillsItsConsumerTest {
 
     @Test
     void soDoesTheDeathOfTheConsumersNode() {
-        for (int i = 0; i < 2; i++) {
+        for (int i = 0; i < LOSSES; i++) {
             lab.hold("b", SPEC);
             lab.lose("b");
             lab.rejoin("b");
         }
         assertOnlyTheFirstIsDead();
+    }
+
+    @Test
+    void aConsumerThatSettlesInBatchesStillGetsAllSuspects() {
+        for (int i = 0; i < 3; i++) {
+            connect("a").closed("the connection was reset");
+        }
+        MovingQueue.Holder holder = lab.hold("a", SPEC);
+        assertThat(holder.attempts()).containsExactly("0/1");
+        lab.pass(16_000);
+        assertThat(holder.attempts()).containsExactly("0/1", "1/1", "2/1");
     }
 
     @Test
@@ -116,13 +139,13 @@ class MessageThatKillsItsConsumerTest {
     void aBroadcastDiesAlthoughEachOfItsVictimsHasANewName() {
         lab.at("a").purge("q");
         lab.at("a").send("q", QueueMessage.of(7).guarantee(Guarantee.BROADCAST));
-        for (int i = 0; i < 2; i++) {
+        for (int i = 0; i < LOSSES; i++) {
             connect("b").closed("the connection was reset");
         }
         lab.pass(100);
         assertThat(lab.at("a").deadLetters("q", 9))
                 .extracting(DeadLetter::attempts)
-                .containsExactly(2);
+                .containsExactly(0);
     }
 
     private static final class Mute implements Channel {

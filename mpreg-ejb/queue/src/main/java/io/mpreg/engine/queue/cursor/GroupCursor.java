@@ -25,7 +25,7 @@ public final class GroupCursor {
     private static final int VERSION = 1;
 
     /** The bit of a count which says that the age is {@link Failures#unreadableSince}. */
-    private static final int UNREADABLE = 1 << 16;
+    private static final long UNREADABLE = 1 << 16;
 
     /** The size after which no further failure is written; the longest one still fits. */
     private static final int LAST_FAILURE_AT = StreamStore.MAX_CURSOR_BYTES - 64;
@@ -94,10 +94,12 @@ public final class GroupCursor {
         long offset = 0;
         while (in.hasMoreFields()) {
             offset += in.number();
-            int count = (int) in.number();
+            long counts = in.number();
             long age = in.number();
             cursor.failures.put(
-                    offset, new Failures(count & ~UNREADABLE, count < UNREADABLE ? age : ~age));
+                    offset,
+                    Failures.ofCounts(
+                            counts & ~UNREADABLE, (counts & UNREADABLE) == 0 ? age : ~age));
         }
         return new Found(cursor, highestEpoch);
     }
@@ -127,7 +129,7 @@ public final class GroupCursor {
             Failures failed = one.getValue();
             out.number(one.getKey() - last)
                     .number(
-                            failed.count()
+                            failed.counts()
                                     | (failed.unreadableSince().isPresent() ? UNREADABLE : 0))
                     .number(failed.unreadableSince().orElse(failed.retryAge()));
             last = one.getKey();

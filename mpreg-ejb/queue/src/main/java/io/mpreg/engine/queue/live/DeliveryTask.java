@@ -17,11 +17,13 @@ import io.mpreg.engine.queue.state.Copy;
 import io.mpreg.engine.queue.state.Dispatcher;
 import io.mpreg.engine.route.TrafficClass;
 import io.mpreg.engine.time.Deadlines;
+import io.mpreg.engine.time.Scheduler;
 import io.mpreg.wire.queue.UnreadablePayload;
 import io.mpreg.wire.text.LogText;
 import java.lang.System.Logger;
 import java.lang.reflect.Type;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -47,6 +49,9 @@ final class DeliveryTask implements CooperativeTask {
     private final LocalDelivery[] batch = new LocalDelivery[BATCH];
     private final ReadAhead ahead;
     private int handed;
+
+    /** The deliveries at the start of the batch that an earlier turn has left. */
+    private int deferred;
 
     /** True once a message that the selector could not read may be delivered. */
     private boolean verifies;
@@ -87,7 +92,8 @@ final class DeliveryTask implements CooperativeTask {
     @Override
     public boolean step() {
         for (int left = DELIVERIES_PER_TURN; left > 0; ) {
-            int count = live.take(consumer, batch);
+            boolean resumed = deferred > 0;
+            int count = resumed ? deferred : live.take(consumer, batch);
             if (count == 0) {
                 return false;
             }
@@ -104,26 +110,52 @@ final class DeliveryTask implements CooperativeTask {
                 left -= Math.max(1, scan());
                 continue;
             }
-            if (consumer.options().pulls()) {
+            if (!resumed && consumer.options().pulls()) {
                 consumer.granted(count);
             }
-            setRunner(Thread.currentThread());
-            try {
-                ahead.read(batch, count);
-                for (int i = 0; i < count; i++) {
-                    LocalDelivery delivery = batch[i];
-                    if (!delivery.isSettled() && !consumer.isGone()) {
-                        deliver(delivery, i == 0);
-                    }
-                }
-            } finally {
-                ahead.done();
-                setRunner(null);
+            CompletableFuture<?> wait = deliverBatch(count);
+            if (wait != null) {
+                var unused = wait.whenComplete((done, failure) -> wake());
+                return false;
             }
             left -= count;
             consumer.markAvailable(live.shared().now());
         }
         return true;
+    }
+
+    /** Returns null, or the future that the rest of the batch has to wait for. */
+    private @Nullable CompletableFuture<?> deliverBatch(int count) {
+        deferred = 0;
+        setRunner(Thread.currentThread());
+        try {
+            ahead.read(batch, count);
+            for (int i = 0; i < count; i++) {
+                LocalDelivery delivery = batch[i];
+                CompletableFuture<?> wait = delivery.isWatched() ? admit(delivery) : null;
+                if (wait != null) {
+                    deferred = count - i;
+                    System.arraycopy(batch, i, batch, 0, deferred);
+                    return wait;
+                }
+                if (!delivery.isSettled() && !consumer.isGone()) {
+                    deliver(delivery, i == 0);
+                }
+            }
+            return null;
+        } finally {
+            ahead.done();
+            setRunner(null);
+        }
+    }
+
+    /* A write that fails, as on a full disk, must not stop the deliveries. */
+    private @Nullable CompletableFuture<?> admit(LocalDelivery delivery) {
+        WriteResult stored = new WriteResult();
+        if (!live.call(stored, s -> s.crashes().admit(delivery, live.shared().suspects))) {
+            return live.shared().workers.pause(Scheduler.POLL);
+        }
+        return stored.isDone() ? null : stored;
     }
 
     /** Shows the selector the next messages, and returns their number. */

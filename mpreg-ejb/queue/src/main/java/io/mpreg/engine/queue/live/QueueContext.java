@@ -7,6 +7,7 @@ import io.mpreg.engine.monitor.Monitor;
 import io.mpreg.engine.queue.capacity.BoundedCounter;
 import io.mpreg.engine.queue.capacity.QueueMemory;
 import io.mpreg.engine.queue.pin.RecentMoves;
+import io.mpreg.engine.queue.retry.SuspectTurns;
 import io.mpreg.engine.queue.spi.QueueEngineSettings;
 import io.mpreg.engine.queue.spi.QueueStore;
 import io.mpreg.engine.queue.spi.subscription.DroppedMessage;
@@ -56,6 +57,7 @@ public final class QueueContext {
     public final MemoryAccount account;
 
     final QueueMemory contentMemory;
+    final SuspectTurns suspects;
 
     /** The bytes that were read ahead and are not delivered yet. */
     public final BoundedCounter readAhead;
@@ -100,6 +102,7 @@ public final class QueueContext {
         this.memory = memory;
         this.batches = new ConfirmedBatches();
         this.moves = new RecentMoves();
+        this.suspects = new SuspectTurns();
         this.stopping = new AtomicBoolean();
         this.workers = new Scheduler(platform.workers(), platform, stopping::get);
         this.watchers = new CopyOnWriteArrayList<>();
@@ -127,6 +130,7 @@ public final class QueueContext {
         this.events = own.events;
         this.batches = own.batches;
         this.moves = own.moves;
+        this.suspects = own.suspects;
         this.stopping = own.stopping;
         this.memory = own.memory;
         this.account = own.account;

@@ -14,8 +14,10 @@ import java.util.OptionalLong;
  *     complement of {@link #unreadableSince}.
  * @param error the beginning of the last one's text
  * @param move present if another queue may have the message too; the pause has no end then
+ * @param crashes the deliveries during which the consumer or this node was lost. They are not in
+ *     the count.
  */
-public record Failures(int count, long retryAge, String error, Optional<Move> move) {
+public record Failures(int count, long retryAge, String error, Optional<Move> move, int crashes) {
     /** The failures of a copy that has not failed. */
     public static final Failures NONE = new Failures(0, 0);
 
@@ -31,9 +33,28 @@ public record Failures(int count, long retryAge, String error, Optional<Move> mo
      */
     public record Move(String target, Ulid id, long age, boolean delayed) {}
 
+    /** Creates failures without crashes. */
+    public Failures(int count, long retryAge, String error, Optional<Move> move) {
+        this(count, retryAge, error, move, 0);
+    }
+
     /** Creates failures without a text. */
     public Failures(int count, long retryAge) {
         this(count, retryAge, "", Optional.empty());
+    }
+
+    /** Creates failures without a text from their stored {@link #counts}. */
+    public static Failures ofCounts(long counts, long retryAge) {
+        return new Failures((int) counts, retryAge).withCrashes((int) (counts >>> Integer.SIZE));
+    }
+
+    /** Returns both counts as they are stored. Release 0.3.0 reads only the lower half. */
+    public long counts() {
+        return ((long) crashes << Integer.SIZE) | count;
+    }
+
+    public Failures withCrashes(int number) {
+        return new Failures(count, retryAge, error, move, number);
     }
 
     /** Returns whether the delay that the message was sent with no longer applies. */

@@ -21,6 +21,9 @@ public final class ConsumerGroup {
     /** The consumers that skip nothing, have credit and wait for a message. */
     final ArrayDeque<ConsumerState> idle = new ArrayDeque<>(1);
 
+    /** The deliveries that {@link Crashes} has watched since the queue was taken over. */
+    int watched;
+
     /** The number of consumers that pull. */
     int pulling;
 

@@ -120,6 +120,8 @@ public sealed class Copy {
     /** The copy waits for a consumer that can decode it. */
     static final int UNREADABLE = 2;
 
+    private static final int MARK_BITS = 2;
+
     private final long idHigh;
     private final long idLow;
     final long ref;
@@ -139,7 +141,10 @@ public sealed class Copy {
     /** The number of failed deliveries. */
     short failed;
 
-    /** The bits {@link #SEEN} and {@link #UNREADABLE}. A second field would cost eight bytes. */
+    /**
+     * The bits {@link #SEEN} and {@link #UNREADABLE}, and above them the {@link #crashes}. A second
+     * field would cost eight bytes.
+     */
     private byte marks;
 
     State state = State.NEW;
@@ -171,6 +176,7 @@ public sealed class Copy {
         this.group = original.group;
         this.siblings = original.siblings;
         mark(SEEN, original.is(SEEN));
+        crashes(original.crashes());
     }
 
     /** Restores a copy that {@link #pack} has written. */
@@ -198,6 +204,7 @@ public sealed class Copy {
                 && terms.isPlain()
                 && siblings == null
                 && failed == 0
+                && crashes() == 0
                 && !is(UNREADABLE)
                 && state == State.READY;
     }
@@ -284,6 +291,18 @@ public sealed class Copy {
 
     final void mark(int mark, boolean set) {
         marks = (byte) (set ? marks | mark : marks & ~mark);
+    }
+
+    /** Returns the count of {@link Crashes}. */
+    final int crashes() {
+        return marks >> MARK_BITS;
+    }
+
+    final void crashes(int count) {
+        marks =
+                (byte)
+                        ((marks & (SEEN | UNREADABLE))
+                                | (Math.min(count, Crashes.LIMIT) << MARK_BITS));
     }
 
     /** Returns the content, or null if only the store has it. */

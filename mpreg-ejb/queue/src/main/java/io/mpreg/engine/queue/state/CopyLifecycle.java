@@ -539,7 +539,13 @@ final class CopyLifecycle {
     }
 
     void storeFailures(Copy copy, long retryAge) {
-        Failures failures = notes.stored(copy, copy.failed, unreadable.storedAge(copy, retryAge));
+        store(
+                copy,
+                notes.stored(copy, copy.failed, unreadable.storedAge(copy, retryAge))
+                        .withCrashes(copy.crashes()));
+    }
+
+    void store(Copy copy, Failures failures) {
         if (copy instanceof Copy.Streamed streamed) {
             streamed.feed.failed(copy.offset(), failures);
             step.effects().storeCursors();

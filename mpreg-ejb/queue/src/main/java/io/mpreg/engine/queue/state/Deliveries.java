@@ -12,7 +12,6 @@ import io.mpreg.engine.queue.timeout.AckTimeouts;
 import io.mpreg.engine.time.Deadlines;
 import io.mpreg.wire.queue.UnreadablePayload;
 import java.time.Duration;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -33,6 +32,7 @@ public final class Deliveries {
     /** Null unless the deliveries have limits. */
     @Nullable Throttle throttle;
 
+    private final Crashes crashes;
     private final CopyLifecycle copies;
     private final ConsumerGroups groups;
     private final FanOutRules fanOut;
@@ -44,6 +44,7 @@ public final class Deliveries {
     private long nextNumber;
 
     Deliveries(
+            Crashes crashes,
             CopyLifecycle copies,
             ConsumerGroups groups,
             FanOutRules fanOut,
@@ -52,6 +53,7 @@ public final class Deliveries {
             QueueMemory memory,
             RedeliveryPolicy redelivery,
             long firstNumber) {
+        this.crashes = crashes;
         this.copies = copies;
         this.groups = groups;
         this.fanOut = fanOut;
@@ -110,6 +112,7 @@ public final class Deliveries {
         DeliveryState delivery = consumer.newDelivery(copy, nextNumber++);
         inFlight.add(delivery, Deadlines.after(step.now(), redelivery.ackTimeoutMs));
         step.tickBy(delivery.deadline());
+        crashes.delivered(delivery);
         return delivery;
     }
 
@@ -161,13 +164,7 @@ public final class Deliveries {
         copies.endUnreadable(copy);
         if (deadReason != null || redelivery.isExhausted(copy.failed)) {
             String reason = deadReason != null ? deadReason : redelivery.exhausted(error);
-            DeadLetterCause cause = new DeadLetterCause(reason, copy.failed, error, step.millis());
-            step.effects().report(delivery, Optional.of(error), Optional.of(cause));
-            if (copy instanceof Copy.Directed directed) {
-                fanOut.giveUp(directed, cause);
-            } else {
-                copies.giveUp(copy, cause);
-            }
+            giveUp(delivery, reason, error);
             return true;
         }
         counters.requeued++;
@@ -257,6 +254,7 @@ public final class Deliveries {
         if (!settle(delivery)) {
             return false;
         }
+        crashes.released(delivery);
         if (delivery.copy() instanceof Copy.Directed copy && copy.isOrphan()) {
             fanOut.reassign(copy);
         } else {
@@ -319,6 +317,7 @@ public final class Deliveries {
         }
         delivery.settled = true;
         inFlight.remove(delivery);
+        crashes.settled(delivery);
         delivery.leaveBuffer();
         delivery.consumer().unsettled--;
         delivery.consumer().bytesLeft += delivery.copy().size;
@@ -348,21 +347,33 @@ public final class Deliveries {
         }
     }
 
-    /* The later deliveries may only have been prefetched, and would die with the culprit. */
-    void blameOldest(ConsumerState consumer) {
-        Optional<DeliveryState> oldest =
-                inFlight.select(d -> d.consumer() == consumer && d.handedAt() >= 0).stream()
-                        .min(Comparator.comparingLong(d -> d.number));
-        if (oldest.isPresent()) {
-            fail(
-                    oldest.get(),
-                    "consumer '" + consumer.name.plainId() + "' was lost while it held the message",
-                    0,
-                    null);
-            if (oldest.get().copy() instanceof Copy.Directed copy) {
-                copy.fanOut().crashed(copy);
-            }
+    /** Makes a delivery a dead letter without counting an attempt. */
+    boolean bury(DeliveryState delivery, String reason) {
+        if (!settle(delivery)) {
+            return false;
         }
+        if (delivery.copy() instanceof Copy.Directed copy && copy.fanOut().hasEnded()) {
+            fanOut.cancel(copy);
+        } else {
+            copies.endUnreadable(delivery.copy());
+            giveUp(delivery, reason, reason);
+        }
+        return true;
+    }
+
+    private void giveUp(DeliveryState delivery, String reason, String error) {
+        Copy copy = delivery.copy();
+        DeadLetterCause cause = new DeadLetterCause(reason, copy.failed, error, step.millis());
+        step.effects().report(delivery, Optional.of(error), Optional.of(cause));
+        if (copy instanceof Copy.Directed directed) {
+            fanOut.giveUp(directed, cause);
+        } else {
+            copies.giveUp(copy, cause);
+        }
+    }
+
+    long ackTimeoutMs() {
+        return redelivery.ackTimeoutMs;
     }
 
     void timeOutDue() {

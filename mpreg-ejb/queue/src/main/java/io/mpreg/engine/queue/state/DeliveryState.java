@@ -26,6 +26,9 @@ public abstract class DeliveryState extends TimedDelivery<DeliveryState> {
     /**
      * Creates a delivery. The copy is null for a FIRE_AND_FORGET message, which is never settled.
      */
+    /** Set before the delivery leaves the step that has made it. */
+    Crashes.Watch watch = Crashes.Watch.NONE;
+
     protected DeliveryState(@Nullable Copy copy, long number) {
 
         this.copy = copy;
@@ -84,5 +87,10 @@ public abstract class DeliveryState extends TimedDelivery<DeliveryState> {
      */
     public final void handed(long nanos) {
         handedAt = nanos;
+    }
+
+    /** Returns whether {@link Crashes#admit} must come before the listener. */
+    public final boolean isWatched() {
+        return watch == Crashes.Watch.DUE;
     }
 }

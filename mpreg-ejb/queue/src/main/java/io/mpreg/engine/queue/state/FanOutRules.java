@@ -331,9 +331,7 @@ final class FanOutRules {
         Copy.Directed copy = new Copy.Directed(original, consumer, addressee);
         Failures before = original.fanOut().failuresOf(consumer.name);
         copy.failed = (short) Math.max(failed, before.count());
-        if (addressee == null) {
-            copy.failed = (short) Math.max(copy.failed, original.fanOut().inherited);
-        }
+
         original.fanOut().add(copy);
         consumer.copies.add(copy);
         copies.load(copy, original.cached);

@@ -50,9 +50,6 @@ final class FanOutState extends Copy.Siblings {
     private final Set<ConsumerName> acknowledged = new HashSet<>(0);
     private int acknowledgements;
 
-    /** The failures that a crashed consumer passes on, because it may return under a new name. */
-    short inherited;
-
     FanOutState(Copy original, List<Addressee> addressees, StoredCopies stored) {
         super(0);
         this.original = original;
@@ -146,10 +143,6 @@ final class FanOutState extends Copy.Siblings {
             failures.put(name, latest);
         }
         return fits;
-    }
-
-    void crashed(Copy.Directed copy) {
-        inherited = (short) Math.max(inherited, copy.failed);
     }
 
     /**

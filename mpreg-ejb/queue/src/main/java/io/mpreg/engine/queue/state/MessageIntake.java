@@ -181,6 +181,7 @@ public final class MessageIntake {
     }
 
     private void start(Copy copy, @Nullable MessageContent content, Failures failures) {
+        copy.crashes(failures.crashes());
         copies.load(copy, content);
         if (failures.endsDelay() && !copy.terms.isDirected()) {
             copy.failed = (short) failures.count();

@@ -87,7 +87,10 @@ public record QueueContents(List<Held> messages, List<StoredMark> marks) {
                 progress = progress.dead(copy.group, cause);
             } else if (!(copy instanceof Copy.Personal)) {
                 Failures failures = state.repairs().failures(copy);
-                progress = failures.endsDelay() ? progress.failed(copy.group, failures) : progress;
+                progress =
+                        failures.endsDelay() || failures.crashes() > 0
+                                ? progress.failed(copy.group, failures)
+                                : progress;
             }
             groups |= copy.group >= 0 ? 1L << copy.group : 0;
         }

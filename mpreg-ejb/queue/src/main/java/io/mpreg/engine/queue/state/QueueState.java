@@ -51,7 +51,7 @@ public final class QueueState {
     @Nullable StreamFeeds feeds;
     private @Nullable StreamGroups streamGroups;
 
-    private boolean takenOver;
+    boolean takenOver;
     private boolean ending;
 
     private final String name;
@@ -65,6 +65,7 @@ public final class QueueState {
     private final HeldCopies holds;
     private final Dispatcher dispatcher;
     private final Repairs repairs;
+    private final Crashes crashes;
 
     /**
      * Creates a queue without messages.
@@ -93,8 +94,10 @@ public final class QueueState {
         this.fanOut = new FanOutRules(copies, groups, step, groupTimeout);
         this.holds = new HeldCopies(name, this);
         this.intake = new MessageIntake(copies, groups, fanOut, step, counters, capacity, holds);
+        this.crashes = new Crashes(name, this);
         this.deliveries =
                 new Deliveries(
+                        crashes,
                         copies,
                         groups,
                         fanOut,
@@ -150,6 +153,10 @@ public final class QueueState {
 
     public Dispatcher dispatcher() {
         return dispatcher;
+    }
+
+    public Crashes crashes() {
+        return crashes;
     }
 
     public Repairs repairs() {
@@ -290,7 +297,7 @@ public final class QueueState {
             return;
         }
         if (end == ConsumerEnd.CRASHED) {
-            deliveries.blameOldest(consumer);
+            crashes.lost(consumer);
         }
         consumer.gone = true;
         consumer.mayReturn = end.mayReturn;

@@ -253,7 +253,9 @@ public final class Repairs {
         } else if (waits != State.SCHEDULED && copy.failed == 0 && isBeforeItsTime(copy)) {
             retryAge = Failures.RELEASED;
         }
-        return copies.notes.stored(copy, copy.failed, copies.unreadable.storedAge(copy, retryAge));
+        return copies.notes
+                .stored(copy, copy.failed, copies.unreadable.storedAge(copy, retryAge))
+                .withCrashes(copy.crashes());
     }
 
     private boolean isBeforeItsTime(Copy copy) {

@@ -102,7 +102,9 @@ final class StateRecord {
             Optional<Failures.Move> move = in.optionalText().map(target -> move(in, target));
             failed.computeIfPresent(
                     group,
-                    (same, bare) -> new Failures(bare.count(), bare.retryAge(), error, move));
+                    (same, bare) ->
+                            new Failures(
+                                    bare.count(), bare.retryAge(), error, move, bare.crashes()));
         }
     }
 
@@ -156,14 +158,14 @@ final class StateRecord {
     }
 
     private static void failures(FieldWriter out, Failures failures, int version) {
-        out.number(failures.count());
+        out.number(failures.counts());
         if (version >= WITH_PAUSES) {
             out.number(failures.retryAge());
         }
     }
 
     private static Failures failures(FieldReader in, int version) {
-        return new Failures((int) in.number(), version >= WITH_PAUSES ? in.number() : 0);
+        return Failures.ofCounts(in.number(), version >= WITH_PAUSES ? in.number() : 0);
     }
 
     private static void receivers(FieldWriter out, List<ConsumerName> all) {

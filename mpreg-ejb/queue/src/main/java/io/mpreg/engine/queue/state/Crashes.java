@@ -1,0 +1,141 @@
+package io.mpreg.engine.queue.state;
+
+import io.mpreg.engine.queue.retry.SuspectTurns;
+import io.mpreg.engine.queue.spi.subscription.QueueSubscription;
+import java.util.Comparator;
+import java.util.List;
+
+/**
+ * Finds the message that kills its consumers or its node, by a count apart from the failed
+ * attempts. Guarded by the queue's lock.
+ *
+ * <p>A lost consumer raises the count of its oldest deliveries. A crash of this node leaves no time
+ * for that, so a <i>watched</i> delivery stores the raised count in advance, and takes it back when
+ * it is settled. Only copies with a count are watched, and the first ones after a start or
+ * failover.
+ *
+ * <p>Innocent messages are in flight together with the culprit. So from {@link #SUSPECT} on, a
+ * crash counts only for a delivery that has had its turn in the {@link SuspectTurns}.
+ */
+public final class Crashes {
+    /** The count at which a copy becomes a dead letter. */
+    static final int LIMIT = 11;
+
+    private static final int SUSPECT = 3;
+
+    /** The most deliveries that one crash counts for. A later culprit advances as they finish. */
+    private static final int WINDOW = 64;
+
+    private static final long MAX_FIRST_TURN_MS = 15_000;
+
+    enum Watch {
+        NONE,
+        DUE,
+        /** The store has another count than the copy. */
+        COUNTED
+    }
+
+    private final QueueState state;
+
+    /** False for the node's own queues, whose messages no application gets. */
+    private final boolean applies;
+
+    Crashes(String queue, QueueState state) {
+        this.state = state;
+        this.applies =
+                !QueueSubscription.isNodeLocal(queue) && !QueueSubscription.isInternal(queue);
+    }
+
+    void delivered(DeliveryState delivery) {
+        Copy copy = delivery.copy();
+        ConsumerGroup group = delivery.consumer().group;
+        if (applies
+                && (copy.crashes() > 0
+                        || (copy.is(Copy.SEEN) && state.takenOver && group.watched < WINDOW))) {
+            group.watched++;
+            delivery.watch = Watch.DUE;
+        }
+    }
+
+    /**
+     * Prepares a watched delivery, which its listener may get once the step is stored. Returns
+     * false if it has to wait for its turn.
+     */
+    public boolean admit(DeliveryState delivery, SuspectTurns turns) {
+        int count = delivery.copy().crashes();
+        boolean counts = !delivery.settled && !buryIfDue(delivery);
+        if (counts && count >= SUSPECT) {
+            long first = Math.min(MAX_FIRST_TURN_MS, state.deliveries().ackTimeoutMs() / 2);
+            SuspectTurns.Answer answer =
+                    turns.request(
+                            delivery.consumer(),
+                            delivery::isSettled,
+                            state.now(),
+                            first << (count - SUSPECT));
+            if (answer == SuspectTurns.Answer.WAIT) {
+                return false;
+            }
+            counts = answer == SuspectTurns.Answer.ALONE;
+        }
+        delivery.watch = counts ? Watch.COUNTED : Watch.NONE;
+        if (counts) {
+            store(delivery.copy(), count + 1);
+        }
+        return true;
+    }
+
+    /** Counts the loss of a consumer, before its deliveries are taken back. */
+    void lost(ConsumerState consumer) {
+        List<DeliveryState> oldest =
+                state
+                        .deliveries()
+                        .inFlight
+                        .select(one -> applies && one.consumer() == consumer && one.handedAt() >= 0)
+                        .stream()
+                        .sorted(Comparator.comparingLong(DeliveryState::number))
+                        .limit(WINDOW)
+                        .toList();
+        for (DeliveryState delivery : oldest) {
+            Copy copy = delivery.copy();
+            if (copy.crashes() < SUSPECT || delivery.watch == Watch.COUNTED) {
+                copy.crashes(copy.crashes() + 1);
+                bearer(copy).crashes(Math.max(bearer(copy).crashes(), copy.crashes()));
+                delivery.watch = Watch.COUNTED;
+                buryIfDue(delivery);
+            }
+        }
+    }
+
+    private boolean buryIfDue(DeliveryState delivery) {
+        return delivery.copy().crashes() >= LIMIT
+                && state.deliveries()
+                        .bury(
+                                delivery,
+                                "its consumer or its node was lost in " + LIMIT + " deliveries");
+    }
+
+    void settled(DeliveryState delivery) {
+        if (delivery.watch == Watch.COUNTED) {
+            store(delivery.copy(), bearer(delivery.copy()).crashes());
+        }
+    }
+
+    /** Lets another delivery be watched in the place of one that has had no outcome. */
+    void released(DeliveryState delivery) {
+        if (delivery.watch != Watch.NONE) {
+            delivery.consumer().group.watched--;
+        }
+    }
+
+    private void store(Copy copy, int count) {
+        Copy bearer = bearer(copy);
+        if (!bearer.state.hasEnded()) {
+            state.copies.store(bearer, state.repairs().failures(bearer).withCrashes(count));
+        }
+    }
+
+    /* The consumers of a broadcast may come back under new names. */
+    private static Copy bearer(Copy copy) {
+        return copy.terms.isDirected() ? copy.fanOut().original : copy;
+    }
+}
