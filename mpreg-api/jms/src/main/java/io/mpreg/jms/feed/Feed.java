@@ -10,6 +10,7 @@ import io.mpreg.jms.destination.MpregDestination;
 import io.mpreg.jms.link.ConnectionScope;
 import io.mpreg.jms.link.Waits;
 import io.mpreg.jms.source.Source;
+import io.mpreg.wire.queue.GapNotice;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -102,6 +103,9 @@ public final class Feed {
             try {
                 asked = consumer();
                 Optional<Delivery<Payload>> got = asked.take(Duration.ofMillis(wait));
+                if (got.isPresent() && reportsGap(got.get())) {
+                    continue;
+                }
                 if (got.isPresent()) {
                     Received received = new Received(this, got.get(), keeper);
                     if (isCurrent(turn)) {
@@ -122,6 +126,22 @@ public final class Feed {
             }
         }
         return null;
+    }
+
+    /** Settles and reports a {@link GapNotice}; returns false for any other delivery. */
+    private boolean reportsGap(Delivery<Payload> delivery) {
+        if (!GapNotice.TOPIC.equals(delivery.topic().orElse(""))) {
+            return false;
+        }
+        delivery.ack();
+        scope.reports()
+                .report(
+                        MpregException.of(
+                                ErrorCode.UNAVAILABLE,
+                                "a subscription to "
+                                        + destination
+                                        + " may have missed messages, because its node was cut off from the cluster; a durable subscription misses none"));
+        return true;
     }
 
     /* After the end of a consumer, the attempt to open the next one tells whether that is final. */
@@ -272,7 +292,11 @@ public final class Feed {
     }
 
     private void arrived(long turn, List<Delivery<Payload>> got) {
-        List<Received> all = got.stream().map(one -> new Received(this, one, keeper)).toList();
+        List<Received> all =
+                got.stream()
+                        .filter(one -> !reportsGap(one))
+                        .map(one -> new Received(this, one, keeper))
+                        .toList();
         Runnable action;
         synchronized (this) {
             reported.clear();

@@ -7,7 +7,7 @@ import io.mpreg.api.queue.Delivery;
 import io.mpreg.api.queue.Refusal;
 import io.mpreg.api.transaction.Acknowledgement;
 import io.mpreg.jms.link.Waits;
-import java.time.Duration;
+import io.mpreg.wire.queue.Rollbacks;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -106,14 +106,15 @@ public final class Received {
 
     /**
      * Gives back deliveries that the application has seen, and waits until their queues have them.
-     * Each counts as a failed attempt, and comes again before the later messages of its queue.
+     * Each counts as a failed attempt, and comes again before the later messages of its queue
+     * unless that has a backoff of its own.
      */
     public static void redeliver(List<Received> seen, String reason) {
         Map<Feed, List<Received>> byFeed = new LinkedHashMap<>();
         for (Received one : seen) {
             byFeed.computeIfAbsent(one.feed, any -> new ArrayList<>()).add(one);
         }
-        Refusal refusal = Refusal.delay(Duration.ZERO, reason);
+        Refusal refusal = Rollbacks.refusal(reason);
         byFeed.forEach((feed, own) -> feed.rewind(own, refusal));
         byFeed.keySet().forEach(Feed::awaitReturns);
     }

@@ -6,6 +6,7 @@ import io.mpreg.api.MpregException;
 import io.mpreg.api.Payload;
 import io.mpreg.api.Registration;
 import io.mpreg.api.lock.FencedLock;
+import io.mpreg.api.queue.ConsumerSpec;
 import io.mpreg.api.queue.Durability;
 import io.mpreg.api.queue.QueueClient;
 import io.mpreg.api.queue.QueueSpec;
@@ -121,7 +122,7 @@ final class NamedSubscription implements Source {
     /* An existing queue is bound too: its creator may have crashed before it did that. */
     private void bind(QueueClient queues, boolean created) {
         try {
-            interest.bind(queues, queue);
+            interest.bind(queues, ConsumerSpec.of(queue));
         } catch (MpregException e) {
             if (created) {
                 queues.delete(queue);

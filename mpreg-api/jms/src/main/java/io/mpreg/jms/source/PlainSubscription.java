@@ -3,11 +3,13 @@ package io.mpreg.jms.source;
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.Payload;
+import io.mpreg.api.queue.ConsumerSpec;
 import io.mpreg.api.queue.QueueClient;
 import io.mpreg.api.queue.QueueType;
 import io.mpreg.api.queue.pull.PullConsumer;
 import io.mpreg.api.queue.temporary.TemporaryQueue;
 import io.mpreg.jms.link.ConnectionScope;
+import io.mpreg.wire.queue.GapNotice;
 import org.jspecify.annotations.Nullable;
 
 /** The subscription of one consumer, which ends with it: a temporary queue with a binding. */
@@ -29,7 +31,8 @@ final class PlainSubscription implements Source {
         TemporaryQueue known = queue;
         if (known != null && !known.ended().toCompletableFuture().isDone()) {
             try {
-                return Source.pull(queues, scope.consumerOf(known.name()), "");
+                return Source.pull(
+                        queues, scope.consumerOf(known.name()).group(GapNotice.GROUP), "");
             } catch (MpregException e) {
                 if (e.code() != ErrorCode.NOT_FOUND) {
                     throw e;
@@ -41,13 +44,13 @@ final class PlainSubscription implements Source {
         if (known != null) {
             scope.reports().report(gap());
         }
-        return Source.pull(queues, scope.consumerOf(made.name()), "");
+        return Source.pull(queues, scope.consumerOf(made.name()).group(GapNotice.GROUP), "");
     }
 
     private TemporaryQueue create(QueueClient queues) {
         TemporaryQueue made = queues.createTemporary(QueueType.PRIORITY);
         try {
-            interest.bind(queues, made.name());
+            interest.bind(queues, ConsumerSpec.of(made.name()).group(GapNotice.GROUP));
         } catch (RuntimeException e) {
             made.close();
             throw e;

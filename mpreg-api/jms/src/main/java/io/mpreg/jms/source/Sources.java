@@ -135,7 +135,11 @@ public final class Sources {
 
     private Interest interest(MpregDestination topic, String selector, boolean noLocal)
             throws JMSException {
-        return new Interest(topic.nativeName(), selector, noLocal ? origin : "");
+        return new Interest(
+                topic.nativeName(),
+                selector,
+                noLocal ? origin : "",
+                temporaries.proofFor(topic.nativeName()));
     }
 
     private Source counted(MpregDestination from, Source source) throws JMSException {

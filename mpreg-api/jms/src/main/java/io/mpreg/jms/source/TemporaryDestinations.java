@@ -10,11 +10,13 @@ import io.mpreg.jms.error.JmsAction;
 import io.mpreg.jms.error.JmsErrors;
 import io.mpreg.jms.link.ConnectionScope;
 import io.mpreg.jms.link.Waits;
+import io.mpreg.wire.queue.TemporaryTopics;
 import jakarta.jms.InvalidDestinationException;
 import jakarta.jms.JMSException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * The temporary destinations that one connection has created, and the numbers of their consumers.
@@ -26,6 +28,7 @@ public final class TemporaryDestinations {
 
     private final ConnectionScope scope;
     private final String topicPrefix;
+    private final String proof = TemporaryTopics.newProof();
 
     // Guarded by this.
     private final Map<String, Owned> owned = new HashMap<>();
@@ -33,7 +36,7 @@ public final class TemporaryDestinations {
 
     TemporaryDestinations(ConnectionScope scope, String connection) {
         this.scope = scope;
-        this.topicPrefix = "jms.temporary." + connection + '.';
+        this.topicPrefix = TemporaryTopics.PREFIX + connection + '.';
     }
 
     public MpregTemporaryQueue createQueue() {
@@ -59,7 +62,7 @@ public final class TemporaryDestinations {
     }
 
     public synchronized MpregTemporaryTopic createTopic() {
-        String name = topicPrefix + ++topics;
+        String name = topicPrefix + ++topics + TemporaryTopics.suffix(proof);
         owned.put(name, new Owned(() -> {}));
         return new MpregTemporaryTopic(name, () -> delete(name));
     }
@@ -86,6 +89,11 @@ public final class TemporaryDestinations {
             throw JmsErrors.invalidDestination(
                     "temporary topic '" + name + "' was deleted; create another");
         }
+    }
+
+    /** Returns the proof that a binding to a topic needs, if that is one of this connection. */
+    Optional<String> proofFor(String topic) {
+        return Optional.of(proof).filter(any -> topic.startsWith(topicPrefix));
     }
 
     private synchronized boolean has(String name) {

@@ -205,4 +205,19 @@ class AcknowledgementTest extends ProviderCase {
 
         assertThat(next(consumer)).isEqualTo("a");
     }
+
+    @Test
+    void aRollbackWaitsForABackoffThatWasSet() {
+        node.client("test")
+                .queues()
+                .create(QueueSpec.builder("orders").backoff(Duration.ofMinutes(30)).build());
+        send(ORDERS, "a", "b");
+        JMSContext context = context(Way.DIRECT, JMSContext.SESSION_TRANSACTED);
+        JMSConsumer consumer = context.createConsumer(ORDERS);
+        assertThat(next(consumer)).isEqualTo("a");
+        context.rollback();
+
+        assertThat(drain(consumer)).containsExactly("b");
+        assertThat(node.client("test").queues().browse("orders", 9)).hasSize(1);
+    }
 }

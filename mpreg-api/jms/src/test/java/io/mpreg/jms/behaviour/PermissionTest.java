@@ -3,19 +3,30 @@ package io.mpreg.jms.behaviour;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.mpreg.api.MpregClient;
+import io.mpreg.api.Payload;
 import io.mpreg.api.codec.Codecs;
+import io.mpreg.api.queue.QueueBinding;
+import io.mpreg.api.queue.QueueType;
 import io.mpreg.api.spi.Identity;
+import io.mpreg.api.topic.SubscriptionSpec;
 import io.mpreg.jms.ClientSource;
 import io.mpreg.jms.MpregConnectionFactory;
 import io.mpreg.jms.RunningNode;
 import io.mpreg.jms.destination.MpregTopic;
 import jakarta.jms.JMSConsumer;
 import jakarta.jms.JMSContext;
+import jakarta.jms.JMSException;
 import jakarta.jms.JMSProducer;
 import jakarta.jms.JMSSecurityRuntimeException;
+import jakarta.jms.TemporaryTopic;
+import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
 import org.junit.jupiter.api.Test;
 
 class PermissionTest extends ProviderCase {
@@ -83,5 +94,41 @@ class PermissionTest extends ProviderCase {
         assertThatThrownBy(() -> reader.createSharedDurableConsumer(new MpregTopic("other"), "x"))
                 .isInstanceOf(JMSSecurityRuntimeException.class);
         assertThat(node.client("test").queues().list()).hasSize(1);
+    }
+
+    @Test
+    void onlyItsConnectionReadsATemporaryTopic() throws JMSException {
+        MpregClient bob =
+                node.node()
+                        .as(new Identity("bob", Set.of("mpreg-client")))
+                        .client("shop", Codecs.plain());
+        BlockingQueue<String> heard = new LinkedBlockingQueue<>();
+        JMSContext owner = as("hr", JMSContext.AUTO_ACKNOWLEDGE);
+        TemporaryTopic replies = owner.createTemporaryTopic();
+        String name = replies.getTopicName();
+        JMSConsumer own = owner.createConsumer(replies);
+        JMSConsumer all =
+                as("bob", JMSContext.AUTO_ACKNOWLEDGE).createConsumer(new MpregTopic("#"));
+        bob.topics()
+                .subscribe(
+                        SubscriptionSpec.of("#", name),
+                        Payload.class,
+                        message -> heard.add(message.topic()));
+        String queue = bob.queues().createTemporary(QueueType.FIFO).name();
+
+        send(replies, "secret");
+        bob.topics()
+                .subscribe(
+                        SubscriptionSpec.of("#").backlog(Duration.ofHours(1)),
+                        Payload.class,
+                        message -> heard.add(message.topic()));
+        send(NEWS, "public");
+
+        assertThat(drain(own)).containsExactly("secret");
+        assertThat(drain(all)).containsExactly("public");
+        await(() -> Collections.frequency(heard, "news") == 2);
+        assertThat(heard).containsOnly("news");
+        assertThatThrownBy(() -> bob.queues().bind(QueueBinding.of(queue, name)))
+                .hasMessageContaining("only the connection");
     }
 }

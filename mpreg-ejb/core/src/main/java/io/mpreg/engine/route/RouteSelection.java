@@ -5,6 +5,7 @@ import io.mpreg.api.Priority;
 import io.mpreg.engine.topic.Taxonomy;
 import io.mpreg.engine.topic.TopicName;
 import io.mpreg.engine.topic.TopicPattern;
+import io.mpreg.wire.queue.TemporaryTopics;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -95,6 +96,11 @@ final class RouteSelection implements Consumer<RouteSelection.Entry> {
                 && (kind == InterestKind.SUBSCRIPTION || entry.interest().isOnEveryNode())
                 && !entry.pattern().value().startsWith(TopicName.CONTROL_PREFIX)) {
             return "only patterns that begin with 'mpreg' see the control plane";
+        }
+        if (query.topic().value().startsWith(TemporaryTopics.PREFIX)
+                && entry.interest().reach().cluster().isEmpty()
+                && !(kind == InterestKind.QUEUE_BINDING && entry.pattern().isLiteral())) {
+            return "only the connection that has created a temporary topic consumes from it";
         }
         if (query.topic().value().startsWith(Taxonomy.FUNCTION_EVENTS)
                 && !entry.pattern().value().startsWith(Taxonomy.FUNCTION_EVENTS)) {

@@ -48,6 +48,7 @@ import io.mpreg.engine.queue.spi.client.SessionQueue;
 import io.mpreg.engine.queue.spi.subscription.QueueSubscription;
 import io.mpreg.engine.topic.TopicPattern;
 import io.mpreg.wire.form.Nothing;
+import io.mpreg.wire.queue.TemporaryTopics;
 import java.lang.System.Logger;
 import java.lang.reflect.Type;
 import java.util.ArrayList;
@@ -220,7 +221,15 @@ final class LocalQueues implements NodeQueueClient {
     }
 
     @Override
-    public void bind(QueueBinding binding) {
+    public void bind(QueueBinding given) {
+        Optional<String> foreign = TemporaryTopics.unproven(given);
+        if (foreign.isPresent()) {
+            throw permissions.deny(
+                    Action.SUBSCRIBE,
+                    foreign.get(),
+                    "only the connection that has created a temporary topic consumes from it");
+        }
+        QueueBinding binding = TemporaryTopics.withoutProofs(given);
         placement.awaitCreation(binding.queue());
         binding.patterns().stream()
                 .map(TopicPattern::of)

@@ -3,6 +3,7 @@ package io.mpreg.engine.pubsub.spi;
 import io.mpreg.engine.topic.Taxonomy;
 import io.mpreg.engine.topic.TopicName;
 import io.mpreg.engine.topic.TopicPattern;
+import io.mpreg.wire.queue.TemporaryTopics;
 import java.util.Arrays;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -68,6 +69,9 @@ public final class PatternSet {
     }
 
     public boolean matches(TopicName topic) {
+        if (topic.value().startsWith(TemporaryTopics.PREFIX)) {
+            return false;
+        }
         boolean isControl = topic.isControl();
         if (!isControl && first.matches(topic)) {
             return true;

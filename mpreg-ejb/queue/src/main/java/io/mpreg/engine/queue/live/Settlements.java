@@ -14,6 +14,7 @@ import io.mpreg.engine.queue.state.DeliveryState;
 import io.mpreg.engine.queue.state.HeldCopies.Settlement;
 import io.mpreg.engine.queue.state.QueueEffects;
 import io.mpreg.engine.time.Deadlines;
+import io.mpreg.wire.queue.Rollbacks;
 import io.mpreg.wire.queue.UnreadablePayload;
 import io.mpreg.wire.rpc.CallDenial;
 import io.mpreg.wire.text.LogText;
@@ -21,6 +22,7 @@ import java.lang.System.Logger;
 import java.time.Duration;
 import java.util.BitSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
@@ -168,6 +170,11 @@ public final class Settlements {
         if (release) {
             return CompletableFuture.completedFuture(
                     queue.call(s -> s.deliveries().release(delivery)));
+        }
+        Optional<String> rollback = Rollbacks.reason(refusal);
+        if (rollback.isPresent()) {
+            boolean backsOff = shared.settings.hasChosenBackoff(queue.settings());
+            return fail(delivery, rollback.get(), backsOff ? Deliveries.DEFAULT_PAUSE : 0, null);
         }
         // A delay also applies without the action DELAY.
         boolean delayed = refusal.action() == Refusal.Action.DELAY || delay > 0;

@@ -193,4 +193,13 @@ public record QueueEngineSettings(
         /** The message becomes a dead letter of {@link QueueEngineSettings#UNROUTABLE}. */
         DEAD_LETTER
     }
+
+    /**
+     * Returns whether a queue's backoff differs from the node's default, or that default was
+     * raised.
+     */
+    public boolean hasChosenBackoff(QueueSettings settings) {
+        return !settings.backoff().equals(queue.backoff())
+                || settings.backoff().compareTo(defaults().queue.backoff()) > 0;
+    }
 }

@@ -35,6 +35,7 @@ final class TemporaryDirectory {
 
     /** Announces this node's queues from now on, and reports each change of another's. */
     void start(Consumer<String> listener) {
+        new GapNotices(context).start();
         context.shared()
                 .watchDefinitions(
                         name -> {

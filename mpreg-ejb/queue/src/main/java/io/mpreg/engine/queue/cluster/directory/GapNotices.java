@@ -1,0 +1,83 @@
+package io.mpreg.engine.queue.cluster.directory;
+
+import io.mpreg.api.Headers;
+import io.mpreg.api.MpregException;
+import io.mpreg.api.Payload;
+import io.mpreg.engine.cluster.Cluster;
+import io.mpreg.engine.cluster.spi.Member;
+import io.mpreg.engine.queue.live.LiveQueue;
+import io.mpreg.engine.queue.live.QueueSend;
+import io.mpreg.engine.queue.spi.DeliveryTerms;
+import io.mpreg.engine.queue.spi.MessageContent;
+import io.mpreg.wire.queue.GapNotice;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Sends a {@link GapNotice} to this node's temporary queues after the other members have gone on
+ * without it. They forget these queues with the node, and confirm publications without them.
+ *
+ * <p><b>Threads.</b> Thread-safe.
+ */
+final class GapNotices {
+    private final OwnerContext context;
+    private final Cluster cluster;
+
+    /** The member whose loss has last left this node without a majority. */
+    private final AtomicReference<@Nullable Member> missed = new AtomicReference<>();
+
+    GapNotices(OwnerContext context) {
+        this.context = context;
+        this.cluster = context.cluster();
+    }
+
+    void start() {
+        cluster.onLost(this::lost);
+        cluster.onJoined(this::joined);
+    }
+
+    private void lost(Member member) {
+        boolean minority = 2 * cluster.members().size() <= cluster.standing().nodes().size();
+        if (minority) {
+            missed.set(member);
+        } else if (cluster.members().contains(member) && !cluster.standing().isCurrent()) {
+            // It had excluded this node, as during a pause.
+            announce();
+        }
+    }
+
+    /* The other node of a pair has confirmed nothing while it was restarting. */
+    private void joined(Member member) {
+        Member before = missed.getAndSet(null);
+        if (before != null && (before.equals(member) || cluster.standing().nodes().size() > 2)) {
+            announce();
+        }
+    }
+
+    private void announce() {
+        context.workers()
+                .execute(
+                        () ->
+                                context.host().own().all().stream()
+                                        .filter(
+                                                queue ->
+                                                        queue.definition().isTemporary()
+                                                                && queue.definition()
+                                                                        .groupNames()
+                                                                        .contains(GapNotice.GROUP))
+                                        .forEach(this::tell));
+    }
+
+    private void tell(LiveQueue queue) {
+        MessageContent content =
+                new MessageContent(Optional.of(GapNotice.TOPIC), Headers.NONE, Payload.NULL);
+        try {
+            var unused =
+                    new QueueSend(context.shared().ulids.next(), content, DeliveryTerms.PLAIN, true)
+                            .writeBeyondLimits(queue);
+        } catch (MpregException ended) {
+            // The end of a queue tells its consumer too.
+        }
+    }
+}
