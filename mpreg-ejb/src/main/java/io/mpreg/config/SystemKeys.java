@@ -79,7 +79,8 @@ final class SystemKeys {
                         preset.lifetime(),
                         SHORT,
                         DurableSettings.MAX_LIFETIME),
-                keys.duration("mpreg.rpc.durable-result-time", preset.resultTime(), SHORT, YEAR));
+                keys.duration("mpreg.rpc.durable-result-time", preset.resultTime(), SHORT, YEAR),
+                keys.isSet("mpreg.rpc.durable-time"));
     }
 
     PubSubSettings pubSub() {

@@ -14,6 +14,7 @@ import io.mpreg.api.rpc.RpcResult;
 import io.mpreg.api.workflow.WorkflowState;
 import io.mpreg.concurrent.Futures;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.IntStream;
@@ -156,6 +157,29 @@ enum StoredThing {
         @Override
         void check(RegistrySteps lab) {
             assertThat(result(lab).state()).isEqualTo(WorkflowState.CANCELLED);
+        }
+    },
+    TOPIC_TRIGGER {
+        @Override
+        void store(RegistrySteps lab) {
+            lab.application("a")
+                    .rpc()
+                    .register(FunctionSpec.named(queue()).topics("triggering"), call -> 0)
+                    .close();
+        }
+
+        @Override
+        void check(RegistrySteps lab) {
+            numbers(3).forEach(n -> lab.publish("b", "triggering", n));
+            List<Integer> calls = new ArrayList<>();
+            lab.application("b")
+                    .rpc()
+                    .register(
+                            FunctionSpec.named(queue()).topics("triggering"),
+                            call -> calls.add(call.arg(0, Integer.class)));
+            lab.publish("c", "triggering", 3);
+            lab.pass(3_000);
+            assertThat(calls).containsExactlyInAnyOrderElementsOf(numbers(4));
         }
     },
     COUNTER {

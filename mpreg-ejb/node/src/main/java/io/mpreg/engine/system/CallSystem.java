@@ -3,6 +3,7 @@ package io.mpreg.engine.system;
 import io.mpreg.api.MpregSystem;
 import io.mpreg.api.codec.Codecs;
 import io.mpreg.engine.cache.spi.InvalidationTrigger;
+import io.mpreg.engine.cluster.Cluster;
 import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.monitor.NodeMonitor;
 import io.mpreg.engine.queue.QueueEngine;
@@ -56,6 +57,10 @@ public record CallSystem(RpcEngine engine) implements AutoCloseable {
         if (settings.cache().triggers().stream().anyMatch(InvalidationTrigger::isOfCommands)) {
             engine.publishCommandEnds();
         }
+        topics.exchange()
+                .standIns(
+                        engine.storeTriggers(
+                                node.registry(), node.cluster().map(Cluster::standing)));
         engine.gauges(monitor::gauge);
         monitor.activities().add(MpregSystem.RPC, engine::activities);
         return new CallSystem(engine);

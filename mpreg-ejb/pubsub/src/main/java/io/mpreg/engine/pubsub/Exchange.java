@@ -27,6 +27,7 @@ import io.mpreg.engine.pubsub.spi.Drop;
 import io.mpreg.engine.pubsub.spi.PatternSet;
 import io.mpreg.engine.pubsub.spi.PubSubSettings;
 import io.mpreg.engine.pubsub.spi.PublicationExport;
+import io.mpreg.engine.pubsub.spi.StandIns;
 import io.mpreg.engine.pubsub.spi.SubscriptionTerms;
 import io.mpreg.engine.pubsub.spi.SubscriptionView;
 import io.mpreg.engine.pubsub.spi.TopicCollector;
@@ -204,6 +205,10 @@ public final class Exchange implements AutoCloseable {
     void declare(ClientContext context, SubscriptionSpec given) {
         SubscriptionSpec spec = withDefaults(context, given);
         subscribing.declare(context, spec, terms(context, spec));
+    }
+
+    public void standIns(StandIns source) {
+        publisher.standIns(source);
     }
 
     /** Returns the subscriptions of the node itself that collect on disk; empty without queues. */

@@ -3,6 +3,7 @@ package io.mpreg.engine.rpc;
 import io.mpreg.api.NodeInfo;
 import io.mpreg.api.rpc.FunctionReport;
 import io.mpreg.api.rpc.RpcRequest;
+import io.mpreg.engine.cluster.spi.Standing;
 import io.mpreg.engine.event.SeriesSender;
 import io.mpreg.engine.gate.CallRights;
 import io.mpreg.engine.gate.Caller;
@@ -13,8 +14,10 @@ import io.mpreg.engine.memory.MemoryBudget;
 import io.mpreg.engine.metric.MetricSink;
 import io.mpreg.engine.monitor.Activity;
 import io.mpreg.engine.monitor.Monitor;
+import io.mpreg.engine.pubsub.spi.StandIns;
 import io.mpreg.engine.pubsub.spi.TopicCollector;
 import io.mpreg.engine.queue.spi.client.NodeQueueClient;
+import io.mpreg.engine.registry.spi.Registry;
 import io.mpreg.engine.route.Router;
 import io.mpreg.engine.rpc.await.EventWaitRegistry;
 import io.mpreg.engine.rpc.cluster.ClusterRpc;
@@ -201,6 +204,11 @@ public final class RpcEngine implements AutoCloseable {
     private ClusterRpc join(RpcNeighbours.Members members, KeptCalls kept) {
         return new ClusterRpc(
                 host, members.cluster(), providers, kept, members.leaders(), topics, own);
+    }
+
+    /** Keeps the topic triggers in a registry, before the cluster starts. */
+    public StandIns storeTriggers(Registry registry, Optional<Standing> standing) {
+        return topics.storeIn(registry, standing);
     }
 
     /** Creates the RPC operations of one client, which owns the functions it registers. */

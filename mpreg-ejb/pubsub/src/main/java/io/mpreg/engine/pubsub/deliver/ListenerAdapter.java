@@ -7,7 +7,6 @@ import io.mpreg.api.MpregException;
 import io.mpreg.api.Payload;
 import io.mpreg.api.spi.TraceScope;
 import io.mpreg.api.topic.MessageListener;
-import io.mpreg.concurrent.Futures;
 import io.mpreg.engine.gate.Action;
 import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.gate.ClientContext;
@@ -112,17 +111,8 @@ public final class ListenerAdapter {
                     deliveries.begin(1);
                     deliveries.add(message, false, Map.of("subscription", id));
                     deliveries.end();
-                    storing.store(message)
-                            .whenComplete(
-                                    (done, refusal) ->
-                                            report.complete(
-                                                    refusal == null
-                                                            ? StorageReport.NOTHING
-                                                            : StorageReport.failed(
-                                                                    shared.node.node(),
-                                                                    (MpregException)
-                                                                            Futures.unwrap(
-                                                                                    refusal))));
+                    StorageReport.of(shared.node.node(), storing.store(message))
+                            .thenAccept(report::complete);
                 });
         return true;
     }

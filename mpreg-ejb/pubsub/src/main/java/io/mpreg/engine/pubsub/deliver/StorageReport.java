@@ -1,7 +1,9 @@
 package io.mpreg.engine.pubsub.deliver;
 
 import io.mpreg.api.MpregException;
+import io.mpreg.engine.cluster.spi.ErrorCodec;
 import java.util.List;
+import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,5 +32,12 @@ public record StorageReport(List<Outcome> outcomes, boolean duplicate) {
     /** Creates the report of a node that refused the message or did not answer. */
     public static StorageReport failed(String node, MpregException why) {
         return new StorageReport(List.of(new Outcome(Place.NODE, node, why)), false);
+    }
+
+    /** Returns the report on the write of a listener, which never fails. */
+    public static CompletionStage<StorageReport> of(String node, CompletionStage<?> write) {
+        return write.handle(
+                (done, refusal) ->
+                        refusal == null ? NOTHING : failed(node, ErrorCodec.typed(refusal)));
     }
 }

@@ -20,11 +20,13 @@ import io.mpreg.engine.pubsub.backlog.Backlog;
 import io.mpreg.engine.pubsub.deliver.BlockedOffers;
 import io.mpreg.engine.pubsub.deliver.ExchangeContext;
 import io.mpreg.engine.pubsub.deliver.StorageOutcomes;
+import io.mpreg.engine.pubsub.deliver.StorageReport;
 import io.mpreg.engine.pubsub.deliver.Subscriber;
 import io.mpreg.engine.pubsub.deliver.SubscriberGroup;
 import io.mpreg.engine.pubsub.event.PublicationRecorder;
 import io.mpreg.engine.pubsub.persistent.NameReceiver;
 import io.mpreg.engine.pubsub.spi.PublicationExport;
+import io.mpreg.engine.pubsub.spi.StandIns;
 import io.mpreg.engine.route.Interest;
 import io.mpreg.engine.route.InterestKind;
 import io.mpreg.engine.route.MessageKind;
@@ -39,6 +41,7 @@ import io.mpreg.engine.traffic.TopicTraffic;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.IntSupplier;
@@ -82,6 +85,8 @@ public final class Publisher {
     /** Null without federation; set before there are clients. */
     private @Nullable PublicationExport export;
 
+    private volatile StandIns standIns = topic -> Map.of();
+
     public Publisher(
             ExchangeContext shared,
             Backlog backlog,
@@ -104,6 +109,10 @@ public final class Publisher {
     /** Connects the publisher to the other nodes. Call it before there are clients. */
     public void join(Forwarder others) {
         shared.sequencer.exclusively(() -> forwarder = others);
+    }
+
+    public void standIns(StandIns source) {
+        standIns = source;
     }
 
     /** Connects the publisher to other clusters. Call it before there are clients. */
@@ -350,6 +359,7 @@ public final class Publisher {
                                             mayBlock(context, mayWait),
                                             false),
                             () -> repeat(message));
+            standIn(message, outcomes);
             blocked = shared.sequencer.isOutermost() ? shared.blockedOffers.take() : blocked;
         } finally {
             shared.sequencer.unlock();
@@ -363,6 +373,31 @@ public final class Publisher {
         int matched = publish(context, message, false, new StorageOutcomes());
         copies.send(context.permissions(), publication, message);
         return matched;
+    }
+
+    /* Under the sequencer lock, so that the groups are those that the dispatch has seen. */
+    private void standIn(UnifiedMessage message, StorageOutcomes outcomes) {
+        if (message.guarantee() == Guarantee.FIRE_AND_FORGET
+                || !message.targetCluster()
+                        .orElse(shared.node.cluster())
+                        .equals(shared.node.cluster())) {
+            return;
+        }
+        standIns.of(message.topic())
+                .forEach(
+                        (group, store) -> {
+                            if (shared.router.matching(message.topic()).stream()
+                                    .noneMatch(interest -> interest.id().equals(group))) {
+                                CompletableFuture<StorageReport> report = new CompletableFuture<>();
+                                outcomes.expect(report);
+                                shared.sequencer.defer(
+                                        () ->
+                                                StorageReport.of(
+                                                                shared.node.node(),
+                                                                store.apply(message))
+                                                        .thenAccept(report::complete));
+                            }
+                        });
     }
 
     private void repeat(UnifiedMessage message) {

@@ -69,9 +69,9 @@ public final class Verdicts {
     /** The longest message of a failure with which those of all calls fit into the result. */
     private final int maxMessage;
 
-    public Verdicts(History history, Duration lifetime, long maxRecordBytes) {
+    public Verdicts(History history, long lifetimeMs, long maxRecordBytes) {
         this.history = history;
-        this.lifetimeMs = lifetime.toMillis();
+        this.lifetimeMs = lifetimeMs;
         this.maxValueBytes = maxRecordBytes - FACT_BYTES;
         this.maxMessage =
                 (int)

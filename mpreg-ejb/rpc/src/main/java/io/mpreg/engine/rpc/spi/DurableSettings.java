@@ -15,11 +15,17 @@ import java.time.Duration;
  * @param parallel {@code mpreg.rpc.durable-parallel}: the limit of workflows that make calls at
  *     once, not counting waiting ones
  * @param lifetime {@code mpreg.rpc.durable-time}: how long a workflow's command waits for a
- *     provider
+ *     provider. Only if it is set does it limit a call by topic.
  * @param resultTime {@code mpreg.rpc.durable-result-time}: how long a workflow's result is kept
+ * @param dropsTriggered whether the lifetime was set, and so ends the calls of publications too
  */
 public record DurableSettings(
-        int maxCalls, int maxResults, int parallel, Duration lifetime, Duration resultTime) {
+        int maxCalls,
+        int maxResults,
+        int parallel,
+        Duration lifetime,
+        Duration resultTime,
+        boolean dropsTriggered) {
 
     /** The upper limit of {@code lifetime}. */
     public static final Duration MAX_LIFETIME = Duration.ofDays(14);
@@ -33,6 +39,12 @@ public record DurableSettings(
     }
 
     public static DurableSettings defaults() {
-        return new DurableSettings(100_000, 10_000, 64, Duration.ofDays(1), Duration.ofDays(1));
+        return new DurableSettings(
+                100_000, 10_000, 64, Duration.ofDays(1), Duration.ofDays(1), false);
+    }
+
+    /** Returns how long the call of a confirmed publication waits, in milliseconds. */
+    public long triggeredLifetimeMs() {
+        return dropsTriggered ? lifetime.toMillis() : Long.MAX_VALUE;
     }
 }

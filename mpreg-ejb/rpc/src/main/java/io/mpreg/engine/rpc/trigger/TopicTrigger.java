@@ -107,6 +107,10 @@ final class TopicTrigger implements StoringListener {
         this.lost = new FunctionFailureLog(descriptor.name(), host.platform().clock());
     }
 
+    Caller provider() {
+        return provider;
+    }
+
     FunctionDescriptor descriptor() {
         return descriptor;
     }

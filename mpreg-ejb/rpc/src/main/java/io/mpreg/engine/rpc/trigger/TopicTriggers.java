@@ -7,9 +7,12 @@ import io.mpreg.api.topic.PublishReceipt;
 import io.mpreg.api.topic.SlowConsumerPolicy;
 import io.mpreg.api.topic.SubscriptionSpec;
 import io.mpreg.api.topic.TopicClient;
+import io.mpreg.engine.cluster.spi.Standing;
 import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.gate.Permissions;
+import io.mpreg.engine.pubsub.spi.StandIns;
+import io.mpreg.engine.registry.spi.Registry;
 import io.mpreg.engine.route.Interest;
 import io.mpreg.engine.route.InterestKind;
 import io.mpreg.engine.rpc.durable.KeptCalls;
@@ -62,6 +65,8 @@ public final class TopicTriggers {
     private final LongAdder lost = new LongAdder();
     private final LongAdder circles = new LongAdder();
     private volatile Predicate<String> providedElsewhere = function -> false;
+    private volatile Optional<StoredTriggers> stored = Optional.empty();
+
     // Guarded by this.
     private final Map<String, Set<TopicTrigger>> triggers = new HashMap<>();
     private final Map<String, Absent> absent = new HashMap<>();
@@ -133,6 +138,28 @@ public final class TopicTriggers {
         }
     }
 
+    /** Keeps the triggers in a registry, before the cluster starts. */
+    public StandIns storeIn(Registry registry, Optional<Standing> standing) {
+        if (!topics.enabled()) {
+            return topic -> Map.of();
+        }
+        StoredTriggers kept = new StoredTriggers(this, registry, standing);
+        stored = Optional.of(kept);
+        return kept;
+    }
+
+    TopicTrigger create(FunctionDescriptor descriptor, Caller provider) {
+        return new TopicTrigger(this, descriptor, provider, client(provider));
+    }
+
+    synchronized Optional<TopicTrigger> live(String function) {
+        return triggers.getOrDefault(function, Set.of()).stream().findAny();
+    }
+
+    boolean isProvided(String function) {
+        return live(function).isPresent() || providedElsewhere.test(function);
+    }
+
     KeptCalls durable() {
         return durable.get();
     }
@@ -146,6 +173,7 @@ public final class TopicTriggers {
     public Runnable open(FunctionDescriptor descriptor, ClientContext owner) {
         List<String> patterns = descriptor.spec().topics();
         if (patterns.isEmpty()) {
+            stored.ifPresent(kept -> kept.registered(descriptor.spec(), owner.caller()));
             return () -> {};
         }
         if (!topics.enabled()) {
@@ -170,6 +198,7 @@ public final class TopicTriggers {
         if (before != null) {
             before.close();
         }
+        stored.ifPresent(kept -> kept.registered(descriptor.spec(), owner.caller()));
         return () -> close(trigger);
     }
 
@@ -224,7 +253,7 @@ public final class TopicTriggers {
             if (last) {
                 triggers.remove(function);
                 trigger.absent();
-                absent.put(function, new Absent(trigger, later(() -> over(trigger))));
+                absent.put(function, new Absent(trigger, later(() -> expire(trigger))));
             }
         }
         if (!last || providedElsewhere.test(function)) {
@@ -236,6 +265,11 @@ public final class TopicTriggers {
         return host.platform()
                 .timers()
                 .schedule(MAX_ABSENCE, () -> host.platform().workers().execute(action));
+    }
+
+    private void expire(TopicTrigger trigger) {
+        over(trigger);
+        stored.ifPresent(kept -> kept.expire(trigger.descriptor().name()));
     }
 
     private void over(TopicTrigger trigger) {
@@ -250,7 +284,7 @@ public final class TopicTriggers {
     }
 
     /** Returns the group name, which route explanations show. */
-    private static String name(FunctionDescriptor descriptor) {
+    static String name(FunctionDescriptor descriptor) {
         String name = descriptor.name();
         return Permissions.FUNCTION_GROUP
                 + (name.length() <= MAX_NAME_LENGTH

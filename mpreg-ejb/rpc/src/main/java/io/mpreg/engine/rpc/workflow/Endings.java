@@ -223,7 +223,7 @@ final class Endings {
                         (receipt, failure) -> {
                             if (failure != null
                                     && store.now(resident) - call.since()
-                                            < services.settings().lifetime().toMillis()) {
+                                            < services.settings().triggeredLifetimeMs()) {
                                 throw OpenRequest.failure(failure);
                             }
                             return true;

@@ -13,10 +13,12 @@ import io.mpreg.engine.rpc.graph.Graph;
 import io.mpreg.engine.rpc.history.Fact;
 import io.mpreg.engine.rpc.history.History;
 import io.mpreg.engine.rpc.history.ResultComposer;
+import io.mpreg.engine.rpc.history.TriggeredCalls;
 import io.mpreg.engine.rpc.history.Verdicts;
 import io.mpreg.engine.rpc.history.Waits;
 import io.mpreg.engine.rpc.history.WorkflowView;
 import io.mpreg.engine.rpc.run.TryEnd;
+import io.mpreg.engine.rpc.spi.DurableSettings;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
@@ -70,9 +72,14 @@ final class Workflow {
         this.graph = call.graph();
         this.history = history;
         this.waits = new Waits(history, call.request());
+        DurableSettings settings = store.services.settings();
         this.verdicts =
                 new Verdicts(
-                        history, store.services.settings().lifetime(), store.records.maxBytes());
+                        history,
+                        TriggeredCalls.includes(call.request())
+                                ? settings.triggeredLifetimeMs()
+                                : settings.lifetime().toMillis(),
+                        store.records.maxBytes());
         this.writer = new FactWriter(store, resident, history, activation.serial);
         this.calls =
                 new Calls(store, resident, call, history, waits, activation.serial, this::tryEnded);
