@@ -199,7 +199,7 @@ public final class Workloads {
                             .takes("transactions database port mpreg.*"),
                     WorkloadSpec.of("jms-kill", JmsKillWorkload::new)
                             .on("mixed", StartMode.BRIEF)
-                            .takes("rounds nodes ear port mpreg.*"),
+                            .takes("rounds wipe nodes ear port mpreg.*"),
                     WorkloadSpec.of("restart", RestartWorkload::new)
                             .on("liberty", StartMode.BRIEF)
                             .takes("rounds seed"),

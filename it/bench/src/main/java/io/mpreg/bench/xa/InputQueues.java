@@ -28,9 +28,9 @@ final class InputQueues {
     private final List<String> names;
     private final Set<String> sent = new HashSet<>();
 
-    InputQueues(Rig rig) {
+    InputQueues(Rig rig, List<String> names) {
         this.rig = rig;
-        names = names(rig.plan().nodes(), rig.plan().replicas());
+        this.names = names;
     }
 
     static List<String> names(int nodes, int replicas) {

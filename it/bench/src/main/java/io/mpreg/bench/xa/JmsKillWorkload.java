@@ -73,9 +73,15 @@ public final class JmsKillWorkload implements Workload {
         RigPlan plan = RigPlan.of("jms-kill", options);
         Servers servers = new Servers(root);
         Path folder = servers.fresh("jms-kill");
-        Path war =
-                ForwardingApplication.pack(
-                        folder, InputQueues.names(plan.nodes(), plan.replicas()));
+        boolean wipes = options.number("wipe", 0) > 0;
+        if (wipes && plan.replicas() < 2) {
+            throw new UsageException("--set wipe needs three nodes, for the replicas");
+        }
+        List<String> names =
+                wipes
+                        ? List.of(InputQueues.REPLICATED)
+                        : InputQueues.names(plan.nodes(), plan.replicas());
+        Path war = ForwardingApplication.pack(folder, names);
         try (DatabaseServer server =
                         DatabaseServer.start(
                                 "postgresql",
@@ -94,7 +100,7 @@ public final class JmsKillWorkload implements Workload {
                                         .withJms(List.of(war))
                                         .withDefaultDatabase(server.database()))) {
             statement.execute("CREATE TABLE forwarded (run VARCHAR(100))");
-            InputQueues queues = new InputQueues(rig);
+            InputQueues queues = new InputQueues(rig, names);
             start(rig, queues, Files.writeString(folder.resolve("recovery.xml"), LIBERTY_DROP_IN));
             List<RigNode> victims = victims(rig, rounds);
             long begun = System.nanoTime();
@@ -102,6 +108,9 @@ public final class JmsKillWorkload implements Workload {
                 long start = System.nanoTime();
                 RigNode victim = victims.get(i);
                 PreparedWork prepared = kill(rig, victim, queues, database);
+                if (wipes) {
+                    rig.wipe(List.of(victim));
+                }
                 rig.makeWhole();
                 lines.progress(
                         "kill %d of %d, %s: %d branches prepared in MPREG, %d in the database; %.1f s"

@@ -66,8 +66,8 @@ class ClusterBranchesTest {
     void nothingIsUnknownWhileANodeIsAwayUntilItIsForgotten() {
         at("a").branches().prepare(xid(1), sending("one"));
         at("b").branches().prepare(xid(2), sending("two"));
-        lab.stop("a");
-        lab.pass(3_000);
+        lab.crash("a");
+        lab.pass(8_000);
         LocalBranches branches = at("c").branches();
         assertFails(ErrorCode.UNAVAILABLE, () -> branches.commit(xid(1)));
         assertFails(ErrorCode.UNAVAILABLE, branches::recover);

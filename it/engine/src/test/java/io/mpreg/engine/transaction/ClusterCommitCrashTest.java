@@ -85,7 +85,8 @@ class ClusterCommitCrashTest {
         lab.eventually(
                 () ->
                         assertThat(lab.at("a").monitor().metrics())
-                                .containsEntry("transactions.open", 0L));
+                                .containsEntry("transactions.open", 0L)
+                                .containsEntry("transactions.deposits", 0L));
         // The deliveries of a consumer that has crashed return when the others notice that.
         lab.eventually(() -> INPUTS.forEach(queue -> assertThat(stats(queue).inFlight()).isZero()));
         List<Delivery<String>> again = receive();

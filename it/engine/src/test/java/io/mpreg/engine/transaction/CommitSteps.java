@@ -22,10 +22,15 @@ final class CommitSteps extends SimulatedNodes {
     private boolean hurried = true;
 
     CommitSteps(long seed) {
+        this(seed, SimJournal.SEGMENT);
+    }
+
+    CommitSteps(long seed, int segmentBytes) {
         super(
                 seed,
                 Map.of("mpreg.node.cluster", "lab"),
                 new NodeDisks(NodeDisks.Queues.JOURNAL, 1 << 20, seed));
+        disks().journalSegment = segmentBytes;
         start("a", "b", "c");
     }
 

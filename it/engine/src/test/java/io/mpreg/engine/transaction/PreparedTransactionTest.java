@@ -326,6 +326,7 @@ class PreparedTransactionTest {
                                 targets,
                                 any -> context,
                                 Optional.empty(),
+                                Optional.empty(),
                                 "n",
                                 new Platform(node.time, node.time, Runnable::run, Thread::new),
                                 MemoryBudget.unlimited())

@@ -15,7 +15,8 @@ import javax.transaction.xa.Xid;
  * }
  * }</pre>
  *
- * <p>The node that prepares a branch stores it. It is found from any node of the cluster.
+ * <p>The node that prepares a branch stores it. It is found from any node of the cluster, and
+ * decided without that node if it concerns a replicated queue, or the node has stopped in order.
  *
  * <p><b>Threads.</b> Thread-safe. Every method blocks, and is safe to repeat after a failure.
  *

@@ -247,6 +247,7 @@ public final class NodeDeparture {
             systems.rpc().moves().ifPresent(RequestMoves::leave);
         }
         systems.exchange().leave();
+        systems.transactions().handOver();
         systems.sharedRegistry().ifPresent(ClusterRegistry::leave);
     }
 

@@ -105,6 +105,7 @@ final class Systems implements AutoCloseable {
                                         node.context(sender, new PayloadCodec())
                                                 .countedBy(traffic.shared(sender.source())),
                                 cluster(),
+                                sharedRegistry(),
                                 info().node(),
                                 platform(),
                                 memory()));

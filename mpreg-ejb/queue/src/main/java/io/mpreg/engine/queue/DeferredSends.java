@@ -80,6 +80,7 @@ public final class DeferredSends {
         private @Nullable LiveQueue queue;
 
         private int taken;
+        private Optional<String> firstSender = Optional.empty();
 
         private Reservation(String name, QueueMessage message, boolean restored, boolean copy) {
             this.restored = restored;
@@ -92,6 +93,19 @@ public final class DeferredSends {
         /** Returns the name of the queue. */
         public String name() {
             return name;
+        }
+
+        public QueueMessage message() {
+            return message;
+        }
+
+        public Ulid messageId() {
+            return message.messageId().orElseThrow();
+        }
+
+        /** Makes it the repetition of a send that a node may have made. */
+        public void repeats(String node) {
+            firstSender = Optional.of(node);
         }
 
         /** Returns the size of the message in bytes. */
@@ -386,7 +400,10 @@ public final class DeferredSends {
             queue = pinned.computeIfAbsent(name, any -> placement.pinUnroutable());
         }
         if (!queue.name().equals(name)) {
-            send = Parking.wrap(reservation.additional ? send.asAdditional() : send);
+            send =
+                    Parking.wrap(
+                            reservation.additional ? send.asAdditional() : send,
+                            reservation.firstSender);
         }
         reservation.take(queue, send.content().size(), true);
         return new AtomicSends.Member(
@@ -412,6 +429,10 @@ public final class DeferredSends {
     /** Performs pending writes on the caller's thread, which is about to wait for one of them. */
     public void drive() {
         shared.store.drive();
+    }
+
+    public boolean isReplicated(String queue) {
+        return placement.served().replication().exists(queue);
     }
 
     /** Returns whether a queue is in this node's own store, and no restart finds its messages. */

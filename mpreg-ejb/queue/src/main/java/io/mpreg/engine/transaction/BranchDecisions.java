@@ -1,5 +1,6 @@
 package io.mpreg.engine.transaction;
 
+import io.mpreg.api.MpregException;
 import io.mpreg.api.Ulid;
 import io.mpreg.api.transaction.Branch;
 import io.mpreg.api.transaction.BranchId;
@@ -11,13 +12,16 @@ import io.mpreg.engine.cluster.spi.MemberQuestion;
 import io.mpreg.engine.gate.Action;
 import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.transaction.PreparedTransaction.State;
+import io.mpreg.engine.transaction.deposit.Deposit;
 import io.mpreg.wire.transaction.BranchForms;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -39,7 +43,11 @@ final class BranchDecisions {
     /** The state after a commit or a rollback, or the state that was forgotten. */
     record Result(BranchState state) {}
 
-    record Listing(String owner, Optional<Ulid> after) {}
+    record Listing(String owner, Optional<Ulid> after) {
+        boolean includes(Ulid id, Caller sender) {
+            return sender.owner().equals(owner) && after.map(id::compareTo).orElse(1) > 0;
+        }
+    }
 
     /** A commit waits for the owners of its queues. */
     private static final MemberQuestion<Decision, Result> DECIDE =
@@ -56,15 +64,20 @@ final class BranchDecisions {
     private final TransactionSearch search;
     private final OperationRunner runner;
     private final TransactionMembers members;
+    private final Optional<Takeovers> takeovers;
 
     BranchDecisions(
-            TransactionTable table, TransactionSearch search, TransactionServices services) {
+            TransactionTable table,
+            TransactionSearch search,
+            TransactionServices services,
+            Optional<Takeovers> takeovers) {
+        this.takeovers = takeovers;
         this.table = table;
         this.search = search;
         this.runner = services.runner();
         this.members = services.members();
         members.questions.answer(DECIDE, decision -> new Result(decideHere(decision)));
-        members.questions.answer(LIST, this::pageHere);
+        members.questions.answer(LIST, listing -> pageHere(listing, true));
     }
 
     /** Returns the state after a commit or a rollback, or the state that was forgotten. */
@@ -80,9 +93,38 @@ final class BranchDecisions {
         if (search.here(id).isPresent()) {
             return decideHere(decision);
         }
-        return search.elsewhere(id, fence)
-                .map(place -> members.ask(place.node(), DECIDE, decision).state)
+        Optional<TransactionSearch.Place> place;
+        try {
+            place = search.elsewhere(id, fence);
+        } catch (MpregException silence) {
+            return takeOver(decision).orElseThrow(() -> silence);
+        }
+        return place.map(found -> members.ask(found.node(), DECIDE, decision).state)
+                .or(() -> takeOver(decision))
                 .orElse(BranchState.UNKNOWN);
+    }
+
+    private Optional<BranchState> takeOver(Decision decision) {
+        return takeovers
+                .filter(all -> decision.verb != Verb.FORGET && all.mayHave(decision.transaction))
+                .flatMap(
+                        all ->
+                                all.decide(
+                                        decision.transaction,
+                                        decision.verb == Verb.COMMIT
+                                                ? Deposit.Decision.COMMIT
+                                                : Deposit.Decision.ROLLBACK,
+                                        sender -> authorize(decision, sender)));
+    }
+
+    private void authorize(Decision decision, Caller sender) {
+        if (!sender.owner().equals(decision.caller.owner())) {
+            runner.context(decision.caller)
+                    .permissions()
+                    .authorize(
+                            Action.TRANSPORT,
+                            "branch." + decision.verb.name().toLowerCase(Locale.ROOT));
+        }
     }
 
     private BranchState decideHere(Decision decision) {
@@ -96,13 +138,7 @@ final class BranchDecisions {
         if (!branch.isBranch()) {
             return BranchState.UNKNOWN;
         }
-        if (!branch.sender.owner().equals(decision.caller.owner())) {
-            runner.context(decision.caller)
-                    .permissions()
-                    .authorize(
-                            Action.TRANSPORT,
-                            "branch." + decision.verb.name().toLowerCase(Locale.ROOT));
-        }
+        authorize(decision, branch.sender);
         synchronized (branch) {
             if (branch.state() == State.PREPARING) {
                 throw TransactionMessages.underWay(branch.id);
@@ -126,7 +162,7 @@ final class BranchDecisions {
     /** Returns some of a caller's branches, in the order of their transaction ids. */
     BranchForms.Page page(Caller caller, BranchForms.Recovery request) {
         Listing listing = new Listing(caller.owner(), request.after());
-        List<Branch> page = request.local() ? pageHere(listing) : pageOfAll(listing);
+        List<Branch> page = request.local() ? pageHere(listing, false) : pageOfAll(listing);
         return new BranchForms.Page(page, page.size() == PAGE);
     }
 
@@ -134,20 +170,32 @@ final class BranchDecisions {
         MemberAnswers<List<Branch>> others = members.askOthers(LIST, listing);
         members.requireAll(others);
         return firstPage(
-                Stream.concat(pageHere(listing).stream(), others.stream().flatMap(List::stream)));
+                Stream.of(
+                                pageHere(listing, true).stream(),
+                                others.stream().flatMap(List::stream),
+                                takeovers.stream()
+                                        .flatMap(Takeovers::inTransit)
+                                        .filter(head -> listing.includes(head.id(), head.sender()))
+                                        .map(head -> branch(head, BranchState.PREPARED)))
+                        .flatMap(Function.identity()));
     }
 
-    private List<Branch> pageHere(Listing listing) {
+    /* The transaction manager of this node's server would roll back the branches of another. */
+    private List<Branch> pageHere(Listing listing, boolean withAdopted) {
         table.checkOpen();
         return firstPage(
                 table.all()
-                        .filter(one -> one.sender.owner().equals(listing.owner))
-                        .filter(one -> listing.after.map(one.id::compareTo).orElse(1) > 0)
+                        .filter(
+                                one ->
+                                        listing.includes(one.id, one.sender)
+                                                && (withAdopted || !one.isAdopted()))
                         .flatMap(one -> listed(one).stream()));
     }
 
     private static List<Branch> firstPage(Stream<Branch> all) {
-        return all.sorted(Comparator.comparing(Branch::transaction)).limit(PAGE).toList();
+        Map<Ulid, Branch> distinct = new TreeMap<>();
+        all.forEachOrdered(one -> distinct.putIfAbsent(one.transaction(), one));
+        return distinct.values().stream().limit(PAGE).toList();
     }
 
     /** Describes a transaction if it is a branch that waits for its transaction manager. */
@@ -156,19 +204,21 @@ final class BranchDecisions {
         if (!transaction.isBranch() || (state != BranchState.PREPARED && !isHeuristic(state))) {
             return Optional.empty();
         }
-        return transaction.head.map(
-                head ->
-                        new Branch(
-                                head.xid().orElseThrow(),
-                                head.id(),
-                                state,
-                                members.self(),
-                                head.sender().application(),
-                                head.sender().principal(),
-                                Instant.ofEpochMilli(head.since()),
-                                head.operations(),
-                                head.acknowledgements(),
-                                head.targets()));
+        return transaction.head.map(head -> branch(head, state));
+    }
+
+    private Branch branch(TransactionHead head, BranchState state) {
+        return new Branch(
+                head.xid().orElseThrow(),
+                head.id(),
+                state,
+                members.self(),
+                head.sender().application(),
+                head.sender().principal(),
+                Instant.ofEpochMilli(head.since()),
+                head.operations(),
+                head.acknowledgements(),
+                head.targets());
     }
 
     static boolean isHeuristic(BranchState state) {

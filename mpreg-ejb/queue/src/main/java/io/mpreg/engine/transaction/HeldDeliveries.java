@@ -58,6 +58,15 @@ final class HeldDeliveries {
                 .addAll(part.acknowledgements());
     }
 
+    synchronized List<HoldPart> parts() {
+        return byQueue.entrySet().stream().map(one -> one.getValue().part(one.getKey())).toList();
+    }
+
+    /** Leaves the settling to another node. */
+    synchronized void abandon() {
+        byQueue.clear();
+    }
+
     synchronized boolean isSettled() {
         return byQueue.isEmpty();
     }

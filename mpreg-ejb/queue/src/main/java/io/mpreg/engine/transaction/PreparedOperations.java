@@ -182,9 +182,16 @@ final class PreparedOperations {
 
     /** Returns whether no restart finds a message of its operations in a queue. */
     boolean isVolatile() {
-        return operations.stream()
-                .flatMap(one -> one.sends().stream())
-                .allMatch(send -> services.store().isVolatile(send.name()));
+        return sends().allMatch(send -> services.store().isVolatile(send.name()));
+    }
+
+    Stream<DeferredSends.Reservation> sends() {
+        return operations.stream().flatMap(one -> one.sends().stream());
+    }
+
+    /** Returns the notes of the operations, whether they are stored or not. */
+    List<byte[]> toNotes() {
+        return operations.stream().map(this::note).toList();
     }
 
     private byte[] note(AdmittedOperation one) {

@@ -11,14 +11,17 @@ import io.mpreg.api.transaction.EarlyOperations;
 import io.mpreg.api.transaction.TransactionWork;
 import io.mpreg.api.transaction.UndecidedTransaction;
 import io.mpreg.engine.gate.Caller;
+import io.mpreg.engine.queue.DeferredSends;
 import io.mpreg.engine.queue.spi.QueueStore;
 import io.mpreg.engine.queue.spi.hold.HoldId;
 import io.mpreg.engine.queue.spi.hold.HoldPart;
 import io.mpreg.engine.transaction.TransactionNotes.Mark;
+import io.mpreg.engine.transaction.deposit.Deposit;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,8 +40,8 @@ import org.jspecify.annotations.Nullable;
  * ROLLED_BACK  goes on       conflict                                     nothing
  * </pre>
  *
- * <p>It {@linkplain #finish finishes} from the last two states, once its deliveries are settled and
- * an operator's decision is forgotten.
+ * <p>It {@linkplain #finish finishes} from the last two states, once its deliveries are settled,
+ * its deposit is released and an operator's decision is forgotten.
  *
  * <p><b>Threads.</b> Thread-safe. Its monitor is held during its writes, and is taken before any
  * lock of another system. The methods for listings do not take it.
@@ -71,6 +74,7 @@ final class PreparedTransaction {
     final long since;
     final Optional<TransactionHead> head;
     final HeldDeliveries deliveries;
+    final OwnDeposit deposit;
     private final TransactionServices services;
     private final PreparedOperations operations;
 
@@ -93,6 +97,7 @@ final class PreparedTransaction {
 
     private volatile State state;
     private volatile boolean recovered;
+    private volatile boolean adopted;
 
     /** Whether a decision to commit may be on the disk, although its write has failed. */
     private volatile boolean commitTried;
@@ -131,6 +136,7 @@ final class PreparedTransaction {
         this.committedAt = since;
         this.head = head;
         this.services = services;
+        this.deposit = new OwnDeposit(id, services);
         this.state = head.isPresent() ? State.PREPARING : State.PREPARED;
         this.operations = new PreparedOperations(id, sender, since, services);
         String node = head.map(TransactionHead::node).orElseGet(services.members()::self);
@@ -162,7 +168,9 @@ final class PreparedTransaction {
 
     /** Returns whether nothing happens until a client or an operator acts. */
     boolean isIdle() {
-        return state == State.PREPARED ? overdue && !commitTried : heuristic && isThrough();
+        return state == State.PREPARED
+                ? overdue && !commitTried
+                : heuristic && isThrough() && !deposit.isOpen();
     }
 
     private boolean isThrough() {
@@ -201,16 +209,22 @@ final class PreparedTransaction {
                 !isBranch()
                         && work.operations().stream().allMatch(OperationRunner::isSend)
                         && work.operations().stream().noneMatch(EarlyOperations::isMarked);
-        List<byte[]> leading =
-                direct && !holds
-                        ? List.of()
-                        : TransactionNotes.head(head.orElseThrow(), parts, ready);
+        List<byte[]> leading = new ArrayList<>();
+        if (!direct || holds) {
+            leading.addAll(TransactionNotes.head(head.orElseThrow(), parts, ready));
+        }
+        // If the targets tell it in advance, the mark needs no force of its own.
+        boolean marked =
+                (isBranch() || holds) && needsDeposit(head.orElseThrow().targets().stream());
+        if (marked) {
+            leading.add(TransactionNotes.mark(id, Mark.DEPOSITED));
+        }
         unnoted = direct && (!holds || !work.operations().isEmpty());
         long weight = leading.stream().mapToLong(one -> TransactionMemory.weight(one.length)).sum();
         services.memory().reserve(sender.owner(), weight);
         bytes = weight;
         // No hold may be durable before its note. Within one journal, the order ensures that.
-        boolean forced = ready || !parts.stream().allMatch(HoldPart::isOwn);
+        boolean forced = ready || marked || !parts.stream().allMatch(HoldPart::isOwn);
         notes.addAll(
                 operations.add(
                         work.operations(),
@@ -223,6 +237,23 @@ final class PreparedTransaction {
                 && operations.isVolatile()) {
             decision = Durability.OS;
         }
+        if (marked) {
+            deposit.marked();
+        }
+        // The queue itself takes all messages of an atomic commit that has no other.
+        boolean spans =
+                isBranch()
+                        || holds
+                        || operations
+                                        .sends()
+                                        .map(DeferredSends.Reservation::name)
+                                        .distinct()
+                                        .count()
+                                > 1;
+        if ((marked || (spans && needsDeposit(queues(parts)))) && !storeDeposit(parts)) {
+            deposit.abandon();
+            throw TransactionMessages.inUse(id);
+        }
         if (holds) {
             deliveries.hold(parts);
         }
@@ -233,6 +264,80 @@ final class PreparedTransaction {
             }
             state = State.PREPARED;
         }
+    }
+
+    private Stream<String> queues(List<HoldPart> parts) {
+        return Stream.concat(
+                parts.stream().map(HoldPart::queue),
+                operations.sends().map(DeferredSends.Reservation::name));
+    }
+
+    private boolean needsDeposit(Stream<String> queues) {
+        return queues.anyMatch(services.store()::isReplicated) && deposit.isPossible();
+    }
+
+    private boolean storeDeposit(List<HoldPart> parts) {
+        if (!deposit.isOpen() && !notes.isEmpty()) {
+            mark(Mark.DEPOSITED);
+        }
+        deposit.marked();
+        List<HoldPart> named =
+                parts.stream().map(part -> part.awayFrom(services.members().self())).toList();
+        List<byte[]> all =
+                new ArrayList<>(TransactionNotes.head(head.orElseThrow(), named, isBranch()));
+        all.addAll(operations.toNotes());
+        return deposit.store(all);
+    }
+
+    /**
+     * Deposits a prepared branch that has no deposit yet.
+     *
+     * @param leaving true if the node leaves, and so also if none of its queues has replicas
+     */
+    synchronized void depositLate(boolean leaving) {
+        if (isBranch()
+                && state == State.PREPARED
+                && !commitTried
+                && !deposit.isStored()
+                && heldBack().isEmpty()
+                && (leaving
+                        ? deposit.isPossible()
+                        : !deposit.isOpen() && needsDeposit(queues(deliveries.parts())))) {
+            var unused = storeDeposit(deliveries.parts());
+        }
+    }
+
+    /**
+     * Returns whether this node may carry a decision out. Otherwise it ends with the deposit's, and
+     * without any effect.
+     */
+    private boolean claim(Deposit.Decision wanted) {
+        Optional<Deposit.Decision> other =
+                deposit.needsClaim() ? deposit.claim(wanted) : Optional.empty();
+        if (other.isEmpty()) {
+            return true;
+        }
+        operations.discard(Durability.MEMORY);
+        services.store().removeNotes(notes, Durability.DISK);
+        notes.clear();
+        deliveries.abandon();
+        deposit.abandon();
+        commitTried = false;
+        heuristic = false;
+        state = other.get() == Deposit.Decision.COMMIT ? State.COMMITTED : State.ROLLED_BACK;
+        return false;
+    }
+
+    /** Begins the release of its deposit if nothing else is left to do. */
+    synchronized void release(Runnable done) {
+        if (isThrough()) {
+            deposit.release(done);
+        }
+    }
+
+    /** Returns whether another node has prepared it. */
+    boolean isAdopted() {
+        return adopted;
     }
 
     /** Adds an operation that recovery has found. */
@@ -259,7 +364,12 @@ final class PreparedTransaction {
         }
         if (mark == Mark.QUEUED || mark == Mark.EXECUTED) {
             operations.releaseRoom();
+            deposit.claimed();
             state = State.QUEUED;
+        } else if (mark == Mark.DEPOSITED) {
+            deposit.marked();
+        } else if (mark == Mark.ADOPTED) {
+            adopted = true;
         } else if (mark == Mark.FORGOTTEN) {
             heuristic = false;
         } else if (mark == Mark.READY) {
@@ -271,10 +381,13 @@ final class PreparedTransaction {
         }
     }
 
-    /** Ends the recovery. No client was told that a transaction in PREPARING is safe. */
+    /**
+     * Ends the recovery. No client was told that a transaction in PREPARING is safe, but its
+     * deposit may be committed.
+     */
     synchronized void recovered() {
         recovered = true;
-        if (state == State.PREPARING || state == State.ROLLED_BACK) {
+        if ((state == State.PREPARING && !deposit.isOpen()) || state == State.ROLLED_BACK) {
             rolledBack();
         }
         await("the node stopped before its outcome was known");
@@ -308,21 +421,30 @@ final class PreparedTransaction {
         commitTried = head.isPresent();
         long age = now - committedAt;
         if (state != State.QUEUED && state != State.COMMITTED) {
-            if (operations.isEarly()) {
-                decide();
-                return Optional.empty();
-            }
             try {
+                if (!claim(Deposit.Decision.COMMIT)) {
+                    return Optional.empty();
+                }
+                if (operations.isEarly()) {
+                    decide();
+                    return Optional.empty();
+                }
                 storeDecision(age);
             } catch (MpregException e) {
                 if (unnoted) {
-                    commitTried = triedBefore || e.details().containsKey(QueueStore.MAY_BE_STORED);
+                    commitTried =
+                            triedBefore
+                                    || deposit.isOpen()
+                                    || e.details().containsKey(QueueStore.MAY_BE_STORED);
                     throw e;
                 }
                 decide();
                 return Optional.of(e);
             }
             state = State.QUEUED;
+            if (!deposit.isOpen()) {
+                ParkedCommits.deposit(this, operations.sends(), services);
+            }
         }
         Optional<MpregException> delay = operations.dispatch(age);
         if (delay.isEmpty() && state == State.QUEUED) {
@@ -352,6 +474,12 @@ final class PreparedTransaction {
 
     /* With a head, other queues and a transaction manager act on the decision, so it is forced. */
     private void storeDecision(long age) {
+        if (deposit.isOpen()) {
+            deposit.sending(operations.sends());
+            if (recovered) {
+                operations.sends().forEach(send -> send.repeats(head.orElseThrow().node()));
+            }
+        }
         if (head.isEmpty() || isBranch()) {
             Durability least = isBranch() ? Durability.DISK : Durability.OS;
             notes.add(operations.store(TransactionNotes.mark(id, Mark.QUEUED), age, least));
@@ -362,6 +490,16 @@ final class PreparedTransaction {
     }
 
     synchronized void rollback() {
+        try {
+            if (!isCommitting() && !claim(Deposit.Decision.ROLLBACK)) {
+                return;
+            }
+        } catch (MpregException e) {
+            if (recovered && state == State.PREPARING) {
+                throw e;
+            }
+            // The deliveries stay held until the sweep's claim succeeds.
+        }
         if (state == State.ROLLED_BACK) {
             return;
         }
@@ -419,7 +557,7 @@ final class PreparedTransaction {
 
     /** Removes its last notes if nothing depends on them any more, and returns whether it has. */
     synchronized boolean finish() {
-        if (heuristic || !isThrough()) {
+        if (heuristic || !isThrough() || deposit.isOpen()) {
             return false;
         }
         services.store().removeNotes(notes, Durability.MEMORY);

@@ -1,7 +1,6 @@
 package io.mpreg.engine.transaction;
 
 import io.mpreg.api.Ulid;
-import io.mpreg.api.queue.Durability;
 import io.mpreg.api.transaction.BranchState;
 import io.mpreg.engine.cluster.Cluster;
 import io.mpreg.engine.gate.Caller;
@@ -10,11 +9,11 @@ import io.mpreg.engine.memory.MemoryAccount;
 import io.mpreg.engine.memory.MemoryBudget;
 import io.mpreg.engine.queue.DeferredSends;
 import io.mpreg.engine.queue.QueueEngine;
-import io.mpreg.engine.queue.spi.hold.HoldPart;
+import io.mpreg.engine.registry.spi.Registry;
 import io.mpreg.engine.time.Clock;
 import io.mpreg.engine.time.Platform;
+import io.mpreg.engine.transaction.deposit.Deposits;
 import java.time.Duration;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -25,7 +24,7 @@ import java.util.function.Supplier;
 
 /**
  * The transactions of one node. They keep their records in the journal of the queues, and have no
- * file, thread or timer while they are unused.
+ * file or thread of their own.
  *
  * <p><b>Threads.</b> Thread-safe.
  */
@@ -37,6 +36,7 @@ public final class TransactionEngine implements AutoCloseable {
     final BranchDecisions decisions;
     final Clock clock;
     private final DeliveredIds ids;
+    private final Optional<Takeovers> takeovers;
 
     /**
      * Recovers the transactions, and continues the decisions that a crash has interrupted.
@@ -49,6 +49,7 @@ public final class TransactionEngine implements AutoCloseable {
             OperationTargets targets,
             Function<Caller, ClientContext> contexts,
             Optional<Cluster> cluster,
+            Optional<? extends Registry> registry,
             String node,
             Platform platform,
             MemoryBudget memory) {
@@ -66,16 +67,25 @@ public final class TransactionEngine implements AutoCloseable {
                         new EarlyCommits(store),
                         new EarlyDeclarations(queues, targets, clock),
                         new DeliveredIds(account, memory.limit()),
-                        new LongAdder());
+                        new LongAdder(),
+                        cluster.map(
+                                members ->
+                                        new Deposits(
+                                                members,
+                                                registry.orElseThrow(),
+                                                platform,
+                                                memory)));
         table = new TransactionTable(services, platform);
         ids = new DeliveredIds(account, memory.limit());
         deliveries = new OutboxDeliveries(runner, store, ids, services.early());
-        Recovered recovered = new Recovered();
+        RecoveredTransactions recovered = new RecoveredTransactions(services, deliveries);
         store.drainRecovered(note -> TransactionNotes.read(note, recovered));
         recovered.transactions.values().forEach(table::resume);
         TransactionSearch search = new TransactionSearch(table, services.members());
         intake = new WorkIntake(table, search, services, clock);
-        decisions = new BranchDecisions(table, search, services);
+        takeovers = cluster.map(members -> new Takeovers(members, table, services, deliveries));
+        decisions = new BranchDecisions(table, search, services, takeovers);
+        takeovers.ifPresent(Takeovers::start);
     }
 
     /** Creates the transaction API of one client. */
@@ -106,12 +116,28 @@ public final class TransactionEngine implements AutoCloseable {
 
     /**
      * Returns the number of transactions that wait for an operator or a receiver, and of the
-     * branches if one has an age.
+     * branches of an age that no other node can finish.
      */
     public long lasting(Duration age) {
-        return (oldestBranchSeconds() >= age.toMillis() / 1e3 ? branches() : 0)
+        long before = clock.millis() - age.toMillis();
+        return table.all()
+                        .filter(
+                                one ->
+                                        one.isBranch()
+                                                && one.branchState() == BranchState.PREPARED
+                                                && one.since <= before
+                                                && !one.deposit.isStored())
+                        .count()
                 + undecided()
                 + table.delayed();
+    }
+
+    /**
+     * Deposits the prepared branches, so that they can be decided without this node. It blocks for
+     * a bounded time.
+     */
+    public void handOver() {
+        takeovers.ifPresent(one -> one.depositAll(true));
     }
 
     /** Returns a reason for each transaction that stems from an old copy of the folder. */
@@ -132,6 +158,7 @@ public final class TransactionEngine implements AutoCloseable {
         registry.accept("transactions.duplicates", deliveries.duplicates::sum);
         registry.accept(
                 "transactions.evictedIds", () -> ids.evicted() + services.executed().evicted());
+        services.deposits().ifPresent(deposits -> deposits.gauges(registry));
         registry.accept("transactions.branches", this::branches);
         registry.accept("transactions.heuristic", () -> branches(true));
     }
@@ -172,60 +199,6 @@ public final class TransactionEngine implements AutoCloseable {
     @Override
     public void close() {
         table.close();
-    }
-
-    /** Rebuilds the state from the notes, which come in the order of writing. */
-    private final class Recovered implements TransactionNotes.Visitor {
-        final Map<Ulid, PreparedTransaction> transactions = new LinkedHashMap<>();
-
-        @Override
-        public void prepared(long ref, TransactionNotes.Prepared note, int size) {
-            transactions
-                    .computeIfAbsent(
-                            note.transaction(),
-                            id ->
-                                    new PreparedTransaction(
-                                            id, note.sender(), note.since(), services))
-                    .recover(ref, note, size);
-        }
-
-        @Override
-        public void head(long ref, TransactionHead head, int size) {
-            transactions
-                    .computeIfAbsent(head.id(), id -> new PreparedTransaction(head, services))
-                    .recover(ref, size);
-        }
-
-        @Override
-        public void deliveries(long ref, Ulid transaction, HoldPart some, int size) {
-            PreparedTransaction known = transactions.get(transaction);
-            if (known == null) {
-                remove(ref);
-            } else {
-                known.recover(ref, size);
-                known.deliveries.add(some);
-            }
-        }
-
-        @Override
-        public void mark(long ref, Ulid transaction, TransactionNotes.Mark mark, String owner) {
-            PreparedTransaction known = transactions.get(transaction);
-            if (known != null) {
-                known.recover(ref, mark);
-            } else if (mark == TransactionNotes.Mark.EXECUTED) {
-                services.remember(ref, owner, transaction);
-            } else {
-                remove(ref);
-            }
-        }
-
-        private void remove(long ref) {
-            services.store().removeNotes(List.of(ref), Durability.MEMORY);
-        }
-
-        @Override
-        public void delivered(long ref, String source, List<Ulid> done) {
-            deliveries.remember(ref, source, done);
-        }
+        services.deposits().ifPresent(Deposits::close);
     }
 }

@@ -62,7 +62,11 @@ final class TransactionNotes {
         ROLLED_BACK(20),
         HEURISTIC_COMMIT(21),
         HEURISTIC_ROLLBACK(22),
-        FORGOTTEN(23);
+        FORGOTTEN(23),
+        /** The registry may have a deposit, whose decision counts. */
+        DEPOSITED(24),
+        /** Another node has prepared it. */
+        ADOPTED(25);
 
         private final byte kind;
 
@@ -189,11 +193,8 @@ final class TransactionNotes {
         byte kind = in.get();
         switch (kind) {
             case PREPARED -> visitor.prepared(note.ref(), readPrepared(in), in.limit());
-            case HEAD -> {
-                in.position(in.position() + ID_BYTES);
-                TransactionHead head = TransactionHead.FORM.fromBytes(bytes(in, in.remaining()));
-                visitor.head(note.ref(), head, in.limit());
-            }
+            case HEAD ->
+                    visitor.head(note.ref(), readHead(in.position(in.position() - 1)), in.limit());
             case DELIVERIES ->
                     visitor.deliveries(note.ref(), id(in), readDeliveries(in), in.limit());
             case DELIVERED -> {
@@ -209,6 +210,12 @@ final class TransactionNotes {
                 visitor.mark(note.ref(), id(in), mark, text(in, in.remaining()));
             }
         }
+    }
+
+    /** Reads the note of a head from its start. */
+    static TransactionHead readHead(ByteBuffer in) {
+        in.position(in.position() + 1 + ID_BYTES);
+        return TransactionHead.FORM.fromBytes(bytes(in, in.remaining()));
     }
 
     private static Prepared readPrepared(ByteBuffer in) {

@@ -4,7 +4,9 @@ import io.mpreg.api.Ulid;
 import io.mpreg.api.queue.Durability;
 import io.mpreg.engine.queue.DeferredSends;
 import io.mpreg.engine.queue.spi.hold.QueueHolds;
+import io.mpreg.engine.transaction.deposit.Deposits;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.atomic.LongAdder;
 
 /**
@@ -13,6 +15,7 @@ import java.util.concurrent.atomic.LongAdder;
  * @param executed the ids of the atomic commits that have ended
  * @param dropped counts the committed operations that have expired, or that their system has
  *     refused for good
+ * @param deposits empty without a cluster
  */
 record TransactionServices(
         OperationRunner runner,
@@ -23,7 +26,8 @@ record TransactionServices(
         EarlyCommits early,
         EarlyDeclarations declarations,
         DeliveredIds executed,
-        LongAdder dropped) {
+        LongAdder dropped,
+        Optional<Deposits> deposits) {
 
     /** Keeps the decision of an atomic commit that has ended, until newer ones displace it. */
     void remember(long ref, String owner, Ulid transaction) {

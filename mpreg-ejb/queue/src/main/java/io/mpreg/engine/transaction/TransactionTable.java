@@ -55,6 +55,7 @@ final class TransactionTable {
             Collections.synchronizedSet(RecentMap.setOfLastAdded(MAX_OUTCOMES));
 
     private final AtomicBoolean sweeping = new AtomicBoolean();
+    private final AtomicBoolean unclaimed = new AtomicBoolean();
     private volatile boolean closed;
 
     TransactionTable(TransactionServices services, Platform platform) {
@@ -208,7 +209,26 @@ final class TransactionTable {
             }
         }
         conclude(transaction);
-        delay.ifPresent(reason -> retryLater(transaction, reason, MAX_DOUBLINGS));
+        boolean waits = transaction.deposit.needsClaim();
+        unclaimed.compareAndSet(false, waits);
+        delay.ifPresent(reason -> retryLater(transaction, reason, waits ? 0 : MAX_DOUBLINGS));
+    }
+
+    /**
+     * Goes on with the commits that have waited for the registry, so that new work does not
+     * overtake them.
+     */
+    void resumeUnclaimed() {
+        if (unclaimed.get() && services.deposits().orElseThrow().isAvailable()) {
+            all().filter(one -> one.state() == State.DECIDED && one.deposit.needsClaim())
+                    .sorted(PreparedTransaction.OLDEST_FIRST)
+                    .forEach(this::attend);
+            unclaimed.set(
+                    all().anyMatch(
+                                    one ->
+                                            one.state() == State.DECIDED
+                                                    && one.deposit.needsClaim()));
+        }
     }
 
     /** Returns whether early operations have to wait; first delivers those that need not. */
@@ -249,6 +269,10 @@ final class TransactionTable {
 
     /** Settles the deliveries of a transaction whose decision is durable, and then ends it. */
     void conclude(PreparedTransaction transaction) {
+        if (transaction.deposit.needsClaim()) {
+            attendIn(transaction, SWEEP);
+            return;
+        }
         if (transaction.deliveries.isSettled()) {
             end(transaction);
             return;
@@ -275,13 +299,21 @@ final class TransactionTable {
     }
 
     private void end(PreparedTransaction transaction) {
+        if (transaction.deposit.isOpen() && !closed) {
+            attendIn(transaction, SWEEP);
+            transaction.release(() -> endOnWorker(transaction));
+            return;
+        }
         if ((closed && transaction.head.isPresent()) || !transaction.finish()) {
             return;
         }
         synchronized (outcomes) {
             outcomes.put(transaction.id, transaction.state());
         }
-        if (open.remove(transaction.id) != null) {
+        Open entry = open.get(transaction.id);
+        if (entry != null
+                && entry.transaction == transaction
+                && open.remove(transaction.id, entry)) {
             (transaction.state().isCommitted() ? committed : rolledBack).increment();
         }
     }

@@ -47,6 +47,7 @@ final class WorkIntake {
             TransactionWork work,
             boolean repeated) {
         table.checkOpen();
+        table.resumeUnclaimed();
         String node = services.members().self();
         TransactionHead head = TransactionHead.of(id, sender, clock.millis(), node, xid, work);
         if (repeated && search.here(id).isEmpty()) {
@@ -77,6 +78,7 @@ final class WorkIntake {
         }
         if (!transaction.isBranch()) {
             table.commit(transaction);
+            answer(transaction.head.orElseThrow(), transaction.state());
         }
     }
 

@@ -144,6 +144,9 @@ public enum FrameType {
     TRANSACTION_FIND(170),
     BRANCH_DECIDE(171),
     BRANCH_LIST(172),
+    DEPOSIT_STORE(181),
+    DEPOSIT_CLAIM(182),
+    DEPOSIT_RELEASE(183),
 
     // Locks and counters.
     LOCK_ACQUIRE(150),

@@ -31,8 +31,11 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Ledger implements AutoCloseable {
 
-    /** The limit of decisions in one commit. Each writes one small definition, or two. */
+    /** The limit of decisions in one commit. */
     private static final int BATCH = 256;
+
+    /** The written bytes at which a commit ends. One decision may write as many again. */
+    private static final int BATCH_BYTES = 192 << 10;
 
     /** The limit of waiting decisions; further ones are refused. */
     private static final int MAX_WAITING = 100_000;
@@ -127,18 +130,21 @@ public final class Ledger implements AutoCloseable {
         if (committing || waiting.isEmpty()) {
             return;
         }
-        List<Decision> taken = new ArrayList<>();
-        waiting.drainTo(taken, BATCH);
+        int arrived = Math.min(BATCH, waiting.size());
         // Only a check after their arrival shows that no other leader has answered anything before
         // them.
         if (closed || !tenure.isValid()) {
             MpregException refusal = LeaderQuestions.notDeciding();
-            taken.forEach(one -> one.reply.completeExceptionally(refusal));
+            for (int i = 0; i < arrived; i++) {
+                waiting.remove().reply.completeExceptionally(refusal);
+            }
             step.wake();
             return;
         }
         Batch batch = new Batch();
-        taken.forEach(one -> run(batch, one));
+        for (int i = 0; i < arrived && batch.bytes < BATCH_BYTES; i++) {
+            run(batch, waiting.remove());
+        }
         List<Tenure.Write> writes = batch.writes();
         if (writes.isEmpty()) {
             ended(batch, null);
@@ -197,6 +203,8 @@ public final class Ledger implements AutoCloseable {
         private final List<Answer<?>> answers = new ArrayList<>();
         private final Map<CompletableFuture<?>, RuntimeException> refusals = new LinkedHashMap<>();
 
+        private int bytes;
+
         private Batch() {}
 
         /** Returns the content of a definition. */
@@ -225,6 +233,7 @@ public final class Ledger implements AutoCloseable {
         }
 
         public void put(DefinitionKind kind, String key, byte[] value) {
+            bytes += value.length;
             written.put(new Key(kind, key), Optional.of(value));
         }
 

@@ -44,7 +44,7 @@ public final class ClusterHolds implements QueueHolds {
 
     // The stores of parts, beside HoldPart.OWN. Coordinators have them on their disks.
     private static final String REPLICAS = "replicas";
-    private static final String NODE = "node ";
+    private static final String NODE = HoldPart.NODE;
 
     private static final Duration PATIENCE = Duration.ofSeconds(20);
     private static final Form<HoldRequest> REQUEST = Form.exact(HoldRequest.class).build();

@@ -104,6 +104,8 @@ public final class HeldCopies {
             }
         }
         for (DeliveryState delivery : found.values()) {
+            // The end of the hold replaces a count that was stored in advance.
+            delivery.watch = Crashes.Watch.NONE;
             state.deliveries().settle(delivery);
             // The listener's own object would keep its payload and body on the heap.
             DeliveryState trace = delivery.consumer().newDelivery(delivery.copy(), delivery.number);

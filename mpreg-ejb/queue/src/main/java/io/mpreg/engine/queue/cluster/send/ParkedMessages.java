@@ -309,7 +309,9 @@ final class ParkedMessages {
             SendBatch.Item item =
                     SendBatch.Item.read(BinaryReader.record(content.payload().bytes()), 0);
             QueueSend send = blocksAdditional ? item.send().asAdditional() : item.send();
-            items.add(new SendBatch.Item(send, item.repeat() || items.size() < uncertain));
+            items.add(
+                    new SendBatch.Item(
+                            send, item.repeat() || items.size() < uncertain, item.firstSender()));
             bytes += copy.size();
             if (bytes >= SendBatch.FULL_BYTES) {
                 break;

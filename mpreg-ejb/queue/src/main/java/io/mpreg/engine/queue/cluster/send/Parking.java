@@ -72,9 +72,13 @@ public final class Parking implements ParkedSends {
                 name -> Optional.ofNullable(byTarget.get(name)).ifPresent(ParkedMessages::wake));
     }
 
-    /** Returns a send in the form in which a parking queue stores it. */
-    public static QueueSend wrap(QueueSend send) {
-        return wrap(new SendBatch.Item(send, false));
+    /**
+     * Returns a send in the form in which a parking queue stores it.
+     *
+     * @param firstSender the node that may have sent it already
+     */
+    public static QueueSend wrap(QueueSend send, Optional<String> firstSender) {
+        return wrap(new SendBatch.Item(send, firstSender.isPresent(), firstSender));
     }
 
     private static QueueSend wrap(SendBatch.Item item) {
@@ -146,6 +150,9 @@ public final class Parking implements ParkedSends {
                                 location.replicated()
                                         || location.state() == QueueLocation.State.UNKNOWN;
                         Set<Ulid> wanted = (replicated ? all : ordered).get();
+                        if (wanted.isEmpty()) {
+                            return;
+                        }
                         parked.queue
                                 .call(state -> QueueContents.held(state, wanted))
                                 .keySet()

@@ -9,6 +9,7 @@ import io.mpreg.wire.bin.BinaryWriter;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Consecutive sends of one node to one queue. An owner takes the batches of an epoch without a gap
@@ -26,14 +27,24 @@ record SendBatch(String queue, long epoch, long sequence, boolean parked, List<I
      */
     static final int FULL_BYTES = 224 << 10;
 
-    /** A send; {@code repeat} is true if an earlier attempt may have stored it. */
-    record Item(QueueSend send, boolean repeat) {
+    /**
+     * A send.
+     *
+     * @param repeat true if an earlier attempt may have stored it
+     * @param firstSender the node that has made that attempt, if it may be another one
+     */
+    record Item(QueueSend send, boolean repeat, Optional<String> firstSender) {
         private static final int OWN_LIFE = 1;
         private static final int RESENT = 2;
         private static final int REPEAT = 4;
         private static final int REDRIVE_KEY = 8;
         private static final int ADDITIONAL = 16;
         private static final int REPEAT_AFTER = 32;
+        private static final int FIRST_SENDER = 64;
+
+        Item(QueueSend send, boolean repeat) {
+            this(send, repeat, Optional.empty());
+        }
 
         /* Parked messages are stored in this form. */
         void write(BinaryWriter out) {
@@ -41,6 +52,7 @@ record SendBatch(String queue, long epoch, long sequence, boolean parked, List<I
                             (send.ownLife() ? OWN_LIFE : 0)
                                     | (send.resent() ? RESENT : 0)
                                     | (repeat ? REPEAT : 0)
+                                    | (firstSender.isPresent() ? FIRST_SENDER : 0)
                                     | (send.repeatAfterMs() > 0 ? REPEAT_AFTER : 0)
                                     | (send.additional() ? ADDITIONAL : 0)
                                     | (send.redriveKey().isEmpty() ? 0 : REDRIVE_KEY))
@@ -51,6 +63,7 @@ record SendBatch(String queue, long epoch, long sequence, boolean parked, List<I
             if (send.repeatAfterMs() > 0) {
                 out.number(send.repeatAfterMs());
             }
+            firstSender.ifPresent(out::text);
             OwnerCodec.putMessage(
                     out,
                     new StoredMessage(
@@ -62,6 +75,8 @@ record SendBatch(String queue, long epoch, long sequence, boolean parked, List<I
             String deadReason = in.text();
             String redriveKey = (flags & REDRIVE_KEY) == 0 ? "" : in.text();
             long repeatAfterMs = (flags & REPEAT_AFTER) == 0 ? 0 : in.number();
+            Optional<String> firstSender =
+                    (flags & FIRST_SENDER) == 0 ? Optional.empty() : Optional.of(in.text());
             StoredMessage message = OwnerCodec.message(in, ahead);
             return new Item(
                     new QueueSend(
@@ -74,7 +89,8 @@ record SendBatch(String queue, long epoch, long sequence, boolean parked, List<I
                             redriveKey,
                             repeatAfterMs,
                             (flags & ADDITIONAL) != 0),
-                    (flags & REPEAT) != 0);
+                    (flags & REPEAT) != 0,
+                    firstSender);
         }
     }
 

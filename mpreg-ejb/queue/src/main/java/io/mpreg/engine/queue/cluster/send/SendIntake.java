@@ -96,7 +96,7 @@ final class SendIntake {
             }
             try {
                 CompletableFuture<SendReceipt> written =
-                        item.send().writeTo(queue, item.repeat() ? repeated : first, false);
+                        item.send().writeTo(queue, item.repeat() ? repeatedBy(item) : first, false);
                 open.incrementAndGet();
                 written.whenComplete(
                         (receipt, failure) -> {
@@ -116,6 +116,10 @@ final class SendIntake {
         }
         done.run();
         return all;
+    }
+
+    private SendOrigin repeatedBy(SendBatch.Item item) {
+        return item.firstSender().map(node -> new SendOrigin(node, true)).orElse(repeated);
     }
 
     private Position position(SendBatch batch) {

@@ -18,6 +18,9 @@ public record HoldPart(String queue, String store, List<Acknowledgement> acknowl
     /** The store of the coordinating node itself, which has its notes too. */
     public static final String OWN = "";
 
+    /** The start of the store of a node, as other nodes name it. */
+    public static final String NODE = "node ";
+
     public HoldPart {
         acknowledgements = List.copyOf(acknowledgements);
     }
@@ -25,5 +28,10 @@ public record HoldPart(String queue, String store, List<Acknowledgement> acknowl
     /** Returns whether the hold goes to the coordinator's own store, behind its earlier writes. */
     public boolean isOwn() {
         return store.equals(OWN);
+    }
+
+    /** Returns the part as another coordinator than the one on a node needs it. */
+    public HoldPart awayFrom(String node) {
+        return isOwn() ? new HoldPart(queue, NODE + node, acknowledgements) : this;
     }
 }

@@ -1,0 +1,108 @@
+package io.mpreg.engine.transaction;
+
+import io.mpreg.api.MpregException;
+import io.mpreg.api.Ulid;
+import io.mpreg.api.transaction.DeferredOperation;
+import io.mpreg.api.transaction.TransactionWork;
+import io.mpreg.engine.queue.DeferredSends;
+import io.mpreg.engine.queue.spi.subscription.QueueSubscription;
+import io.mpreg.engine.transaction.deposit.Deposit;
+import io.mpreg.engine.transaction.deposit.Deposits;
+import io.mpreg.wire.text.LogText;
+import java.lang.System.Logger;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Deposits what a commit without a deposit has left parked for replicated queues, as when one is
+ * full. These messages become a committed transaction of their own, which {@link Takeovers} carries
+ * out as repetitions.
+ */
+final class ParkedCommits {
+    private static final Logger LOG = System.getLogger(ParkedCommits.class.getName());
+
+    private ParkedCommits() {}
+
+    /** Blocks if there is anything to deposit. The commit stands, whatever happens here. */
+    static void deposit(
+            PreparedTransaction committed,
+            Stream<DeferredSends.Reservation> sent,
+            TransactionServices services) {
+        List<DeferredSends.Reservation> replicated =
+                sent.filter(
+                                send ->
+                                        services.store().isReplicated(send.name())
+                                                && !QueueSubscription.isNodeLocal(send.name()))
+                        .toList();
+        if (replicated.isEmpty()) {
+            return;
+        }
+        Set<Ulid> parked =
+                services.store()
+                        .unconfirmed(
+                                () ->
+                                        replicated.stream()
+                                                .map(DeferredSends.Reservation::messageId)
+                                                .collect(Collectors.toSet()),
+                                Set::of)
+                        .keySet();
+        if (parked.isEmpty() || !committed.deposit.isPossible()) {
+            return;
+        }
+        // Another id, in the same order as that of the commit.
+        Ulid id = new Ulid(committed.id.high() ^ 1, committed.id.low());
+        Map<Ulid, List<DeferredSends.Reservation>> copies =
+                replicated.stream()
+                        .filter(send -> parked.contains(send.messageId()))
+                        .collect(
+                                Collectors.groupingBy(
+                                        DeferredSends.Reservation::messageId,
+                                        LinkedHashMap::new,
+                                        Collectors.toList()));
+        List<DeferredOperation> sends = new ArrayList<>();
+        List<byte[]> notes = new ArrayList<>();
+        copies.forEach(
+                (message, all) -> {
+                    DeferredOperation send =
+                            new DeferredOperation.Send(
+                                    message, all.get(0).name(), all.get(0).message());
+                    sends.add(send);
+                    notes.add(
+                            TransactionNotes.prepared(
+                                    new TransactionNotes.Prepared(
+                                            id,
+                                            committed.sender,
+                                            committed.since,
+                                            send,
+                                            all.stream()
+                                                    .map(DeferredSends.Reservation::name)
+                                                    .toList())));
+                });
+        TransactionHead head =
+                TransactionHead.of(
+                        id,
+                        committed.sender,
+                        committed.since,
+                        services.members().self(),
+                        Optional.empty(),
+                        new TransactionWork(sends, List.of()));
+        notes.addAll(0, TransactionNotes.head(head, List.of(), false));
+        Deposits deposits = services.deposits().orElseThrow();
+        try {
+            deposits.store(id, notes)
+                    .ifPresent(stored -> deposits.claim(id, Deposit.Decision.COMMIT));
+        } catch (MpregException e) {
+            LOG.log(
+                    Logger.Level.WARNING,
+                    "the parked messages of transaction {0} are on this node''s disk only: {1}",
+                    committed.id,
+                    LogText.of(e.getMessage()));
+        }
+    }
+}

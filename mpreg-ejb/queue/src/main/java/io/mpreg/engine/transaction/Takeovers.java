@@ -1,0 +1,249 @@
+package io.mpreg.engine.transaction;
+
+import io.mpreg.api.MpregException;
+import io.mpreg.api.Ulid;
+import io.mpreg.api.queue.Durability;
+import io.mpreg.api.transaction.BranchState;
+import io.mpreg.engine.cluster.Cluster;
+import io.mpreg.engine.gate.Caller;
+import io.mpreg.engine.queue.spi.StoredNote;
+import io.mpreg.engine.transaction.deposit.Deposit;
+import io.mpreg.engine.transaction.deposit.Deposits;
+import java.lang.System.Logger;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/**
+ * Goes on with the deposited transactions of other nodes. Any node decides a branch whose node is
+ * away. One that is decided waits for its holder, which may have begun to carry it out, until that
+ * is forgotten or returns without it.
+ *
+ * <p><b>Threads.</b> Thread-safe. Every method blocks.
+ */
+final class Takeovers {
+    private static final Logger LOG = System.getLogger(Takeovers.class.getName());
+    private static final Duration REVIEW = Duration.ofSeconds(1);
+
+    private final Cluster cluster;
+    private final TransactionTable table;
+    private final TransactionServices services;
+    private final OutboxDeliveries outbox;
+    private final Deposits deposits;
+    private final String self;
+    private final Set<Ulid> adopting = ConcurrentHashMap.newKeySet();
+
+    /** The deposits that the last review has seen. Most have ended by the next. */
+    private Set<Ulid> seen = Set.of();
+
+    Takeovers(
+            Cluster cluster,
+            TransactionTable table,
+            TransactionServices services,
+            OutboxDeliveries outbox) {
+        this.cluster = cluster;
+        this.table = table;
+        this.services = services;
+        this.outbox = outbox;
+        this.deposits = services.deposits().orElseThrow();
+        this.self = cluster.self().node();
+    }
+
+    void start() {
+        cluster.workers().repeat(REVIEW, this::review);
+    }
+
+    /** Decides a branch that no member has; empty if it has no deposit either. */
+    Optional<BranchState> decide(Ulid id, Deposit.Decision decision, Consumer<Caller> authorize) {
+        Optional<Deposit> found = deposits.read(id);
+        if (found.isPresent() && !found.get().isDecided()) {
+            TransactionHead head =
+                    head(id, found.get()).orElseThrow(() -> TransactionMessages.underWay(id));
+            authorize.accept(head.sender());
+            found = deposits.claim(id, decision);
+            attempt(() -> adopt(id));
+        }
+        return found.map(
+                deposit ->
+                        deposit.decision() == Deposit.Decision.COMMIT
+                                ? BranchState.COMMITTED
+                                : BranchState.ROLLED_BACK);
+    }
+
+    /** Returns whether {@link #decide} may find a deposit. */
+    boolean mayHave(Ulid id) {
+        return deposits.isAvailable() || deposits.known().containsKey(id);
+    }
+
+    /**
+     * Returns the undecided branches that may be between two nodes, so that no listing misses them.
+     */
+    Stream<TransactionHead> inTransit() {
+        return deposits.known().entrySet().stream()
+                .filter(one -> !one.getValue().isDecided())
+                .flatMap(one -> head(one.getKey(), one.getValue()).stream())
+                .filter(head -> head.isBranch() && cluster.member(head.node()).isEmpty())
+                .filter(
+                        head ->
+                                deposits.read(head.id())
+                                        .filter(deposit -> !deposit.isDecided())
+                                        .isPresent());
+    }
+
+    private Optional<TransactionHead> head(Ulid id, Deposit deposit) {
+        return deposit.isWhole()
+                ? deposits.notes(id, deposit)
+                        .map(notes -> TransactionNotes.readHead(ByteBuffer.wrap(notes.get(0))))
+                : Optional.empty();
+    }
+
+    /** Deposits the branches that lack it, until the first failure. */
+    void depositAll(boolean leaving) {
+        attempt(
+                () ->
+                        table.all()
+                                .filter(
+                                        one ->
+                                                one.isBranch()
+                                                        && !one.isCommitting()
+                                                        && one.branchState() == BranchState.PREPARED
+                                                        && !one.deposit.isStored())
+                                .forEach(one -> one.depositLate(leaving)));
+    }
+
+    private void review() {
+        if (!deposits.isAvailable()) {
+            return;
+        }
+        depositAll(false);
+        Map<Ulid, Deposit> known = deposits.known();
+        Map<Ulid, Long> since = new TreeMap<>();
+        known.forEach(
+                (id, deposit) -> {
+                    if (seen.contains(id)) {
+                        since.put(
+                                id,
+                                isOrphan(id, deposit)
+                                        ? head(id, deposit).map(TransactionHead::since).orElse(0L)
+                                        : 0);
+                    }
+                });
+        since.entrySet().stream()
+                .sorted(Map.Entry.comparingByValue())
+                .map(Map.Entry::getKey)
+                .forEach(id -> attempt(() -> review(id, Objects.requireNonNull(known.get(id)))));
+        seen = known.keySet();
+    }
+
+    private boolean isOrphan(Ulid id, Deposit deposit) {
+        return deposit.holder().equals(self)
+                ? table.find(id).isEmpty()
+                : !cluster.standing().nodes().contains(deposit.holder());
+    }
+
+    private void review(Ulid id, Deposit deposit) {
+        table.checkOpen();
+        Set<String> nodes = cluster.standing().nodes();
+        if (deposit.isWhole() && !nodes.contains(deposit.holder())) {
+            // One node takes them all, so that their messages keep their order.
+            if (deposits.isLeader()) {
+                deposits.succeed(id, deposit.holder());
+                adopt(id);
+            }
+            return;
+        }
+        for (String keeper : deposit.keepers()) {
+            if (!nodes.contains(keeper)) {
+                var unused = deposits.release(id, keeper);
+            }
+        }
+        PreparedTransaction own = table.find(id).orElse(null);
+        if (own != null) {
+            follow(own, deposit);
+        } else if (deposit.keepers().contains(self)) {
+            adopt(id);
+        }
+    }
+
+    private void follow(PreparedTransaction own, Deposit deposit) {
+        synchronized (own) {
+            if (!own.deposit.needsClaim() || !deposit.isDecided()) {
+                return;
+            }
+            if (own.isCommitting()
+                    || (deposit.decision() == Deposit.Decision.COMMIT
+                            && !own.state().isDecided())) {
+                table.commit(own);
+            } else {
+                table.rollback(own);
+            }
+        }
+    }
+
+    /* A transaction leaves the table after its release. So the leader is asked after the table. */
+    private void adopt(Ulid id) {
+        if (!adopting.add(id)) {
+            return;
+        }
+        try {
+            Deposit deposit = table.find(id).isPresent() ? null : deposits.read(id).orElse(null);
+            if (deposit == null) {
+                return;
+            }
+            if (deposit.holder().equals(self)
+                    && deposit.isWhole()
+                    && !services.executed().contains(id)) {
+                deposits.notes(id, deposit)
+                        .ifPresent(notes -> follow(restore(id, deposit, notes), deposit));
+            } else if (deposit.isDecided() || !deposit.isWhole()) {
+                cluster.await(deposits.release(id, self));
+            }
+        } finally {
+            adopting.remove(id);
+        }
+    }
+
+    /** Stores the notes here, and reads them as a start would. */
+    private PreparedTransaction restore(Ulid id, Deposit deposit, List<byte[]> deposited) {
+        String origin = TransactionNotes.readHead(ByteBuffer.wrap(deposited.get(0))).node();
+        List<byte[]> notes = new ArrayList<>(deposited);
+        notes.add(TransactionNotes.mark(id, TransactionNotes.Mark.DEPOSITED));
+        if (!origin.equals(self)) {
+            notes.add(TransactionNotes.mark(id, TransactionNotes.Mark.ADOPTED));
+        }
+        if (deposit.decision() == Deposit.Decision.COMMIT) {
+            notes.add(TransactionNotes.mark(id, TransactionNotes.Mark.COMMITTED));
+        }
+        long[] refs = services.store().putNotes(notes, Durability.DISK);
+        RecoveredTransactions recovered = new RecoveredTransactions(services, outbox);
+        for (int i = 0; i < refs.length; i++) {
+            TransactionNotes.read(
+                    new StoredNote(refs[i], ByteBuffer.wrap(notes.get(i))), recovered);
+        }
+        LOG.log(
+                Logger.Level.INFO,
+                "this node goes on with transaction {0} of node ''{1}''",
+                id,
+                origin);
+        PreparedTransaction transaction = Objects.requireNonNull(recovered.transactions.get(id));
+        table.resume(transaction);
+        return transaction;
+    }
+
+    private static void attempt(Runnable step) {
+        try {
+            step.run();
+        } catch (MpregException e) {
+            LOG.log(Logger.Level.DEBUG, "the next review tries a deposit again", e);
+        }
+    }
+}
