@@ -30,6 +30,7 @@ class SubpackageRules {
                     Map.entry("cluster", "catalog link spi"),
                     Map.entry("consensus", "raft log spi"),
                     Map.entry("definitions", "spi"),
+                    Map.entry("transaction", "deposit"),
                     Map.entry(
                             "federation",
                             "carrier durable relay link rule graph core protocol spi"),

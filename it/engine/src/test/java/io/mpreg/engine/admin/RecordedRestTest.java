@@ -69,6 +69,7 @@ class RecordedRestTest extends RestFixture {
                     "Sent.provisional",
                     "Restore.error",
                     "BackupReport.missing",
+                    "BackupReport.workflows",
                     "Subscription.group",
                     "Event.target");
 

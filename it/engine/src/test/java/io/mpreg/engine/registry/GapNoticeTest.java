@@ -6,7 +6,7 @@ import io.mpreg.api.Payload;
 import io.mpreg.api.queue.ConsumerSpec;
 import io.mpreg.api.queue.QueueBinding;
 import io.mpreg.api.queue.QueueType;
-import io.mpreg.wire.queue.GapNotice;
+import io.mpreg.api.spi.GapNotice;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;

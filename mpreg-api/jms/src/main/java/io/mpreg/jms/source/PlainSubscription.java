@@ -8,8 +8,8 @@ import io.mpreg.api.queue.QueueClient;
 import io.mpreg.api.queue.QueueType;
 import io.mpreg.api.queue.pull.PullConsumer;
 import io.mpreg.api.queue.temporary.TemporaryQueue;
+import io.mpreg.api.spi.GapNotice;
 import io.mpreg.jms.link.ConnectionScope;
-import io.mpreg.wire.queue.GapNotice;
 import org.jspecify.annotations.Nullable;
 
 /** The subscription of one consumer, which ends with it: a temporary queue with a binding. */

@@ -74,6 +74,11 @@ final class BackupFile {
                         + Formats.count((long) report.number("messages"), "message")
                         + " of "
                         + Formats.count(report.rows("queues").size(), "queue")
+                        + (report.number("workflows") > 0
+                                ? ", "
+                                        + Formats.count(
+                                                (long) report.number("workflows"), "workflow")
+                                : "")
                         + " and "
                         + Formats.count((long) report.number("counters"), "counter")
                         + ", of cluster "

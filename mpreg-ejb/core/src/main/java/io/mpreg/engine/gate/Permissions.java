@@ -434,6 +434,10 @@ public final class Permissions {
         }
     }
 
+    public boolean subscribesTo(TopicPattern pattern) {
+        return grant(Action.SUBSCRIBE).covers(pattern);
+    }
+
     /** Returns whether the caller may subscribe to each pattern that fills a queue. */
     boolean subscribesToAllOf(String queue) {
         return policy.queuePatterns.apply(queue).stream()

@@ -2,10 +2,10 @@ package io.mpreg.engine.route;
 
 import io.mpreg.api.NodeInfo;
 import io.mpreg.api.Priority;
+import io.mpreg.api.spi.TemporaryTopics;
 import io.mpreg.engine.topic.Taxonomy;
 import io.mpreg.engine.topic.TopicName;
 import io.mpreg.engine.topic.TopicPattern;
-import io.mpreg.wire.queue.TemporaryTopics;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;

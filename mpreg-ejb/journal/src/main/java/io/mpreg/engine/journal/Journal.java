@@ -78,6 +78,7 @@ public final class Journal implements AutoCloseable {
     private final JournalThreads threads;
     private final long latest;
     private final int maxRecordBytes;
+    private final long usableBytes;
 
     private Journal(
             Disk disk,
@@ -92,6 +93,11 @@ public final class Journal implements AutoCloseable {
         this.recovery = recovered.report();
         this.latest = recovered.latest();
         this.maxRecordBytes = settings.maxRecordBytes();
+        this.usableBytes =
+                settings.maxBytes() == 0
+                        ? Long.MAX_VALUE
+                        : settings.maxBytes()
+                                - (long) JournalSettings.RESERVE * settings.segmentBytes();
         SegmentChain chain = recovered.chain();
         this.sequenceAtOpen = recovered.nextSequence();
         this.log = new AppendLog(disk, settings, chain, recovered.end(), recovered.nextSequence());
@@ -313,6 +319,11 @@ public final class Journal implements AutoCloseable {
      */
     public long latest() {
         return latest;
+    }
+
+    /** Returns the configured limit of its size without the reserve. */
+    public long usableBytes() {
+        return usableBytes;
     }
 
     /** Returns the maximum size of a record's header and body together. */

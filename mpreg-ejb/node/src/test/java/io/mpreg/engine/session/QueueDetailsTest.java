@@ -79,8 +79,8 @@ class QueueDetailsTest {
     }
 
     @Test
-    void aRefusalAndABrokenConnectionCountAsFailedAttemptsButAReleaseDoesNot() {
-        sender.ok("queue.create", "queue", "q", "backoffMs", 0, "maxRetries", 2);
+    void aRefusalCountsAsAFailedAttemptButAReleaseOrABrokenConnectionDoesNot() {
+        sender.ok("queue.create", "queue", "q", "backoffMs", 0, "maxRetries", 1);
         sender.ok("queue.send", "queue", "q", "payload", "m");
         WireClient first = node.connect();
         first.ok("queue.consume", "queue", "q");
@@ -88,15 +88,15 @@ class QueueDetailsTest {
         first.cut();
         consumer.ok("queue.consume", "consumer", "k", "queue", "q");
         Map<String, Object> second = consumer.push("delivery");
-        assertThat(second).containsEntry("attempt", 2L);
+        assertThat(second).containsEntry("attempt", 1L);
         consumer.ok("queue.cancel", "consumer", "k");
         consumer.ok("queue.nack", "delivery", second.get("delivery"), "action", "RELEASE");
         consumer.ok("queue.consume", "queue", "q");
         Map<String, Object> third = consumer.push("delivery");
-        assertThat(third).containsEntry("attempt", 2L);
+        assertThat(third).containsEntry("attempt", 1L);
         consumer.ok("queue.nack", "delivery", third.get("delivery"));
         Map<String, Object> fourth = consumer.push("delivery");
-        assertThat(fourth).containsEntry("attempt", 3L);
+        assertThat(fourth).containsEntry("attempt", 2L);
         consumer.ok("queue.nack", "delivery", fourth.get("delivery"), "action", "DELAY");
         assertThat(consumer.pushes("delivery")).isEmpty();
         assertThat(stat("deadLettered")).isEqualTo(1);

@@ -130,7 +130,7 @@ class AddressingModelTest {
             random = new Random(seed);
             world = new QueueFixture(QueueEngineSettings.defaults(), seed, new MemoryStore());
             journal = new SimJournal(world.platform);
-            world.start(journal.store());
+            world.start(UncountedCrashes.in(journal.store()));
             world.client.create(QueueSpec.builder(QUEUE).ackTimeout(Duration.ofHours(1)).build());
             world.runAll();
         }
@@ -160,7 +160,7 @@ class AddressingModelTest {
             } else {
                 journal.kill();
             }
-            world.start(journal.store());
+            world.start(UncountedCrashes.in(journal.store()));
             check();
         }
 

@@ -99,7 +99,7 @@ class QueueCrashTest {
                             new MemoryStore());
             journal = new SimJournal(world.platform);
             groups = random.nextBoolean() ? List.of("") : List.of("a", "b");
-            world.start(journal.store());
+            world.start(UncountedCrashes.in(journal.store()));
             world.client.create(
                     QueueSpec.builder(QUEUE)
                             .maxRetries(1)
@@ -133,7 +133,7 @@ class QueueCrashTest {
             } else {
                 journal.kill();
             }
-            world.start(journal.store());
+            world.start(UncountedCrashes.in(journal.store()));
             check(life);
         }
 

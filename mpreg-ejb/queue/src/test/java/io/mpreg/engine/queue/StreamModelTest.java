@@ -13,6 +13,7 @@ import io.mpreg.api.queue.Refusal;
 import io.mpreg.api.stream.StreamInfo;
 import io.mpreg.api.stream.StreamPosition;
 import io.mpreg.engine.queue.spi.QueueEngineSettings;
+import io.mpreg.engine.time.Scheduler;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -231,6 +232,11 @@ class StreamModelTest {
                     held.clear();
                     all.forEach(this::acknowledge);
                     node.settle();
+                    if (held.isEmpty() && node.queue().isAtWork()) {
+                        // A suspect of several crashes waits for its turn.
+                        node.pass(Scheduler.POLL);
+                        node.settle();
+                    }
                 }
                 if (round < 2) {
                     node.pass(Duration.ofSeconds(2));

@@ -43,6 +43,7 @@ import io.mpreg.engine.rpc.workflow.WaitingResults;
 import io.mpreg.engine.rpc.workflow.WorkflowCounts;
 import io.mpreg.engine.rpc.workflow.WorkflowServices;
 import io.mpreg.engine.time.Platform;
+import io.mpreg.engine.time.Scheduler;
 import io.mpreg.engine.time.UlidSource;
 import java.util.List;
 import java.util.Optional;
@@ -265,6 +266,15 @@ public final class RpcEngine implements AutoCloseable {
     /** Returns the ids of the first submitted requests that need an operator. */
     public List<String> stuckRequests() {
         return workflows.stuck();
+    }
+
+    public RequestBackups backups() {
+        return new RequestBackups(
+                host,
+                durable().own(),
+                Optional.ofNullable(cluster).map(ClusterRpc::stores),
+                client(own),
+                new Scheduler(host.platform().workers(), host.platform(), requests::isClosed));
     }
 
     /** Returns the moves of durable requests; empty for a node that is alone. */

@@ -92,6 +92,7 @@ class PauseOfARejectionTest {
             node.advance(Duration.ofSeconds(14));
             assertThat(after.got).isEmpty();
             node.advance(Duration.ofSeconds(1));
+            node.runUntil(() -> !after.got.isEmpty());
             assertThat(after.last().attempt()).isEqualTo(2);
         }
     }

@@ -147,6 +147,8 @@ public enum FrameType {
     DEPOSIT_STORE(181),
     DEPOSIT_CLAIM(182),
     DEPOSIT_RELEASE(183),
+    CALLS_SAVE(184),
+    REPLICATED_CALLS_SAVE(185),
 
     // Locks and counters.
     LOCK_ACQUIRE(150),

@@ -34,6 +34,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -179,6 +180,8 @@ final class BackupRun {
     private long write(BackupWriter out) throws IOException {
         out.write(new BackupBlock(BackupBlock.Kind.START, names.size(), Json.write(report)));
         long inTransit = transit.write(out, target -> choice.isAll() || owners.containsKey(target));
+        // Before the queues, so that the message of a workflow that ends meanwhile is not missed.
+        int workflows = choice.isAll() ? writeWorkflows(out) : 0;
         List<Row> saved = new ArrayList<>();
         for (String queue : names) {
             Optional<QueueBackups.Session> snapshot = open(queue);
@@ -218,6 +221,9 @@ final class BackupRun {
                         + saved.stream()
                                 .mapToLong(queue -> Fields.of(queue).whole("messages"))
                                 .sum();
+        if (workflows > 0) {
+            report.with("workflows", workflows);
+        }
         Row end = missing.isEmpty() ? report : report.with("missing", List.copyOf(missing));
         out.write(
                 BackupBlock.json(
@@ -227,6 +233,23 @@ final class BackupRun {
                                 .with("queues", saved)
                                 .with("leftOut", List.copyOf(leftOut))));
         return messages;
+    }
+
+    private int writeWorkflows(BackupWriter out) throws IOException {
+        Set<String> nodes =
+                moves.keySet().stream()
+                        .filter(in.node().rpc().backups()::saves)
+                        .collect(Collectors.toSet());
+        nodes.forEach(
+                node ->
+                        leftOut.removeIf(
+                                line ->
+                                        line.contains(
+                                                MemberSurvey.WORKFLOWS
+                                                        + " on node '"
+                                                        + node
+                                                        + "'")));
+        return new WorkflowBlocks(in, out).write(nodes, leftOut);
     }
 
     private byte[] definitions() {

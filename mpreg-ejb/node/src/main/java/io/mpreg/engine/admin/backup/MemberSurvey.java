@@ -33,6 +33,8 @@ record MemberSurvey(
         long freeMemory,
         int maxRecord,
         int maxDeadLetters) {
+    static final String WORKFLOWS = "durable calls and workflows";
+
     static MemberSurvey of(Inquiry in, QueueBackups queues, NodeSettings settings) {
         List<String> leftOut = new ArrayList<>();
         String node = " on node '" + in.nodeId() + "'";
@@ -83,7 +85,7 @@ record MemberSurvey(
             return "messages for a temporary queue, or for the node itself";
         }
         if (queue.startsWith("mpreg.rpc.")) {
-            return "durable calls and workflows";
+            return WORKFLOWS;
         }
         if (queue.startsWith("mpreg.federation.")) {
             return "records of the messages that have arrived from other clusters";

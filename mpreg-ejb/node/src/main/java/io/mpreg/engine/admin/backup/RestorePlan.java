@@ -100,6 +100,11 @@ final class RestorePlan {
         if (all) {
             notes.addAll(backup.rights.plan(in));
         }
+        if (all && backup.openWorkflows > 0) {
+            notes.add(
+                    backup.openWorkflows
+                            + " open workflows go on, unless the cluster knows their ids; they repeat the steps that have run since the backup");
+        }
         if (backup.rights.schedules().isEmpty()
                 && definitions.filter(file -> !file.schedules().isEmpty()).isPresent()) {
             notes.add(

@@ -145,6 +145,10 @@ final class StagedRestore {
         steps.targets.values().forEach(target -> queues.bind(target.name(), target.saved().head()));
         // A schedule that is due would create its queue, so the queues come first.
         steps.definitions.ifPresent(file -> backup().rights.define(in, file));
+        // They act at once, so the rules come first.
+        if (steps.all) {
+            WorkflowBlocks.restore(in, file.path, this::checkWanted);
+        }
         resume(in, steps);
     }
 

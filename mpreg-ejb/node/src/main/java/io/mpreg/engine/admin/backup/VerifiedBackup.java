@@ -12,6 +12,8 @@ import io.mpreg.engine.queue.backup.QueueBackups;
 import io.mpreg.engine.queue.backup.QueueHead;
 import io.mpreg.engine.queue.backup.SavedMessage;
 import io.mpreg.engine.queue.backup.TransitBlock;
+import io.mpreg.engine.rpc.RequestBackups;
+import io.mpreg.engine.rpc.spi.SavedRequest;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -37,6 +39,8 @@ final class VerifiedBackup {
 
     /** The last fence of the locks; negative if the backup has none. */
     long fence = -1;
+
+    long openWorkflows;
 
     Optional<DefinitionsFile> definitions = Optional.empty();
     SavedRights rights = SavedRights.NONE;
@@ -71,6 +75,10 @@ final class VerifiedBackup {
             for (; block.kind() != BackupBlock.Kind.END; block = in.next()) {
                 switch (block.kind()) {
                     case COUNTERS -> {
+                        for (SavedRequest saved : WorkflowBlocks.read(block)) {
+                            RequestBackups.verify(saved);
+                            openWorkflows += saved.ended() ? 0 : 1;
+                        }
                         block.fields()
                                 .object("counters")
                                 .texts()

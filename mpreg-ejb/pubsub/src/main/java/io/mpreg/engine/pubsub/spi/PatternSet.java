@@ -1,9 +1,9 @@
 package io.mpreg.engine.pubsub.spi;
 
+import io.mpreg.api.spi.TemporaryTopics;
 import io.mpreg.engine.topic.Taxonomy;
 import io.mpreg.engine.topic.TopicName;
 import io.mpreg.engine.topic.TopicPattern;
-import io.mpreg.wire.queue.TemporaryTopics;
 import java.util.Arrays;
 import java.util.LinkedHashSet;
 import java.util.List;

@@ -22,6 +22,7 @@ import io.mpreg.wire.queue.UnreadablePayload;
 import io.mpreg.wire.text.LogText;
 import java.lang.System.Logger;
 import java.lang.reflect.Type;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
@@ -37,6 +38,8 @@ final class DeliveryTask implements CooperativeTask {
     private static final int DELIVERIES_PER_TURN = 1024;
     private static final int SAMPLED = 15;
     private static final long POSTPONE_MS = 5_000;
+
+    private static final Duration MAX_WRITE_WAIT = Duration.ofMillis(250);
 
     private final LocalConsumer consumer;
     private final LiveQueue live;
@@ -149,13 +152,16 @@ final class DeliveryTask implements CooperativeTask {
         }
     }
 
-    /* A write that fails, as on a full disk, must not stop the deliveries. */
+    /* A write that fails or waits, as on a full disk, must not stop the deliveries. */
     private @Nullable CompletableFuture<?> admit(LocalDelivery delivery) {
         WriteResult stored = new WriteResult();
         if (!live.call(stored, s -> s.crashes().admit(delivery, live.shared().suspects))) {
             return live.shared().workers.pause(Scheduler.POLL);
         }
-        return stored.isDone() ? null : stored;
+        live.shared().store.drive();
+        return stored.isDone()
+                ? null
+                : CompletableFuture.anyOf(stored, live.shared().workers.pause(MAX_WRITE_WAIT));
     }
 
     /** Shows the selector the next messages, and returns their number. */

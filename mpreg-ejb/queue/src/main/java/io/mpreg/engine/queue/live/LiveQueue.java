@@ -116,7 +116,13 @@ public final class LiveQueue implements StreamHost, RecordHost {
         this.refusals = new FullQueueRefusals(this, capacity);
         this.writer = new QueueWriter(this, capacity, refusals);
         this.settlements = new Settlements(this);
-        this.records = RecordTable.of(this, shared.store, shared.platform.clock(), shared.settings);
+        this.records =
+                RecordTable.of(
+                        this,
+                        shared.store,
+                        shared.platform.clock(),
+                        shared.settings,
+                        shared.journalBytes);
         if (settings.isStream()) {
             beginStream(shared.store.stream(stored)).watch();
         }

@@ -23,6 +23,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 
@@ -58,6 +59,9 @@ public final class QueueContext {
 
     final QueueMemory contentMemory;
     final SuspectTurns suspects;
+
+    /** The limit of a journal, which is the same for the replicas. */
+    final LongSupplier journalBytes;
 
     /** The bytes that were read ahead and are not delivered yet. */
     public final BoundedCounter readAhead;
@@ -103,6 +107,7 @@ public final class QueueContext {
         this.batches = new ConfirmedBatches();
         this.moves = new RecentMoves();
         this.suspects = new SuspectTurns();
+        this.journalBytes = store::maxBytes;
         this.stopping = new AtomicBoolean();
         this.workers = new Scheduler(platform.workers(), platform, stopping::get);
         this.watchers = new CopyOnWriteArrayList<>();
@@ -131,6 +136,7 @@ public final class QueueContext {
         this.batches = own.batches;
         this.moves = own.moves;
         this.suspects = own.suspects;
+        this.journalBytes = own.journalBytes;
         this.stopping = own.stopping;
         this.memory = own.memory;
         this.account = own.account;

@@ -11,6 +11,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.LongFunction;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,6 +24,12 @@ import org.jspecify.annotations.Nullable;
  * <p><b>Threads.</b> Thread-safe. The lock is never held while the store runs.
  */
 public final class RecordTable {
+
+    /**
+     * Requests and results may each take this part. The rest is for the outcomes, without which no
+     * request ends.
+     */
+    private static final int JOURNAL_PART = 4;
 
     final RecordHost host;
     final QueueStore store;
@@ -47,9 +54,20 @@ public final class RecordTable {
 
     /** Creates the table of a queue, if it holds durable requests. */
     public static Optional<RecordTable> of(
-            RecordHost host, QueueStore store, Clock clock, QueueEngineSettings settings) {
+            RecordHost host,
+            QueueStore store,
+            Clock clock,
+            QueueEngineSettings settings,
+            LongSupplier journalBytes) {
         return host.name().startsWith("mpreg.rpc.") && host.name().endsWith(".calls")
-                ? Optional.of(new RecordTable(host, store, clock, settings.maxBytes()))
+                ? Optional.of(
+                        new RecordTable(
+                                host,
+                                store,
+                                clock,
+                                Math.min(
+                                        settings.maxBytes(),
+                                        journalBytes.getAsLong() / JOURNAL_PART)))
                 : Optional.empty();
     }
 

@@ -236,6 +236,11 @@ public interface QueueStore extends AutoCloseable {
         return all;
     }
 
+    /** Returns the configured limit of all its records together. */
+    default long maxBytes() {
+        return Long.MAX_VALUE;
+    }
+
     private static long await(Consumer<Progress> write) {
         CompletableFuture<Long> stored = new CompletableFuture<>();
         write.accept(

@@ -91,7 +91,8 @@ public final class QueueState {
         this.copies =
                 new CopyLifecycle(
                         queue.number(), settings, limits, step, groups, counters, capacity);
-        this.fanOut = new FanOutRules(copies, groups, step, groupTimeout);
+        this.fanOut =
+                new FanOutRules(copies, groups, step, dropsGroups ? groupTimeout : Deadlines.NEVER);
         this.holds = new HeldCopies(name, this);
         this.intake = new MessageIntake(copies, groups, fanOut, step, counters, capacity, holds);
         this.crashes = new Crashes(name, this);

@@ -246,6 +246,11 @@ public final class JournalStore implements QueueStore {
     }
 
     @Override
+    public long maxBytes() {
+        return work().journal.usableBytes();
+    }
+
+    @Override
     public int maxMessageBytes() {
         return work().journal.maxRecordBytes();
     }

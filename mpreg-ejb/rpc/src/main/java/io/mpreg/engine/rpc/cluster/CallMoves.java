@@ -109,7 +109,8 @@ final class CallMoves implements RequestMoves {
         return Optional.ofNullable(lastOpen.get(node));
     }
 
-    private Optional<Long> keepsSince(Member member) {
+    /** Returns empty for a member of 0.3.0. */
+    Optional<Long> keepsSince(Member member) {
         return Optional.ofNullable(cluster.catalog().entries(member, KIND).get(""))
                 .map(SINCE::read);
     }

@@ -33,6 +33,7 @@ public final class ClusterRpc {
     private final ReplicatedCalls replicated;
     private final ClusterListing listing;
     private final CallMoves moves;
+    private final ClusterStores stores;
 
     public ClusterRpc(
             RpcHost host,
@@ -62,6 +63,7 @@ public final class ClusterRpc {
         OtherStores stores = new OtherStores(cluster, replicated);
         moves = new CallMoves(stores, durable.own(), host.platform().clock());
         requests = new RemoteRequests(host, cluster, durable, replicated, moves);
+        this.stores = new ClusterStores(cluster, durable.own(), replicated, moves);
         listing = new ClusterListing(cluster, replicated);
         triggers.yieldTo(functions::isProvidedElsewhere);
         open.nameNodeInIds();
@@ -75,6 +77,10 @@ public final class ClusterRpc {
                                                 answer ->
                                                         stores.following(
                                                                 durable.own(), query, answer)));
+    }
+
+    public ClusterStores stores() {
+        return stores;
     }
 
     public RequestMoves moves() {

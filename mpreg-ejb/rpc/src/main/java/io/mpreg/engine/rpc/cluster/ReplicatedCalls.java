@@ -19,6 +19,7 @@ import io.mpreg.engine.rpc.durable.KeptCalls;
 import io.mpreg.engine.rpc.run.OpenRequest;
 import io.mpreg.engine.rpc.run.OpenRequests;
 import io.mpreg.engine.rpc.spi.RpcHost;
+import io.mpreg.engine.rpc.spi.SavedRequest;
 import io.mpreg.engine.rpc.workflow.MoveStep;
 import io.mpreg.engine.time.Timers;
 import io.mpreg.wire.Fields;
@@ -27,6 +28,7 @@ import io.mpreg.wire.form.Nothing;
 import io.mpreg.wire.rpc.ResultForm;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -65,6 +67,9 @@ final class ReplicatedCalls implements CallStore {
     private static final MemberQuestion<MoveStep, MoveStep.Answer> MOVE =
             moveQuestion(FrameType.REPLICATED_CALL_MOVE);
 
+    private static final MemberQuestion<SavedRequest.Query, SavedRequest.Page> SAVE =
+            saveQuestion(FrameType.REPLICATED_CALLS_SAVE);
+
     private final Cluster cluster;
     private final QueueLeaders leaders;
     private final KeptCalls kept;
@@ -91,6 +96,7 @@ final class ReplicatedCalls implements CallStore {
                 .answerLater(
                         RequestQuery.REPLICATED,
                         new QueryAnswers(kept.services().requests(), () -> keeper.calls(1), own));
+        cluster.questions().answer(SAVE, query -> keeper.calls(1).saved(query));
         kept.storeIn(this, () -> replicas() > 1, keeper::millis);
         cluster.questions()
                 .answerLater(
@@ -139,7 +145,7 @@ final class ReplicatedCalls implements CallStore {
     }
 
     /* A node that loses its cluster must not go back to its own disk, where a repeated request would run again. */
-    private int replicas() {
+    int replicas() {
         int configured = leaders.configuredReplicas(CallQueue.OWN);
         return leaders.isAuto(CallQueue.OWN) && leaders.isReplicated(CallQueue.REPLICATED)
                 ? 3
@@ -271,5 +277,25 @@ final class ReplicatedCalls implements CallStore {
         closed = true;
         keeper.close();
         open.forEach(asking -> asking.answer.completeExceptionally(OpenRequests.stopping()));
+    }
+
+    static MemberQuestion<SavedRequest.Query, SavedRequest.Page> saveQuestion(FrameType type) {
+        return MemberQuestion.of(type, SavedRequest.Query.class, SavedRequest.Page.class)
+                .in(Lane.BULK)
+                .within(PATIENCE);
+    }
+
+    CompletableFuture<SavedRequest.Page> saved(SavedRequest.Query query) {
+        return ask(SAVE, query);
+    }
+
+    /** Sends a step that may be repeated, and waits for a leader. */
+    CompletableFuture<MoveStep.Answer> sendPatiently(MoveStep step) {
+        return ask(MOVE, step);
+    }
+
+    /** Returns the node that is asked for the replicated requests, if there are any. */
+    Optional<Member> host() {
+        return Optional.of(keeperNode()).filter(any -> leaders.isReplicated(CallQueue.REPLICATED));
     }
 }

@@ -16,6 +16,7 @@ import io.mpreg.engine.rpc.history.StoredCall;
 import io.mpreg.engine.rpc.run.OpenRequests;
 import io.mpreg.engine.rpc.spi.KnownRequest;
 import io.mpreg.engine.rpc.spi.RpcHost;
+import io.mpreg.engine.rpc.spi.SavedRequest;
 import io.mpreg.engine.rpc.workflow.MoveStep;
 import io.mpreg.engine.rpc.workflow.OutgoingMoves;
 import io.mpreg.engine.rpc.workflow.Workflows;
@@ -192,6 +193,11 @@ public final class QueuedCalls implements CallStore {
     /** Returns the moves of the requests, once these have been read. */
     public Optional<OutgoingMoves> outgoing() {
         return Optional.ofNullable(workflows).map(Workflows::outgoing);
+    }
+
+    /** Reads some requests for a backup. */
+    public SavedRequest.Page saved(SavedRequest.Query query) {
+        return ifOpen(open -> open.saved(query), SavedRequest.Page.NONE);
     }
 
     /** Takes a step of a request that moves here. */

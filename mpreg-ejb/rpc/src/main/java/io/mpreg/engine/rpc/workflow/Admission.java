@@ -49,7 +49,7 @@ final class Admission {
             throw MpregLimitException.of(
                     "the durable requests would have more than "
                             + capacity
-                            + " bytes, which is the limit (mpreg.queue.max-bytes); try again later",
+                            + " bytes, which is the limit (mpreg.queue.max-bytes, or a quarter of mpreg.journal.max-bytes); try again later",
                     capacity);
         }
     }

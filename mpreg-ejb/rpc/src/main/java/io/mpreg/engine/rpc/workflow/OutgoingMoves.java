@@ -29,6 +29,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -76,6 +77,9 @@ public final class OutgoingMoves {
 
     private final Map<String, Fact.Departure> left =
             Collections.synchronizedMap(RecentMap.lastAdded(REMEMBERED));
+
+    /** The number of requests and results that have left. */
+    final AtomicLong moved = new AtomicLong();
 
     private record Departure(long ref, String id, String to) {}
 
@@ -204,9 +208,9 @@ public final class OutgoingMoves {
                                             .orElse(DONE);
                             return busy ? DONE : move;
                         })
-                .thenCompose(moved -> activations.watches.dropUnused())
+                .thenCompose(all -> activations.watches.dropUnused())
                 .thenCompose(
-                        moved ->
+                        all ->
                                 each(
                                         results.all(),
                                         result ->
@@ -291,6 +295,7 @@ public final class OutgoingMoves {
                                 answer -> {
                                     if (answer == Answer.TAKEN) {
                                         left.put(result.id(), new Fact.Departure(store.now(), to));
+                                        moved.incrementAndGet();
                                         results.remove(result);
                                     }
                                 });
@@ -433,6 +438,7 @@ public final class OutgoingMoves {
 
         private CompletableFuture<Boolean> remove() {
             left.put(resident.id, new Fact.Departure(store.now(), to));
+            moved.incrementAndGet();
             resident.moved = true;
             Departure departure = inDoubt.remove(resident);
             CompletableFuture<?> removed = store.records.remove(resident.ref);

@@ -38,7 +38,7 @@ final class Resident {
     volatile long ref;
 
     /** The references of its facts, oldest first. */
-    long[] facts = NO_FACTS;
+    volatile long[] facts = NO_FACTS;
 
     volatile Watch[] watches = NO_WATCHES;
 
@@ -116,8 +116,9 @@ final class Resident {
     }
 
     void addFact(long added) {
-        facts = Arrays.copyOf(facts, facts.length + 1);
-        facts[facts.length - 1] = added;
+        long[] more = Arrays.copyOf(facts, facts.length + 1);
+        more[more.length - 1] = added;
+        facts = more;
     }
 
     void removeFact(long removed) {

@@ -13,6 +13,7 @@ import io.mpreg.engine.rpc.history.StoredCall;
 import io.mpreg.engine.rpc.run.OpenRequest;
 import io.mpreg.engine.rpc.run.OpenRequests;
 import io.mpreg.engine.rpc.spi.AwaitedTopics;
+import io.mpreg.engine.rpc.spi.SavedRequest;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -99,6 +100,11 @@ public final class Workflows {
             throw IncomingMoves.interrupted();
         }
         return incoming.take(step, from, welcome && store.records.hold(Long.MIN_VALUE).isEmpty());
+    }
+
+    /** Reads some requests for a backup. */
+    public SavedRequest.Page saved(SavedRequest.Query query) {
+        return new SavedPages(store, open, results).read(query, outgoing.moved.get());
     }
 
     public WorkflowQueries queries() {

@@ -1,4 +1,4 @@
-package io.mpreg.wire.queue;
+package io.mpreg.api.spi;
 
 import io.mpreg.api.queue.QueueBinding;
 import java.nio.charset.StandardCharsets;
@@ -14,8 +14,11 @@ import java.util.regex.Pattern;
  * The temporary topics of Jakarta Messaging. The name of one ends with the hash of a secret, which
  * its creator shows as a second pattern when it binds a queue. The names that clients of 0.3.0 make
  * have no hash.
+ *
+ * @since 0.4
  */
 public final class TemporaryTopics {
+    /** The start of their names. */
     public static final String PREFIX = "jms.temporary.";
 
     private static final String PROOF = PREFIX + "proof.";

@@ -1,8 +1,10 @@
-package io.mpreg.wire.queue;
+package io.mpreg.api.spi;
 
 /**
  * The message that tells the consumer of a bound temporary queue that publications may have passed
  * it by.
+ *
+ * @since 0.4
  */
 public final class GapNotice {
     /** The consumer group that asks for these messages. */
