@@ -1,6 +1,7 @@
 package io.mpreg.client;
 
 import io.mpreg.api.Ulid;
+import io.mpreg.api.spi.Backoff;
 import io.mpreg.api.spi.Outage;
 import io.mpreg.api.spi.RootCause;
 import io.mpreg.wire.monitor.ReceiverReport;
@@ -23,6 +24,7 @@ import java.util.function.LongSupplier;
  * @since 0.4
  */
 public final class Receiver {
+    private static final Backoff PAUSES = new Backoff(125, 4_000);
 
     /**
      * The number of failures that are excused for one message although it may have caused them. It
@@ -32,11 +34,7 @@ public final class Receiver {
 
     private static final System.Logger LOG = System.getLogger(Receiver.class.getName());
 
-    private static final long FIRST_PAUSE_MS = 125;
     private static final Duration DEFAULT_MAX_RUN_TIME = Duration.ofMinutes(30);
-
-    /** Makes the longest pause 4 s, which a stopping application waits for. */
-    private static final int MAX_DOUBLINGS = 5;
 
     /**
      * The time between two warnings. A receiver without a failure for that long no longer counts as
@@ -204,7 +202,7 @@ public final class Receiver {
                     LogText.of(messages),
                     LogText.message(cause));
         }
-        return Duration.ofMillis(FIRST_PAUSE_MS << Math.min(failures - 1, MAX_DOUBLINGS));
+        return PAUSES.pause(failures - 1);
     }
 
     /** Returns whether its last call has failed for a cause outside the message. */

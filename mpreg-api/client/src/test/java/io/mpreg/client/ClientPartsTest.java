@@ -7,13 +7,12 @@ import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.MpregRequestException;
 import io.mpreg.api.Payload;
+import io.mpreg.api.spi.Backoff;
 import io.mpreg.client.cache.SharedLoads;
-import io.mpreg.client.connection.Backoff;
 import io.mpreg.client.connection.Callback;
 import io.mpreg.client.connection.RegistrationIds;
 import io.mpreg.client.request.ClientFailures;
 import io.mpreg.concurrent.SerialExecutor;
-import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -23,6 +22,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 class ClientPartsTest {
@@ -103,14 +103,11 @@ class ClientPartsTest {
 
     @Test
     void waitsDoubleUpToTheLongest() {
-        Backoff backoff = new Backoff(Duration.ofMillis(100), Duration.ofSeconds(1));
-        long full = 100;
-        for (int i = 0; i < 20; i++) {
-            assertThat(backoff.next().toMillis()).isBetween(full - full / 2, full);
-            full = Math.min(1000, full * 2);
-        }
-        backoff.reset();
-        assertThat(backoff.next().toMillis()).isBetween(50L, 100L);
+        Backoff backoff = new Backoff(100, 1_000);
+        assertThat(LongStream.of(0, 1, 3, 4, 57, 64, Long.MAX_VALUE).map(backoff::millis))
+                .containsExactly(100L, 200L, 800L, 1_000L, 1_000L, 1_000L, 1_000L);
+        assertThat(LongStream.of(0, 100, 800).map(backoff::after))
+                .containsExactly(100L, 200L, 1_000L);
     }
 
     @Test

@@ -4,11 +4,13 @@ import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregAccessException;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.NodeInfo;
+import io.mpreg.api.spi.Backoff;
 import io.mpreg.client.ConnectionState;
 import io.mpreg.client.link.Link;
 import io.mpreg.client.request.ClientFailures;
 import java.time.Duration;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -26,11 +28,12 @@ import org.jspecify.annotations.Nullable;
  * phases of the links, so that observers see the changes in order. Nothing is sent under it.
  */
 final class Reconnector implements LinkAttempt.Listener {
+    private static final Backoff BACKOFF = new Backoff(100, 10_000);
 
     private static final System.Logger LOG = System.getLogger(Reconnector.class.getName());
 
     private final LinkAttempt.Shared shared;
-    private final Backoff backoff = new Backoff(Duration.ofMillis(100), Duration.ofSeconds(10));
+    private long pauses;
     private final StateObservers observers;
     private final Object lock = new Object();
     private volatile PushHandler pushes = PushHandler.NONE;
@@ -144,7 +147,7 @@ final class Reconnector implements LinkAttempt.Listener {
         }
         enter(ConnectionState.CONNECTED);
         usable = attempt;
-        backoff.reset();
+        pauses = 0;
         return true;
     }
 
@@ -160,7 +163,7 @@ final class Reconnector implements LinkAttempt.Listener {
         enter(ConnectionState.CONNECTING);
         // An observer may have run on this thread, and closed the connection.
         if (state != ConnectionState.CLOSED) {
-            cancelRetry = shared.threads().after(backoff.next(), this::connect);
+            cancelRetry = shared.threads().after(nextPause(), this::connect);
         }
         return wasOpen;
     }
@@ -190,5 +193,11 @@ final class Reconnector implements LinkAttempt.Listener {
             state = next;
             observers.changed(next);
         }
+    }
+
+    /* Shortened at random, so that the clients of a lost node do not return together. */
+    private Duration nextPause() {
+        long full = BACKOFF.millis(pauses++);
+        return Duration.ofMillis(full - ThreadLocalRandom.current().nextLong(full / 2 + 1));
     }
 }

@@ -16,11 +16,11 @@ import io.mpreg.wire.form.Operation;
 import io.mpreg.wire.json.RawJson;
 import io.mpreg.wire.transaction.BranchForms;
 import io.mpreg.wire.transaction.DeferredCall;
+import io.mpreg.wire.transaction.RefusalKind;
 import io.mpreg.wire.transaction.TransactionForms;
 import io.mpreg.wire.transaction.TransactionForms.Contents;
 import io.mpreg.wire.transaction.TransactionForms.Lookup;
 import io.mpreg.wire.transaction.TransactionForms.Preparation;
-import io.mpreg.wire.transaction.TransientRefusals;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -108,7 +108,7 @@ public final class RemoteTransactions implements TransactionClient {
                     for (Encoded encoded : part) {
                         DeferredOperation one = encoded.operation;
                         MpregException refusal = refused.get(one.id());
-                        if (refusal != null && TransientRefusals.includes(refusal)) {
+                        if (refusal != null && RefusalKind.isTransient(refusal)) {
                             stalled.put(target(one), refusal);
                         }
                     }

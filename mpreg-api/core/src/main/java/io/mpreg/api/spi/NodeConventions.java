@@ -6,7 +6,7 @@ import io.mpreg.wire.name.NameGrammar;
 import io.mpreg.wire.name.TopicGrammar;
 import io.mpreg.wire.text.LogText;
 import io.mpreg.wire.text.SavedText;
-import io.mpreg.wire.transaction.TransientRefusals;
+import io.mpreg.wire.transaction.RefusalKind;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -61,7 +61,7 @@ public final class NodeConventions {
 
     /** Returns whether a refused send or publication may succeed when it is repeated later. */
     public static boolean isTransient(MpregException refusal) {
-        return TransientRefusals.includes(refusal);
+        return RefusalKind.isTransient(refusal);
     }
 
     /** Returns a text that may quote a client as one line of bounded length, for the log. */

@@ -11,6 +11,7 @@ import io.mpreg.api.queue.QueueMessage;
 import io.mpreg.api.queue.RoutedReceipt;
 import io.mpreg.api.queue.SendReceipt;
 import io.mpreg.api.queue.SendStrategy;
+import io.mpreg.api.spi.Backoff;
 import io.mpreg.concurrent.Futures;
 import io.mpreg.engine.cluster.spi.ErrorCodec;
 import io.mpreg.engine.gate.Action;
@@ -50,8 +51,8 @@ import java.util.concurrent.atomic.LongAdder;
  * <p><b>Threads.</b> Thread-safe.
  */
 final class TopicSender {
+    private static final Backoff PAUSES = new Backoff(100, 1_600);
 
-    private static final Duration FIRST_RETRY = Duration.ofMillis(100);
     private static final int RETRIES = 5;
 
     private final QueuePlacement placement;
@@ -323,7 +324,7 @@ final class TopicSender {
             return CompletableFuture.failedFuture(unroutable(routed.topic));
         }
         return shared.workers
-                .pause(FIRST_RETRY.multipliedBy(1L << tries))
+                .pause(PAUSES.pause(tries))
                 .thenCompose(over -> attempt(routed, tries + 1));
     }
 

@@ -12,7 +12,7 @@ import io.mpreg.engine.time.Clock;
 import io.mpreg.wire.name.NameGrammar;
 import io.mpreg.wire.text.LogText;
 import io.mpreg.wire.transaction.EarlyDeclaration;
-import io.mpreg.wire.transaction.TransientRefusals;
+import io.mpreg.wire.transaction.RefusalKind;
 import java.lang.System.Logger;
 import java.time.Duration;
 import java.util.Map;
@@ -78,7 +78,7 @@ final class EarlyDeclarations {
             return true;
         } catch (MpregException e) {
             String reason = e.code().id() + " " + e.getMessage();
-            if (TransientRefusals.includes(e) && e.code() != ErrorCode.LIMIT_REACHED) {
+            if (RefusalKind.isTransient(e) && e.code() != ErrorCode.LIMIT_REACHED) {
                 note(subject, "waiting, with the messages behind it: " + reason);
                 return false;
             }

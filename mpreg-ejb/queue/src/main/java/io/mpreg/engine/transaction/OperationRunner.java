@@ -22,7 +22,7 @@ import io.mpreg.engine.topic.SegmentMatcher;
 import io.mpreg.wire.name.TopicGrammar;
 import io.mpreg.wire.transaction.DeferredCall;
 import io.mpreg.wire.transaction.EarlyDeclaration;
-import io.mpreg.wire.transaction.TransientRefusals;
+import io.mpreg.wire.transaction.RefusalKind;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -187,7 +187,7 @@ final class OperationRunner {
             }
         } catch (MpregException e) {
             boolean tooManyQueues = namesItsQueue && e.code() == ErrorCode.LIMIT_REACHED;
-            if (TransientRefusals.includes(e) && !tooManyQueues) {
+            if (RefusalKind.isTransient(e) && !tooManyQueues) {
                 return Optional.empty();
             }
             // A message for a missing queue is parked, and the second phase reports a publication.
@@ -277,7 +277,7 @@ final class OperationRunner {
                 try {
                     targets.invalidate(contexts.apply(sender), invalidation);
                 } catch (MpregException e) {
-                    if (TransientRefusals.includes(e)) {
+                    if (RefusalKind.isTransient(e)) {
                         throw e;
                     }
                     refused.accept(invalidation, e);

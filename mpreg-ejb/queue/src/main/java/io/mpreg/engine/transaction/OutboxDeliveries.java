@@ -7,7 +7,7 @@ import io.mpreg.api.queue.Durability;
 import io.mpreg.api.transaction.DeferredOperation;
 import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.queue.DeferredSends;
-import io.mpreg.wire.transaction.TransientRefusals;
+import io.mpreg.wire.transaction.RefusalKind;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -313,7 +313,7 @@ final class OutboxDeliveries {
 
         void add(DeferredOperation operation, MpregException refusal) {
             byId.put(operation.id(), refusal);
-            if (TransientRefusals.includes(refusal)) {
+            if (RefusalKind.isTransient(refusal)) {
                 byTarget.put(target(operation), refusal);
             }
         }

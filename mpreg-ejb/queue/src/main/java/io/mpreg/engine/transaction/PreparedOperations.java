@@ -11,8 +11,8 @@ import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.queue.DeferredSends;
 import io.mpreg.wire.text.LogText;
 import io.mpreg.wire.transaction.EarlyDeclaration;
+import io.mpreg.wire.transaction.RefusalKind;
 import io.mpreg.wire.transaction.TimeLeft;
-import io.mpreg.wire.transaction.TransientRefusals;
 import java.lang.System.Logger;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -239,7 +239,7 @@ final class PreparedOperations {
                 services.runner()
                         .dispatch(sender, TimeLeft.of(EarlyOperations.unmarked(operation), age));
             } catch (MpregException e) {
-                if (TransientRefusals.includes(e)) {
+                if (RefusalKind.isTransient(e)) {
                     return Optional.of(e);
                 }
                 drop(operation, e);

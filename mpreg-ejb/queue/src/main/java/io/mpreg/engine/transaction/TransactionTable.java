@@ -3,6 +3,7 @@ package io.mpreg.engine.transaction;
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.Ulid;
+import io.mpreg.api.spi.Backoff;
 import io.mpreg.api.transaction.DeferredOperation;
 import io.mpreg.engine.cluster.spi.ErrorCodec;
 import io.mpreg.engine.gate.Caller;
@@ -34,10 +35,10 @@ import org.jspecify.annotations.Nullable;
 final class TransactionTable {
     private static final Duration SWEEP = Duration.ofSeconds(1);
     private static final Duration OVERDUE = Duration.ofMinutes(5);
-    private static final int MAX_DOUBLINGS = 6;
+    private static final Backoff RETRIES = new Backoff(1_000, 64_000);
 
     /** A held message blocks its ordering key, and asking its queue again costs no write. */
-    private static final int MAX_SETTLING_DOUBLINGS = 2;
+    private static final Backoff SETTLING = new Backoff(1_000, 4_000);
 
     private static final int MAX_OUTCOMES = 4_096;
 
@@ -195,7 +196,7 @@ final class TransactionTable {
             delay = transaction.commit(platform.clock().millis());
         } catch (RuntimeException e) {
             if (transaction.isCommitting()) {
-                retryLater(transaction, ErrorCodec.typed(e), MAX_DOUBLINGS);
+                retryLater(transaction, ErrorCodec.typed(e), RETRIES);
             } else if (transaction.state() == State.PREPARING) {
                 // The queues have refused the only write of an atomic commit's messages.
                 rollback(transaction);
@@ -211,7 +212,7 @@ final class TransactionTable {
         conclude(transaction);
         boolean waits = transaction.deposit.needsClaim();
         unclaimed.compareAndSet(false, waits);
-        delay.ifPresent(reason -> retryLater(transaction, reason, waits ? 0 : MAX_DOUBLINGS));
+        delay.ifPresent(reason -> retryLater(transaction, reason, waits ? SETTLING : RETRIES));
     }
 
     /**
@@ -260,7 +261,7 @@ final class TransactionTable {
             transaction.rollback();
         } catch (MpregException e) {
             if (transaction.state() == State.PREPARING) {
-                retryLater(transaction, e, MAX_DOUBLINGS);
+                retryLater(transaction, e, RETRIES);
             }
             throw e;
         }
@@ -284,7 +285,7 @@ final class TransactionTable {
                                 ? HoldOutcome.COMMIT
                                 : HoldOutcome.ROLLBACK,
                         () -> endOnWorker(transaction),
-                        reason -> retryLater(transaction, reason, MAX_SETTLING_DOUBLINGS));
+                        reason -> retryLater(transaction, reason, SETTLING));
         if (atOnce) {
             end(transaction);
         }
@@ -318,14 +319,15 @@ final class TransactionTable {
         }
     }
 
-    private void retryLater(PreparedTransaction transaction, MpregException reason, int doublings) {
+    private void retryLater(
+            PreparedTransaction transaction, MpregException reason, Backoff backoff) {
         Open entry = open.get(transaction.id);
         if (entry != null && !closed) {
             int failures = entry.failures.getAndIncrement();
             if (failures == 0) {
                 TransactionMessages.delayed(transaction.id, transaction.state(), reason);
             }
-            attendIn(transaction, SWEEP.multipliedBy(1L << Math.min(failures, doublings)));
+            attendIn(transaction, backoff.pause(failures));
         }
     }
 

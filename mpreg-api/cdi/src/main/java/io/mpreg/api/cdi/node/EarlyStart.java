@@ -21,7 +21,7 @@ import io.mpreg.api.transaction.TransactionClient;
 import io.mpreg.api.transaction.TransactionWork;
 import io.mpreg.wire.name.TopicGrammar;
 import io.mpreg.wire.transaction.EarlyDeclaration;
-import io.mpreg.wire.transaction.TransientRefusals;
+import io.mpreg.wire.transaction.RefusalKind;
 import java.time.Clock;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -258,7 +258,7 @@ public final class EarlyStart {
         } catch (MpregException e) {
             // The annotation's own registration reports a refusal, which must not stop all
             // messages.
-            if (TransientRefusals.includes(e)) {
+            if (RefusalKind.isTransient(e)) {
                 throw e;
             }
         }

@@ -3,12 +3,13 @@ package io.mpreg.api.cdi.node;
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.MpregUnavailableException;
-import java.time.Duration;
+import io.mpreg.api.spi.Backoff;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * All registrations of an application, and the retries of failed ones.
@@ -16,17 +17,16 @@ import java.util.concurrent.atomic.AtomicBoolean;
  * <p><b>Threads.</b> Thread-safe.
  */
 final class TrackedRegistrations {
+    private static final Backoff RETRIES = new Backoff(1_000, 30_000);
 
     private static final System.Logger LOG = System.getLogger(TrackedRegistrations.class.getName());
-    private static final Duration FIRST_RETRY = Duration.ofSeconds(1);
-    private static final Duration MAX_RETRY = Duration.ofSeconds(30);
 
     private final NodeTracker node;
     private final List<TrackedRegistration<?>> all = new CopyOnWriteArrayList<>();
     private final Set<String> logged = ConcurrentHashMap.newKeySet();
     private final AtomicBoolean retrying = new AtomicBoolean();
     private final AtomicBoolean waiting = new AtomicBoolean();
-    private volatile Duration retry = FIRST_RETRY;
+    private final AtomicLong retries = new AtomicLong();
     private volatile boolean closed;
 
     TrackedRegistrations(NodeTracker node) {
@@ -78,7 +78,7 @@ final class TrackedRegistrations {
         }
         if (complete || postponed) {
             // The node holds such an attempt back itself, so a longer pause only delays.
-            retry = FIRST_RETRY;
+            retries.set(0);
         }
         if (complete) {
             waiting.set(false);
@@ -90,10 +90,7 @@ final class TrackedRegistrations {
     /** Schedules the next attempt, unless one is scheduled already. */
     void retryLater() {
         if (!closed && retrying.compareAndSet(false, true)) {
-            Duration delay = retry;
-            Duration twice = delay.multipliedBy(2);
-            retry = twice.compareTo(MAX_RETRY) > 0 ? MAX_RETRY : twice;
-            node.executeLater(delay, this::retryNow);
+            node.executeLater(RETRIES.pause(retries.getAndIncrement()), this::retryNow);
         }
     }
 

@@ -1,6 +1,7 @@
 package io.mpreg.api.cdi.outbox;
 
 import io.mpreg.api.cdi.outbox.OutboxRow.Head;
+import io.mpreg.api.spi.Backoff;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -26,12 +27,10 @@ import java.util.stream.Collectors;
  * <p><b>Threads.</b> Not thread-safe.
  */
 final class KeyOrder {
+    private static final Backoff PAUSES = new Backoff(2, 500);
 
     /** The most earlier rows that are examined. A row behind more of them waits. */
     private static final int MAX_EARLIER = 1000;
-
-    private static final long FIRST_PAUSE_MS = 2;
-    private static final long MAX_PAUSE_MS = 500;
 
     private final Database database;
     private final OutboxTable table;
@@ -53,7 +52,7 @@ final class KeyOrder {
 
     /** Returns the destinations whose rows are not to be read yet. */
     Set<String> paused(long now) {
-        waits.values().removeIf(wait -> now - wait.until > MAX_PAUSE_MS);
+        waits.values().removeIf(wait -> now - wait.until > PAUSES.longestMs());
         return waits.entrySet().stream()
                 .filter(wait -> wait.getValue().until > now)
                 .map(Map.Entry::getKey)
@@ -145,8 +144,8 @@ final class KeyOrder {
         Wait last = waits.get(row.destination());
         long pauseMs =
                 last != null && last.sequence == row.sequence()
-                        ? Math.min(MAX_PAUSE_MS, 2 * last.pauseMs)
-                        : FIRST_PAUSE_MS;
+                        ? PAUSES.after(last.pauseMs)
+                        : PAUSES.firstMs();
         waits.put(
                 row.destination(), new Wait(row.sequence(), pauseMs, millis.getAsLong() + pauseMs));
     }

@@ -7,6 +7,7 @@ import io.mpreg.api.Ulid;
 import io.mpreg.api.cdi.outbox.OutboxRow.Head;
 import io.mpreg.api.spi.Identity;
 import io.mpreg.api.transaction.DeferredOperation;
+import io.mpreg.wire.transaction.RefusalKind;
 import io.mpreg.wire.transaction.TimeLeft;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -38,19 +39,6 @@ final class OutboxRelay {
 
     /** The time in which the other servers' relays notice that the database is back. */
     private static final long RECOVERY_MS = 2 * RelayLoop.MAX_RETRY_MS;
-
-    private static final Set<ErrorCode> FINAL =
-            Set.of(
-                    ErrorCode.BAD_REQUEST,
-                    ErrorCode.BAD_GRAPH,
-                    ErrorCode.FORBIDDEN,
-                    ErrorCode.NOT_FOUND,
-                    ErrorCode.CONFLICT,
-                    ErrorCode.PAYLOAD_TOO_LARGE,
-                    ErrorCode.CONVERSION,
-                    ErrorCode.UNKNOWN_FUNCTION,
-                    ErrorCode.UNRESOLVABLE_REFERENCE,
-                    ErrorCode.CALL_TIMED_OUT);
 
     private final Database database;
     private final OutboxTable table;
@@ -90,7 +78,7 @@ final class OutboxRelay {
 
     /** Returns whether the node would refuse the operation again. */
     static boolean isFinal(MpregException refusal) {
-        return FINAL.contains(refusal.code());
+        return RefusalKind.isFinal(refusal, ErrorCode.PROTOCOL);
     }
 
     /** Tries the destinations again that had no room. */

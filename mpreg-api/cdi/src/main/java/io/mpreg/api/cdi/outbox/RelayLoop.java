@@ -1,5 +1,6 @@
 package io.mpreg.api.cdi.outbox;
 
+import io.mpreg.api.spi.Backoff;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CountDownLatch;
@@ -82,7 +83,7 @@ final class RelayLoop implements Runnable {
                             : System.Logger.Level.DEBUG,
                     "the outbox relay keeps its rows and will try again: {0}",
                     e.toString());
-            retryMs = Math.min(MAX_RETRY_MS, Math.max(FIRST_RETRY_MS, 2 * retryMs));
+            retryMs = new Backoff(FIRST_RETRY_MS, MAX_RETRY_MS).after(retryMs);
             return false;
         }
     }

@@ -4,6 +4,7 @@ import io.mpreg.api.Correlation;
 import io.mpreg.api.Ulid;
 import io.mpreg.api.cdi.bean.CallsInFlight;
 import io.mpreg.api.cdi.node.NodeTracker;
+import io.mpreg.api.spi.Backoff;
 import io.mpreg.api.spi.Outage;
 import io.mpreg.api.spi.RootCause;
 import io.mpreg.api.topic.SubscriptionSpec;
@@ -35,10 +36,9 @@ import org.jspecify.annotations.Nullable;
  * asynchronous and has failed after its return.
  */
 public final class SubscriberCalls {
+    private static final Backoff POLLS = new Backoff(10, 640);
 
     private static final System.Logger LOG = System.getLogger(SubscriberCalls.class.getName());
-    private static final Duration FIRST_POLL = Duration.ofMillis(10);
-    private static final Duration LONG_POLL = Duration.ofMillis(500);
 
     /** The repeated asynchronous calls without an outcome at which further messages wait. */
     private static final int MAX_REPEATING = 256;
@@ -100,7 +100,7 @@ public final class SubscriberCalls {
                         : (Future<?>) result;
         CountDownLatch admitted = new CountDownLatch(1);
         begun.thenRun(admitted::countDown);
-        while (outcome != null && !admitted.await(FIRST_POLL.toMillis(), TimeUnit.MILLISECONDS)) {
+        while (outcome != null && !admitted.await(POLLS.firstMs(), TimeUnit.MILLISECONDS)) {
             if (running.isStopping()) {
                 throw new ListenerStop();
             }
@@ -164,17 +164,16 @@ public final class SubscriberCalls {
             }
             outcome.thenAccept(failure -> ended(call, failure));
         } else if (result instanceof Future<?> future) {
-            poll(call, future, FIRST_POLL);
+            poll(call, future, 0);
         } else {
             ended(call, null);
         }
     }
 
     /* A plain future tells nobody of its end. */
-    private void poll(Call call, Future<?> future, Duration delay) {
+    private void poll(Call call, Future<?> future, long polls) {
         if (!future.isDone()) {
-            Duration next = delay.compareTo(LONG_POLL) < 0 ? delay.multipliedBy(2) : delay;
-            node.executeLater(delay, () -> poll(call, future, next));
+            node.executeLater(POLLS.pause(polls), () -> poll(call, future, polls + 1));
             return;
         }
         try {

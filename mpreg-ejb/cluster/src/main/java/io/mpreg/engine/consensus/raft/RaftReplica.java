@@ -2,6 +2,7 @@ package io.mpreg.engine.consensus.raft;
 
 import io.microraft.impl.RaftNodeImpl;
 import io.microraft.model.log.BaseLogEntry;
+import io.mpreg.api.spi.Backoff;
 import io.mpreg.engine.consensus.log.ReplicaLog;
 import io.mpreg.engine.consensus.spi.Attachment;
 import io.mpreg.engine.consensus.spi.EntryContent;
@@ -28,11 +29,12 @@ import org.jspecify.annotations.Nullable;
  * <p><b>Threads.</b> Thread-safe. Only {@link #start} and {@link #fetch} block.
  */
 public final class RaftReplica {
+    private static final Backoff RESTARTS = new Backoff(1_000, 64_000);
+
     private static final Logger LOG = System.getLogger(RaftReplica.class.getName());
 
     private static final long INBOX_BYTES = 16 << 20;
     private static final int FRAME_OVERHEAD = 256;
-    private static final int MAX_DOUBLINGS = 6;
 
     /** The length of a run after which earlier failures no longer lengthen the pause. */
     private static final Duration RECOVERED = Duration.ofMinutes(1);
@@ -92,7 +94,7 @@ public final class RaftReplica {
             failures = 0;
         }
         failsRepeatedly = failures > 0;
-        Duration pause = Duration.ofSeconds(1L << Math.min(failures++, MAX_DOUBLINGS));
+        Duration pause = RESTARTS.pause(failures++);
         // The log comes last, since it may run out of memory too.
         host.platform().timers().schedule(pause, () -> thread.execute(this::restart));
         LOG.log(

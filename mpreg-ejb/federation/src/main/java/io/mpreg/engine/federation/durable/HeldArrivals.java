@@ -3,13 +3,13 @@ package io.mpreg.engine.federation.durable;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.queue.QueueSpec;
 import io.mpreg.api.queue.SendReceipt;
+import io.mpreg.api.spi.Backoff;
 import io.mpreg.engine.federation.core.FederationHost;
 import io.mpreg.engine.federation.relay.Relay;
 import io.mpreg.engine.federation.rule.ClusterDirectory;
 import io.mpreg.engine.queue.spi.client.OrderedSends;
 import io.mpreg.engine.time.Scheduler;
 import io.mpreg.engine.time.SerialLoop;
-import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -28,8 +28,7 @@ import org.jspecify.annotations.Nullable;
  * <p><b>Threads.</b> Safe for use by any number of threads; it works on the store loop.
  */
 public final class HeldArrivals {
-
-    private static final Duration LONGEST_PAUSE = Duration.ofMillis(200);
+    private static final Backoff POLLS = new Backoff(Scheduler.POLL.toMillis(), 200);
 
     private final FederationHost host;
     private final ClusterDirectory directory;
@@ -155,7 +154,7 @@ public final class HeldArrivals {
         private final String name;
         private final Holding holding;
         private final SerialLoop.Step step = host.storeLoop.step(this::forward);
-        private Duration pause = Scheduler.POLL;
+        private long polls;
         private boolean busy;
         private CompletableFuture<?> creation = CompletableFuture.completedFuture(true);
 
@@ -212,11 +211,10 @@ public final class HeldArrivals {
                         "queue '" + name + "' is not forwarded", FederationHost.typed(failure));
             }
             if (count != null && count > 0) {
-                pause = Scheduler.POLL;
+                polls = 0;
                 step.wake();
             } else if (queues.exists(name)) {
-                step.wakeAfter(pause);
-                pause = pause.compareTo(LONGEST_PAUSE) < 0 ? pause.multipliedBy(2) : pause;
+                step.wakeAfter(POLLS.pause(polls++));
             }
         }
 

@@ -17,12 +17,12 @@ import io.mpreg.engine.federation.rule.ClusterDirectory;
 import io.mpreg.engine.monitor.Activity;
 import io.mpreg.engine.queue.spi.client.OrderedSends;
 import io.mpreg.engine.time.SerialLoop;
+import io.mpreg.wire.transaction.RefusalKind;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.LinkedBlockingDeque;
 import java.util.function.Consumer;
@@ -45,16 +45,6 @@ final class ReliableSender {
 
     private static final int MAX_PATIENCE = 16;
     private static final Duration PAUSE = Duration.ofMillis(200);
-
-    /** The refusals that make a message a dead letter. All others are retried. */
-    private static final Set<ErrorCode> PERMANENT =
-            Set.of(
-                    ErrorCode.BAD_REQUEST,
-                    ErrorCode.FORBIDDEN,
-                    ErrorCode.NOT_FOUND,
-                    ErrorCode.PAYLOAD_TOO_LARGE,
-                    ErrorCode.CONVERSION,
-                    ErrorCode.PROTOCOL);
 
     /**
      * A link queue and the handling of its messages.
@@ -119,7 +109,7 @@ final class ReliableSender {
 
     /** Returns whether a refusal makes a message a dead letter. */
     static boolean isPermanent(MpregException refusal) {
-        return PERMANENT.contains(refusal.code());
+        return RefusalKind.isFinal(refusal, ErrorCode.CONFLICT);
     }
 
     void heartbeat() {

@@ -1,6 +1,7 @@
 package io.mpreg.engine.queue.retry;
 
 import io.mpreg.api.queue.QueueSettings;
+import io.mpreg.api.spi.Backoff;
 import io.mpreg.engine.time.Deadlines;
 import java.time.Duration;
 
@@ -8,9 +9,6 @@ import java.time.Duration;
 public final class RedeliveryPolicy {
 
     private static final double JITTER = 0.2;
-
-    /** Enough doublings to exceed any permitted pause. */
-    private static final int MAX_DOUBLINGS = 40;
 
     public final long ackTimeoutMs;
 
@@ -41,9 +39,8 @@ public final class RedeliveryPolicy {
         if (first <= 0) {
             return 0;
         }
-        double pause = first * Math.pow(2, Math.min(failed - 1, MAX_DOUBLINGS));
-        double max = Math.max(first, maxBackoff);
-        return (long) (Math.min(pause, max) * (1 + JITTER * fraction(delivery)));
+        long pause = new Backoff(first, Math.max(first, maxBackoff)).millis(failed - 1L);
+        return (long) (pause * (1 + JITTER * fraction(delivery)));
     }
 
     /** Returns the dead-letter reason for a copy whose last attempt has failed. */

@@ -3,6 +3,7 @@ package io.mpreg.engine.rpc.graph;
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregRequestException;
 import io.mpreg.api.rpc.Command;
+import io.mpreg.api.spi.Backoff;
 import io.mpreg.api.workflow.Retry;
 import io.mpreg.engine.rpc.spi.RpcSettings;
 import java.time.Duration;
@@ -44,10 +45,8 @@ public final class RetryRules {
     public static Optional<Duration> pause(Command command, int failures, CommandEnd end) {
         return command.retry()
                 .filter(rule -> failures < rule.attempts() && covers(rule, end))
-                .map(
-                        rule ->
-                                RpcSettings.bounded(rule.backoff())
-                                        .multipliedBy(1L << Math.min(failures - 1, MAX_DOUBLINGS)))
+                .map(rule -> RpcSettings.bounded(rule.backoff()).toMillis())
+                .map(first -> new Backoff(first, first << MAX_DOUBLINGS).pause(failures - 1L))
                 .map(RpcSettings::bounded);
     }
 

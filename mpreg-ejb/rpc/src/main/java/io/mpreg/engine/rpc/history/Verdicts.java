@@ -4,6 +4,7 @@ import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.Payload;
 import io.mpreg.api.rpc.CommandOutcome;
+import io.mpreg.api.spi.Backoff;
 import io.mpreg.engine.rpc.graph.CommandEnd;
 import io.mpreg.engine.rpc.graph.CommandPlan;
 import io.mpreg.engine.rpc.graph.FailureType;
@@ -28,6 +29,7 @@ import java.util.Set;
  * and is asked until it answers.
  */
 public final class Verdicts {
+    private static final Backoff PAUSES = new Backoff(1_000, 300_000);
 
     /** The number of failures from which a compensation needs an operator. */
     public static final int STUCK_FAILURES = 5;
@@ -41,9 +43,6 @@ public final class Verdicts {
     private static final int CHARACTER_BYTES = 12;
 
     private static final int MIN_MESSAGE = 200;
-    private static final long FIRST_PAUSE_MS = 1_000;
-    private static final long MAX_PAUSE_MS = 300_000;
-    private static final int MAX_DOUBLINGS = 20;
 
     private static final Set<ErrorCode> OBSTACLES =
             Set.of(
@@ -121,12 +120,7 @@ public final class Verdicts {
         Optional<Duration> pause =
                 history.isCommand(call)
                         ? RetryRules.pause(plan.command(), failures, end).filter(any -> !stopped)
-                        : Optional.of(
-                                Duration.ofMillis(
-                                        Math.min(
-                                                MAX_PAUSE_MS,
-                                                FIRST_PAUSE_MS
-                                                        << Math.min(failures - 1, MAX_DOUBLINGS))));
+                        : Optional.of(PAUSES.pause(failures - 1L));
         return pause.isPresent()
                 ? new Verdict(
                         new Fact.Pause(
@@ -166,7 +160,7 @@ public final class Verdicts {
                 ? Fact.Outcome.of(call, now, end, history.tries(call))
                 : new Fact.Pause(
                         call,
-                        now + MAX_PAUSE_MS,
+                        now + PAUSES.longestMs(),
                         false,
                         false,
                         error(end),

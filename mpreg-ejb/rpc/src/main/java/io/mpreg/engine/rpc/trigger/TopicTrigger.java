@@ -9,6 +9,7 @@ import io.mpreg.api.rpc.Command;
 import io.mpreg.api.rpc.CommandOutcome;
 import io.mpreg.api.rpc.RpcRequest;
 import io.mpreg.api.rpc.RpcResult;
+import io.mpreg.api.spi.Backoff;
 import io.mpreg.api.topic.Subscription;
 import io.mpreg.api.topic.TopicClient;
 import io.mpreg.engine.gate.Caller;
@@ -26,11 +27,11 @@ import io.mpreg.engine.rpc.spi.RpcHost;
 import io.mpreg.engine.topic.TopicName;
 import io.mpreg.wire.rpc.CallScope;
 import io.mpreg.wire.text.LogText;
+import io.mpreg.wire.transaction.RefusalKind;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.RejectedExecutionException;
@@ -46,20 +47,10 @@ import org.jspecify.annotations.Nullable;
  * <p><b>Threads.</b> Thread-safe.
  */
 final class TopicTrigger implements StoringListener {
+    private static final Backoff RETRIES = new Backoff(1_000, 60_000);
 
     private static final String COMMAND = "call";
     private static final Duration BUSY_PAUSE = Duration.ofMillis(100);
-    private static final int MAX_PAUSE_S = 60;
-
-    /** Errors that a retry cannot resolve. */
-    private static final Set<ErrorCode> PERMANENT =
-            Set.of(
-                    ErrorCode.BAD_REQUEST,
-                    ErrorCode.BAD_GRAPH,
-                    ErrorCode.FORBIDDEN,
-                    ErrorCode.CONFLICT,
-                    ErrorCode.PAYLOAD_TOO_LARGE,
-                    ErrorCode.CALL_TIMED_OUT);
 
     private final TopicTriggers triggers;
     private final RpcHost host;
@@ -297,13 +288,22 @@ final class TopicTrigger implements StoringListener {
             lost(message, why);
         }
         boolean taken = kept && fromFunction && why.code() == ErrorCode.LIMIT_REACHED;
-        if (!taken && !PERMANENT.contains(why.code())) {
+        if (!taken && !isFinal(why)) {
             throw why;
         }
     }
 
+    private static boolean isFinal(MpregException why) {
+        return RefusalKind.isFinal(
+                why,
+                ErrorCode.NOT_FOUND,
+                ErrorCode.UNKNOWN_FUNCTION,
+                ErrorCode.CONVERSION,
+                ErrorCode.PROTOCOL);
+    }
+
     private boolean mayRetry(MpregException why) {
-        return !isClosed() && !PERMANENT.contains(why.code());
+        return !isClosed() && !isFinal(why);
     }
 
     private static boolean isFromFunction(UnifiedMessage message) {
@@ -338,11 +338,11 @@ final class TopicTrigger implements StoringListener {
     }
 
     private void retryLater(UnifiedMessage message, int tries) {
-        long pause = Math.min(MAX_PAUSE_S, 1L << Math.min(tries, 10));
+
         host.platform()
                 .timers()
                 .schedule(
-                        Duration.ofSeconds(pause),
+                        RETRIES.pause(tries),
                         () -> onWorker(() -> retry(message, tries + 1), () -> release(message)));
     }
 

@@ -2,6 +2,7 @@ package io.mpreg.engine.queue.cluster.move;
 
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
+import io.mpreg.api.spi.Backoff;
 import io.mpreg.engine.cluster.spi.ErrorCodec;
 import io.mpreg.engine.cluster.spi.Member;
 import io.mpreg.engine.queue.cluster.directory.OwnerContext;
@@ -35,6 +36,7 @@ import java.util.function.BooleanSupplier;
  * <p><b>Threads.</b> Thread-safe. One loop decides.
  */
 final class Relocations {
+    private static final Backoff PAUSES = new Backoff(1_000, 32_000);
 
     private static final Logger LOG = System.getLogger(Relocations.class.getName());
 
@@ -48,9 +50,6 @@ final class Relocations {
      * them.
      */
     private static final long MESSAGES_IN_STOP = 150_000;
-
-    private static final long FIRST_PAUSE_MS = 1_000;
-    private static final int MAX_DOUBLINGS = 5;
 
     /** The time for which a queue that has arrived looks for repeated sends among its messages. */
     private static final long REPEATS_MS = 120_000;
@@ -328,7 +327,7 @@ final class Relocations {
             String name, int replicas, int tried, Optional<Failure> last, Throwable failure) {
         String reason = String.valueOf(ErrorCodec.typed(failure).getMessage());
         int count = last.map(Failure::count).orElse(0);
-        long retryAt = context.now() + (FIRST_PAUSE_MS << Math.min(count, MAX_DOUBLINGS));
+        long retryAt = context.now() + PAUSES.millis(count);
         failures.put(name, new Failure(replicas, count + 1, tried, retryAt, reason));
         if (last.filter(one -> one.reason.equals(reason)).isEmpty()) {
             LOG.log(

@@ -22,13 +22,13 @@ import io.mpreg.engine.queue.state.Copy;
 import io.mpreg.engine.queue.state.QueueContents;
 import io.mpreg.wire.bin.BinaryReader;
 import io.mpreg.wire.bin.BinaryWriter;
+import io.mpreg.wire.transaction.RefusalKind;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
@@ -78,10 +78,6 @@ public final class OrderedSender implements OrderedSends {
                     Optional.empty(),
                     Optional.empty(),
                     1);
-
-    /** The refusals that no waiting ends. */
-    private static final Set<ErrorCode> FINAL =
-            Set.of(ErrorCode.NOT_FOUND, ErrorCode.PAYLOAD_TOO_LARGE, ErrorCode.BAD_REQUEST);
 
     /**
      * The progress of one holding queue since this node has begun to serve it.
@@ -331,7 +327,10 @@ public final class OrderedSender implements OrderedSends {
 
     private CompletableFuture<Integer> settle(Progress progress, Send oldest, Taken taken) {
         MpregException refusal = taken.refusal().orElse(null);
-        if (!taken.stored().isEmpty() || refusal == null || !FINAL.contains(refusal.code())) {
+        if (!taken.stored().isEmpty()
+                || refusal == null
+                || !RefusalKind.isFinal(
+                        refusal, ErrorCode.FORBIDDEN, ErrorCode.CONFLICT, ErrorCode.PROTOCOL)) {
             return remove(progress, taken.stored().size(), taken.uncertain());
         }
         String reason = "queue '" + oldest.queue() + "' has refused it: " + refusal.getMessage();

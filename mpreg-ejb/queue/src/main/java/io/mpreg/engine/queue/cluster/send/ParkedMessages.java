@@ -24,6 +24,7 @@ import io.mpreg.engine.time.Scheduler;
 import io.mpreg.engine.time.SerialLoop;
 import io.mpreg.wire.bin.BinaryReader;
 import io.mpreg.wire.text.LogText;
+import io.mpreg.wire.transaction.RefusalKind;
 import java.lang.System.Logger;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -69,7 +70,7 @@ final class ParkedMessages {
         CONFIRMED,
         /** The owner has neither confirmed nor refused the oldest message. */
         NOT_TAKEN,
-        TOO_LARGE,
+        REFUSED_FOR_GOOD,
         FAILED,
         DONE
     }
@@ -95,7 +96,11 @@ final class ParkedMessages {
                             on(State.CREATING, Event.FAILED, State.PAUSED, Action.STALL),
                             on(State.FORWARDING, Event.CONFIRMED, State.REMOVING, Action.REMOVE),
                             on(State.FORWARDING, Event.NOT_TAKEN, State.PAUSED, Action.PAUSE),
-                            on(State.FORWARDING, Event.TOO_LARGE, State.DIVERTING, Action.DIVERT),
+                            on(
+                                    State.FORWARDING,
+                                    Event.REFUSED_FOR_GOOD,
+                                    State.DIVERTING,
+                                    Action.DIVERT),
                             on(State.FORWARDING, Event.FAILED, State.PAUSED, Action.STALL),
                             on(State.DIVERTING, Event.CONFIRMED, State.REMOVING, Action.REMOVE),
                             on(State.DIVERTING, Event.FAILED, State.PAUSED, Action.STALL),
@@ -332,8 +337,14 @@ final class ParkedMessages {
             fire(Event.CONFIRMED, confirmed, null);
         } else if (refusal == null) {
             fire(Event.NOT_TAKEN);
-        } else if (refusal.code() == ErrorCode.PAYLOAD_TOO_LARGE && oldest.deadReason().isEmpty()) {
-            fire(Event.TOO_LARGE, 0, refusal);
+        } else if (RefusalKind.isFinal(
+                        refusal,
+                        ErrorCode.NOT_FOUND,
+                        ErrorCode.FORBIDDEN,
+                        ErrorCode.CONFLICT,
+                        ErrorCode.PROTOCOL)
+                && oldest.deadReason().isEmpty()) {
+            fire(Event.REFUSED_FOR_GOOD, 0, refusal);
         } else {
             fire(Event.FAILED, 0, refusal);
         }
