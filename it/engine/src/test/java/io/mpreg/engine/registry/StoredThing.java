@@ -3,20 +3,36 @@ package io.mpreg.engine.registry;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.mpreg.api.Guarantee;
+import io.mpreg.api.Ulid;
+import io.mpreg.api.codec.Codecs;
+import io.mpreg.api.queue.ConsumerSpec;
+import io.mpreg.api.queue.QueueBinding;
 import io.mpreg.api.queue.QueueMessage;
 import io.mpreg.api.queue.QueueSpec;
+import io.mpreg.api.queue.QueueType;
 import io.mpreg.api.queue.Refusal;
 import io.mpreg.api.rpc.Command;
 import io.mpreg.api.rpc.FunctionSpec;
 import io.mpreg.api.rpc.Ref;
 import io.mpreg.api.rpc.RpcRequest;
 import io.mpreg.api.rpc.RpcResult;
+import io.mpreg.api.schedule.ScheduleSpec;
+import io.mpreg.api.transaction.BranchId;
+import io.mpreg.api.transaction.BranchState;
+import io.mpreg.api.transaction.DeferredOperation;
+import io.mpreg.api.transaction.DeferredOperations;
+import io.mpreg.api.transaction.TransactionWork;
 import io.mpreg.api.workflow.WorkflowState;
 import io.mpreg.concurrent.Futures;
+import io.mpreg.engine.gate.Action;
+import io.mpreg.engine.gate.Caller;
+import io.mpreg.engine.gate.Permissions;
+import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import java.util.stream.IntStream;
 
 /**
@@ -182,6 +198,97 @@ enum StoredThing {
             assertThat(calls).containsExactlyInAnyOrderElementsOf(numbers(4));
         }
     },
+    JMS_SUBSCRIPTION {
+        @Override
+        String queue() {
+            return "jms.durable.audit.1";
+        }
+
+        @Override
+        void store(RegistrySteps lab) {
+            lab.at("a").create(QueueSpec.builder(queue()).type(QueueType.PRIORITY).build());
+            lab.at("a").bind(QueueBinding.of(queue(), "subscribed").all(true));
+            lab.publish("a", "subscribed", 0);
+        }
+
+        @Override
+        void check(RegistrySteps lab) {
+            lab.publish("b", "subscribed", 1);
+            assertThat(lab.waiting("b", queue())).isEqualTo(numbers(2));
+        }
+    },
+    PREPARED_BRANCH {
+        @Override
+        void store(RegistrySteps lab) {
+            lab.at("b").create(QueueSpec.named(queue()));
+            lab.application("a").transactions().branches().prepare(XID, sending(1));
+        }
+
+        @Override
+        void check(RegistrySteps lab) {
+            assertThat(lab.application("b").transactions().branches().commit(XID))
+                    .isEqualTo(BranchState.COMMITTED);
+            assertThat(lab.drain("b", queue(), "readers")).isEqualTo(numbers(1));
+        }
+    },
+    PARKED_COMMIT {
+        @Override
+        void store(RegistrySteps lab) {
+            lab.at("b").create(QueueSpec.builder(queue()).maxDepth(1).build());
+            lab.application("a").transactions().execute(new Ulid(2, 1), sending(3));
+        }
+
+        @Override
+        void check(RegistrySteps lab) {
+            List<Integer> got = new ArrayList<>();
+            lab.at("b")
+                    .<Integer>consume(
+                            ConsumerSpec.of(queue()).autoAck(true),
+                            Integer.class,
+                            one -> got.add(one.body()));
+            lab.pass(3_000);
+            assertThat(got).isEqualTo(numbers(3));
+        }
+    },
+    SCHEDULE {
+        @Override
+        void store(RegistrySteps lab) {
+            lab.application("a")
+                    .schedules()
+                    .put(ScheduleSpec.of(queue()).every(Duration.ofDays(1)).queue(queue()));
+            lab.application("a").schedules().pause(queue());
+        }
+
+        @Override
+        void check(RegistrySteps lab) {
+            assertThat(lab.application("b").schedules().find(queue()).orElseThrow().paused())
+                    .isTrue();
+        }
+    },
+    RULE {
+        @Override
+        void store(RegistrySteps lab) {
+            lab.node("a")
+                    .access()
+                    .put(rights(lab, "a", "ada"), "hide", "deny send on secret to user:bob");
+        }
+
+        @Override
+        void check(RegistrySteps lab) {
+            assertThat(rights(lab, "b", "bob").isDenied(Action.SEND, "secret")).isTrue();
+        }
+    },
+    BLOCK {
+        @Override
+        void store(RegistrySteps lab) {
+            lab.node("a").access().block(rights(lab, "a", "ada"), "carl", "left");
+        }
+
+        @Override
+        void check(RegistrySteps lab) {
+            assertThat(rights(lab, "b", "carl").isBlocked()).isTrue();
+        }
+    },
     COUNTER {
         @Override
         void store(RegistrySteps lab) {
@@ -196,6 +303,8 @@ enum StoredThing {
 
     private static final QueueMessage ONCE =
             QueueMessage.of(1).guarantee(Guarantee.EXACTLY_ONCE).dedupeId("order-1");
+
+    private static final BranchId XID = new BranchId(1, new byte[] {1}, new byte[] {1});
 
     abstract void store(RegistrySteps lab);
 
@@ -239,5 +348,25 @@ enum StoredThing {
     RpcResult result(RegistrySteps lab) {
         return lab.blocking(() -> lab.application("b").rpc().result(queue()))
                 .orElseThrow(() -> new AssertionError(lab.application("b").rpc().status(queue())));
+    }
+
+    TransactionWork sending(int count) {
+        DeferredOperations operations = new DeferredOperations(Codecs.plain(), Clock.systemUTC());
+        return new TransactionWork(
+                numbers(count).stream()
+                        .<DeferredOperation>map(n -> operations.send(queue(), QueueMessage.of(n)))
+                        .toList(),
+                List.of());
+    }
+
+    static Permissions rights(RegistrySteps lab, String node, String user) {
+        return lab.node(node)
+                .gate()
+                .permissions(
+                        new Caller(
+                                "shop",
+                                user,
+                                Set.of(user.equals("ada") ? "mpreg-admin" : "mpreg-client"),
+                                Caller.Origin.LOCAL));
     }
 }

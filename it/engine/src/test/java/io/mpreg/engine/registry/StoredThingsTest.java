@@ -8,6 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Tag;
@@ -36,17 +37,35 @@ class StoredThingsTest {
                         lab -> killInStop(lab, victims.split(""), millis));
             }
         }
+        events.put(
+                "all lose their power",
+                lab -> {
+                    lab.cutPower(NODES);
+                    lab.start(NODES);
+                });
+
+        // These destroy the only copy of a thing without replicas.
+        Map<String, Consumer<RegistrySteps>> losses = new LinkedHashMap<>();
+        losses.put(
+                "lost disk",
+                lab -> {
+                    lab.cutPower("a");
+                    lab.wipe("a");
+                    lab.start("a");
+                });
+        losses.put("lost for good", StoredThingsTest::forget);
+        return Stream.of(
+                        cells(events, "1"),
+                        cells(events, "3"),
+                        cells(losses, "3"),
+                        cells(losses, "auto"))
+                .flatMap(Function.identity());
+    }
+
+    private static Stream<Arguments> cells(
+            Map<String, Consumer<RegistrySteps>> events, String replicas) {
         return events.entrySet().stream()
-                .flatMap(
-                        event ->
-                                Stream.of("1", "3")
-                                        .map(
-                                                replicas ->
-                                                        Arguments.of(
-                                                                Named.of(
-                                                                        event.getKey(),
-                                                                        event.getValue()),
-                                                                replicas)));
+                .map(event -> Arguments.of(Named.of(event.getKey(), event.getValue()), replicas));
     }
 
     private static void absence(RegistrySteps lab, long millis) {
@@ -58,6 +77,10 @@ class StoredThingsTest {
     private static void retire(RegistrySteps lab) {
         lab.node("a").departure().drain();
         lab.pass(20_000);
+        forget(lab);
+    }
+
+    private static void forget(RegistrySteps lab) {
         lab.cutPower("a");
         lab.pass(10_000);
         lab.repair("b").forget("a");
@@ -88,7 +111,9 @@ class StoredThingsTest {
                                 "mpreg.queue.replicas",
                                 replicas,
                                 "mpreg.queue.replace-after",
-                                "40s")
+                                "40s",
+                                "mpreg.transport.secured",
+                                "true")
                         .form(NODES)) {
             Stream.of(StoredThing.values()).forEach(thing -> thing.store(lab));
             lab.pass(2_000);

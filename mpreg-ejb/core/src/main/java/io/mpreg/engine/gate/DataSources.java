@@ -7,13 +7,13 @@ import io.mpreg.api.monitor.MonitorEvent;
 import io.mpreg.api.queue.TopicQueues;
 import io.mpreg.api.queue.temporary.TemporaryQueue;
 import io.mpreg.api.rpc.Cacheability;
+import io.mpreg.engine.topic.QueueKind;
 import io.mpreg.engine.topic.Taxonomy;
 import io.mpreg.engine.topic.TopicName;
 import io.mpreg.engine.topic.TopicPattern;
 import io.mpreg.wire.json.Json;
 import io.mpreg.wire.json.RawPaths;
 import io.mpreg.wire.name.SegmentEscape;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -25,7 +25,6 @@ import java.util.regex.Pattern;
  */
 public final class DataSources {
     private static final String TOPIC_QUEUES = TopicQueues.name("");
-    private static final List<String> JMS_SUBSCRIPTIONS = List.of("jms.durable.", "jms.shared.");
     private static final RawPaths UNPARSED = RawPaths.of("payload", "value", "values", "result");
 
     private static final Pattern REGION_EVENTS =
@@ -134,21 +133,19 @@ public final class DataSources {
         if (action == Action.CACHE_READ) {
             return !name.equals(Cacheability.REGION) || reader.overseesAllCalls();
         }
-        if (name.startsWith(Gate.NAME_QUEUES)) {
+        Grant topics = reader.grant(Action.SUBSCRIBE);
+        return switch (QueueKind.of(name)) {
             // It may hold messages of any topic, also of patterns that it no longer has.
-            Grant topics = reader.grant(Action.SUBSCRIBE);
-            return reader.overseesAllCalls()
-                    && (topics.isTotal() || (topics.isDefault() && !topics.isEmpty()));
-        }
-        if (name.startsWith(TopicName.CONTROL_PREFIX)) {
+            case PERSISTENT_NAME, AWAITED_EVENTS ->
+                    reader.overseesAllCalls()
+                            && (topics.isTotal() || (topics.isDefault() && !topics.isEmpty()));
             // A temporary queue, and so its parking queue, has one client's replies and topics.
-            return reader.overseesAllCalls() && !name.contains(TemporaryQueue.PREFIX);
-        }
-        if (JMS_SUBSCRIPTIONS.stream().anyMatch(name::startsWith)) {
-            return reader.subscribesToAllOf(name);
-        }
-        return !name.startsWith(TOPIC_QUEUES)
-                || pattern(name).map(reader.grant(Action.SUBSCRIBE)::covers).orElse(true);
+            case TEMPORARY, PARKED, HELD, LINK, ARRIVED_IDS, WORKFLOWS, NODE ->
+                    reader.overseesAllCalls() && !name.contains(TemporaryQueue.PREFIX);
+            case JMS_SUBSCRIPTION -> reader.subscribesToAllOf(name);
+            case TOPIC_PATTERN -> pattern(name).map(topics::covers).orElse(true);
+            case SCHEDULE, APPLICATION -> true;
+        };
     }
 
     /* Returns the pattern that a queue of subscribeToTopicPattern collects. */

@@ -8,6 +8,7 @@ import io.mpreg.api.Payload;
 import io.mpreg.api.queue.temporary.TemporaryQueue;
 import io.mpreg.engine.time.Clock;
 import io.mpreg.engine.time.TokenBucket;
+import io.mpreg.engine.topic.QueueKind;
 import io.mpreg.engine.topic.TopicName;
 import io.mpreg.wire.json.Utf8;
 import io.mpreg.wire.name.NameGrammar;
@@ -28,10 +29,6 @@ import java.util.stream.Stream;
  */
 public final class Gate {
 
-    /** The prefix of the queues of persistent names. */
-    static final String NAME_QUEUES = "mpreg.durable.";
-
-    private static final String OWN_QUEUES = "mpreg.";
     private static final int MAX_HEADERS = 1_000;
     private static final int MAX_HEADER_CHARACTERS = 128 << 10;
     private static final int MAX_CORRELATION_LENGTH = 256;
@@ -181,7 +178,7 @@ public final class Gate {
      *     queues below {@code mpreg.}
      */
     public void admitQueue(Caller caller, String queue) {
-        if (queue.startsWith(OWN_QUEUES) && caller.origin() != Caller.Origin.NODE) {
+        if (QueueKind.of(queue).isReserved() && caller.origin() != Caller.Origin.NODE) {
             NameGrammar.checkQueue(queue);
             if (TemporaryQueue.isTemporary(queue)) {
                 throw reserved(
@@ -194,7 +191,7 @@ public final class Gate {
                         "queue");
             }
             String reason =
-                    queue.startsWith(NAME_QUEUES)
+                    QueueKind.of(queue).isSubscription()
                             ? "is reserved for a persistent name: subscribe under the name to create it, set its patterns and get its messages, and publish to fill it; its limits are the keys mpreg.pubsub.durable-*"
                             : "belongs to the node: only the node uses queues below 'mpreg.'; choose a name with another prefix";
             throw reserved(

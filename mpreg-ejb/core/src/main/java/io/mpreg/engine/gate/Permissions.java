@@ -4,6 +4,7 @@ import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.cache.GuardedRegions;
 import io.mpreg.api.schedule.MpregSchedule;
+import io.mpreg.engine.topic.QueueKind;
 import io.mpreg.engine.topic.TopicName;
 import io.mpreg.engine.topic.TopicPattern;
 import java.util.HashMap;
@@ -293,7 +294,9 @@ public final class Permissions {
             }
             throw refusal(action, name, grant(action).denyingRule(name));
         }
-        if (action == Action.SEND && !isUnrestricted() && name.startsWith(MpregSchedule.QUEUES)) {
+        if (action == Action.SEND
+                && !isUnrestricted()
+                && QueueKind.of(name) == QueueKind.SCHEDULE) {
             authorizeRun(name.substring(MpregSchedule.QUEUES.length()));
         }
     }
@@ -417,7 +420,7 @@ public final class Permissions {
      * message needs {@link #authorizeSaving(String, String)} too.
      */
     public void authorizeSaving(String queue) {
-        if (queue.startsWith(Gate.NAME_QUEUES) && oversees() && subscribesToAllOf(queue)) {
+        if (QueueKind.of(queue).isSubscription() && oversees() && subscribesToAllOf(queue)) {
             authorize(Action.BROWSE, queue);
         } else {
             authorizeRead(Action.BROWSE, queue);

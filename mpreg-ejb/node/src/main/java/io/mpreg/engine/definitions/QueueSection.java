@@ -9,7 +9,6 @@ import io.mpreg.api.queue.QueueInfo;
 import io.mpreg.api.queue.QueueSettings;
 import io.mpreg.api.queue.QueueSpec;
 import io.mpreg.api.queue.QueueStats;
-import io.mpreg.api.schedule.MpregSchedule;
 import io.mpreg.engine.definitions.spi.DefinitionsFile;
 import io.mpreg.engine.definitions.spi.Entry;
 import io.mpreg.engine.definitions.spi.QueueEntry;
@@ -22,6 +21,7 @@ import io.mpreg.engine.queue.QueueCatalog;
 import io.mpreg.engine.queue.spi.QueueEngineSettings;
 import io.mpreg.engine.queue.spi.StoredQueue;
 import io.mpreg.engine.session.spi.SessionClient;
+import io.mpreg.engine.topic.QueueKind;
 import io.mpreg.engine.topic.TopicPattern;
 import io.mpreg.wire.queue.QueueForms;
 import java.util.ArrayList;
@@ -74,7 +74,7 @@ final class QueueSection implements SectionHandler {
     /** Returns whether the node or a scheduled method makes a queue whenever it needs it. */
     private static boolean isImplied(String queue) {
         return queue.equals(QueueEngineSettings.UNROUTABLE)
-                || queue.startsWith(MpregSchedule.QUEUES);
+                || QueueKind.of(queue) == QueueKind.SCHEDULE;
     }
 
     private SortedMap<String, StoredQueue> present() {

@@ -19,8 +19,8 @@ import io.mpreg.engine.queue.spi.QueueGauges;
 import io.mpreg.engine.registry.ClusterRegistry;
 import io.mpreg.engine.route.MessageKind;
 import io.mpreg.engine.time.Timers;
+import io.mpreg.engine.topic.QueueKind;
 import io.mpreg.engine.topic.Taxonomy;
-import io.mpreg.engine.topic.TopicName;
 import io.mpreg.wire.json.Json;
 import io.mpreg.wire.monitor.MonitorForms;
 import io.mpreg.wire.text.LogText;
@@ -263,8 +263,7 @@ final class NodeAlerts implements AutoCloseable {
                     }
                     // The node's own queues hold results and messages for absent peers on purpose.
                     // So does a persistent name, but a full one refuses publications.
-                    if (!name.startsWith(TopicName.CONTROL_PREFIX)
-                            || systems.queues().isHalfFullName(name)) {
+                    if (!QueueKind.of(name).isReserved() || systems.queues().isHalfFullName(name)) {
                         readings.add(AlertType.QUEUE_AGE, name, waited, whyWaiting(name, queue));
                     }
                     if (queue.dead() > 0) {

@@ -6,10 +6,10 @@ import io.mpreg.api.replica.ReplicaGroup;
 import io.mpreg.engine.cluster.Cluster;
 import io.mpreg.engine.cluster.spi.Member;
 import io.mpreg.engine.queue.spi.QueueGauges;
-import io.mpreg.engine.queue.spi.subscription.QueueSubscription;
 import io.mpreg.engine.registry.ClusterRegistry;
 import io.mpreg.engine.rpc.spi.RequestMoves;
 import io.mpreg.engine.session.Sessions;
+import io.mpreg.engine.topic.QueueKind;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -184,7 +184,7 @@ public final class NodeDeparture {
                 systems.queues().gauges().entrySet().stream()
                         .filter(
                                 queue ->
-                                        QueueSubscription.isNodeLocal(queue.getKey())
+                                        !QueueKind.of(queue.getKey()).isShared()
                                                 && !systems.queues()
                                                         .leaders()
                                                         .isReplicated(queue.getKey())
@@ -247,7 +247,9 @@ public final class NodeDeparture {
             systems.rpc().moves().ifPresent(RequestMoves::leave);
         }
         systems.exchange().leave();
-        systems.transactions().handOver();
+        if (!stops || !systems.settings().queue().owners().handOverTime().isZero()) {
+            systems.transactions().handOver();
+        }
         systems.sharedRegistry().ifPresent(ClusterRegistry::leave);
     }
 

@@ -22,7 +22,7 @@ import io.mpreg.engine.queue.spi.MessageContent;
 import io.mpreg.engine.queue.spi.QueueEngineSettings;
 import io.mpreg.engine.queue.spi.SendOrigin;
 import io.mpreg.engine.queue.spi.StoredNote;
-import io.mpreg.engine.topic.TopicName;
+import io.mpreg.engine.topic.QueueKind;
 import io.mpreg.wire.transaction.TimeLeft;
 import java.lang.System.Logger;
 import java.util.HashMap;
@@ -198,7 +198,7 @@ public final class DeferredSends {
     /** Returns the message as a queue stores it: as it is, unless that is a link queue. */
     public QueueMessage entry(
             String queue, String target, Optional<SendStrategy> strategy, QueueMessage message) {
-        return !queue.startsWith(QueueExport.LINK_QUEUES)
+        return QueueKind.of(queue) != QueueKind.LINK
                 ? message
                 : exported.port().entry(queue, target, strategy, message, content(message));
     }
@@ -213,7 +213,7 @@ public final class DeferredSends {
 
     /* The node's own queues do not depend on a default that is meant for applications. */
     private QueueMessage withDefaults(String queue, QueueMessage message) {
-        return queue.startsWith(TopicName.CONTROL_PREFIX)
+        return QueueKind.of(queue).isReserved()
                 ? message
                 : shared.settings.sends().applyTo(message);
     }
@@ -424,6 +424,11 @@ public final class DeferredSends {
                 QueueEngineSettings.UNROUTABLE,
                 reason);
         return reason;
+    }
+
+    /** Gives the parked messages to their queues, because the node leaves. */
+    public void handOver() {
+        placement.parking().handOver();
     }
 
     /** Performs pending writes on the caller's thread, which is about to wait for one of them. */

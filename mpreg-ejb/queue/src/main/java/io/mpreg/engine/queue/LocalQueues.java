@@ -46,7 +46,7 @@ import io.mpreg.engine.queue.spi.client.NodeTakes;
 import io.mpreg.engine.queue.spi.client.QueuePage;
 import io.mpreg.engine.queue.spi.client.RecordQueue;
 import io.mpreg.engine.queue.spi.client.SessionQueue;
-import io.mpreg.engine.queue.spi.subscription.QueueSubscription;
+import io.mpreg.engine.topic.QueueKind;
 import io.mpreg.engine.topic.TopicPattern;
 import io.mpreg.wire.form.Nothing;
 import java.lang.System.Logger;
@@ -261,7 +261,7 @@ final class LocalQueues implements NodeQueueClient {
     public int unbind(String queue, List<String> patterns) {
         placement.awaitCreation(queue);
         boolean temporary = TemporaryQueue.isTemporary(queue);
-        if (temporary || queue.startsWith(QueueSubscription.QUEUES)) {
+        if (temporary || QueueKind.of(queue).isSubscription()) {
             admit(queue);
         }
         List<String> removed = edit(queue).unbind(patterns.stream().map(TopicPattern::of).toList());

@@ -19,7 +19,7 @@ import io.mpreg.engine.queue.spi.message.ListedMessage;
 import io.mpreg.engine.queue.spi.message.MessageJob;
 import io.mpreg.engine.queue.spi.message.MessageState;
 import io.mpreg.engine.queue.spi.message.Standstill;
-import io.mpreg.engine.topic.TopicName;
+import io.mpreg.engine.topic.QueueKind;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -143,7 +143,7 @@ public final class MessageAdministration {
     private LiveQueue rewritable(String queue) {
         context.permissions().authorizeRead(Action.BROWSE, queue);
         LiveQueue live = queues.own(queue);
-        if (queue.startsWith(TopicName.CONTROL_PREFIX) && !TemporaryQueue.isTemporary(queue)) {
+        if (QueueKind.of(queue).isReserved() && !TemporaryQueue.isTemporary(queue)) {
             throw MpregRequestException.field(
                     "queue",
                     "'"

@@ -29,6 +29,7 @@ import io.mpreg.engine.queue.spi.subscription.QueueSubscription;
 import io.mpreg.engine.queue.spi.subscription.SubscriptionGauges;
 import io.mpreg.engine.queue.spi.subscription.Tenancy;
 import io.mpreg.engine.queue.state.ConsumerState.Seat;
+import io.mpreg.engine.topic.QueueKind;
 import io.mpreg.wire.form.Nothing;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -65,7 +66,7 @@ final class NodeSubscriptionQueues implements SubscriptionQueues {
     public void watch(Watcher watcher) {
         Consumer<String> changed =
                 queue -> {
-                    if (queue.startsWith(QueueSubscription.QUEUES)) {
+                    if (QueueKind.of(queue).isSubscription()) {
                         watcher.changed(queue);
                     }
                 };

@@ -7,7 +7,6 @@ import io.mpreg.api.queue.QueueBinding;
 import io.mpreg.api.queue.QueueInfo;
 import io.mpreg.api.queue.RedriveSpec;
 import io.mpreg.api.queue.WaitingMessage;
-import io.mpreg.api.queue.temporary.TemporaryQueue;
 import io.mpreg.engine.gate.Action;
 import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.gate.ClientContext;
@@ -27,6 +26,7 @@ import io.mpreg.engine.queue.spi.message.MessageJob;
 import io.mpreg.engine.queue.spi.message.MessageState;
 import io.mpreg.engine.queue.spi.subscription.QueueSubscription;
 import io.mpreg.engine.queue.state.QueueState;
+import io.mpreg.engine.topic.QueueKind;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
@@ -258,7 +258,7 @@ public final class QueueAdministration {
     }
 
     void authorizeChange(String queue, String maker) {
-        if (isOperated(queue) || isAbandoned(queue)) {
+        if (QueueKind.of(queue).isOperated() || isAbandoned(queue)) {
             permissions.authorize(Action.ADMINISTER, queue);
             return;
         }
@@ -273,21 +273,11 @@ public final class QueueAdministration {
     }
 
     /**
-     * Returns whether operators may pause, purge, redrive and delete a queue below {@code mpreg.}.
-     */
-    public static boolean isOperated(String queue) {
-        return queue.startsWith(QueueExport.LINK_QUEUES)
-                || TemporaryQueue.isTemporary(queue)
-                || (queue.startsWith(QueueSubscription.QUEUES)
-                        && !QueueSubscription.isInternal(queue));
-    }
-
-    /**
      * Returns whether a queue collects for a node that is away. The replicated requests have a new
      * leader then.
      */
     private boolean isAbandoned(String queue) {
-        return QueueSubscription.isInternal(queue)
+        return QueueKind.of(queue) == QueueKind.AWAITED_EVENTS
                 && placement
                         .subscription(queue)
                         .filter(

@@ -11,7 +11,7 @@ import io.mpreg.engine.queue.live.QueueArguments;
 import io.mpreg.engine.queue.spi.QueueEngineSettings;
 import io.mpreg.engine.queue.spi.ReplicaSettings;
 import io.mpreg.engine.queue.spi.StoredQueue;
-import io.mpreg.engine.topic.TopicName;
+import io.mpreg.engine.topic.QueueKind;
 import java.util.Collection;
 import java.util.List;
 import java.util.SortedMap;
@@ -68,7 +68,7 @@ public final class QueueCatalog {
         SortedMap<String, StoredQueue> all = new TreeMap<>();
         placement
                 .names()
-                .filter(name -> !name.startsWith(TopicName.CONTROL_PREFIX))
+                .filter(name -> !QueueKind.of(name).isReserved())
                 .flatMap(name -> placement.editor(name).stream())
                 .map(QueueEditor::definition)
                 .map(this::withWantedReplicas)

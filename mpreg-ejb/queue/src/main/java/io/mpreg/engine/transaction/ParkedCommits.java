@@ -5,7 +5,7 @@ import io.mpreg.api.Ulid;
 import io.mpreg.api.transaction.DeferredOperation;
 import io.mpreg.api.transaction.TransactionWork;
 import io.mpreg.engine.queue.DeferredSends;
-import io.mpreg.engine.queue.spi.subscription.QueueSubscription;
+import io.mpreg.engine.topic.QueueKind;
 import io.mpreg.engine.transaction.deposit.Deposit;
 import io.mpreg.engine.transaction.deposit.Deposits;
 import io.mpreg.wire.text.LogText;
@@ -38,7 +38,7 @@ final class ParkedCommits {
                 sent.filter(
                                 send ->
                                         services.store().isReplicated(send.name())
-                                                && !QueueSubscription.isNodeLocal(send.name()))
+                                                && QueueKind.of(send.name()).isShared())
                         .toList();
         if (replicated.isEmpty()) {
             return;

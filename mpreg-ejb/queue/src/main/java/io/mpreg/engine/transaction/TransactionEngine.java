@@ -133,11 +133,12 @@ public final class TransactionEngine implements AutoCloseable {
     }
 
     /**
-     * Deposits the prepared branches, so that they can be decided without this node. It blocks for
-     * a bounded time.
+     * Deposits the prepared branches, so that they can be decided without this node, and passes the
+     * parked messages on. It blocks for a bounded time.
      */
     public void handOver() {
         takeovers.ifPresent(one -> one.depositAll(true));
+        services.store().handOver();
     }
 
     /** Returns a reason for each transaction that stems from an old copy of the folder. */

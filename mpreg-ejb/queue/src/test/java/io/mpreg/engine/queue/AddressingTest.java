@@ -8,6 +8,7 @@ import io.mpreg.api.queue.ConsumerSpec;
 import io.mpreg.api.queue.QueueMessage;
 import io.mpreg.api.queue.QueueSpec;
 import io.mpreg.api.queue.Refusal;
+import io.mpreg.engine.RecordCopy;
 import io.mpreg.engine.journal.SimJournal;
 import io.mpreg.engine.queue.QueueFixture.Inbox;
 import io.mpreg.engine.queue.spi.QueueEngineSettings;
@@ -20,7 +21,11 @@ class AddressingTest {
 
     private static final QueueMessage ALL = QueueMessage.of("all").guarantee(Guarantee.BROADCAST);
 
-    private final QueueFixture world = new QueueFixture(QueueEngineSettings.defaults());
+    private final QueueFixture world =
+            new QueueFixture(
+                    RecordCopy.of(QueueEngineSettings.defaults())
+                            .with("dropsGroups", true)
+                            .build());
     private final SimJournal journal = new SimJournal(world.platform);
 
     AddressingTest() {

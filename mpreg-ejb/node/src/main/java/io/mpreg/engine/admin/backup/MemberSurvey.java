@@ -1,12 +1,10 @@
 package io.mpreg.engine.admin.backup;
 
-import io.mpreg.api.queue.temporary.TemporaryQueue;
 import io.mpreg.engine.admin.inquiry.Inquiry;
 import io.mpreg.engine.journal.spi.JournalStatus;
 import io.mpreg.engine.queue.backup.QueueBackups;
-import io.mpreg.engine.queue.spi.OwnerSettings;
-import io.mpreg.engine.queue.spi.subscription.QueueSubscription;
 import io.mpreg.engine.system.NodeSettings;
+import io.mpreg.engine.topic.QueueKind;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -81,20 +79,13 @@ record MemberSurvey(
     }
 
     private static String describe(String queue) {
-        if (queue.startsWith(OwnerSettings.PARKED)) {
-            return "messages for a temporary queue, or for the node itself";
-        }
-        if (queue.startsWith("mpreg.rpc.")) {
-            return WORKFLOWS;
-        }
-        if (queue.startsWith("mpreg.federation.")) {
-            return "records of the messages that have arrived from other clusters";
-        }
-        if (queue.startsWith(QueueSubscription.QUEUES)) {
-            return "events that workflows wait for";
-        }
-        return TemporaryQueue.isTemporary(queue)
-                ? "messages of a temporary queue"
-                : "messages of the node itself";
+        return switch (QueueKind.of(queue)) {
+            case PARKED -> "messages for a temporary queue, or for the node itself";
+            case WORKFLOWS -> WORKFLOWS;
+            case ARRIVED_IDS -> "records of the messages that have arrived from other clusters";
+            case AWAITED_EVENTS -> "events that workflows wait for";
+            case TEMPORARY -> "messages of a temporary queue";
+            default -> "messages of the node itself";
+        };
     }
 }

@@ -15,7 +15,7 @@ import io.mpreg.engine.definitions.spi.Section;
 import io.mpreg.engine.gate.Action;
 import io.mpreg.engine.queue.backup.QueueBackups;
 import io.mpreg.engine.queue.backup.QueueHead;
-import io.mpreg.engine.topic.TopicName;
+import io.mpreg.engine.topic.QueueKind;
 import io.mpreg.wire.text.LogText;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -121,7 +121,7 @@ final class RestorePlan {
             throw MpregRequestException.field(
                     "rename", "'" + LogText.of(from) + "' is not among the queues to restore");
         }
-        if (from.startsWith(TopicName.CONTROL_PREFIX) || to.startsWith(TopicName.CONTROL_PREFIX)) {
+        if (QueueKind.of(from).isReserved() || QueueKind.of(to).isReserved()) {
             throw MpregRequestException.field("rename", "names below mpreg. cannot change");
         }
         // The new name must not show messages that a rule hides under the old one.

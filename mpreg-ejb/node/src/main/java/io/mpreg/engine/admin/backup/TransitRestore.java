@@ -7,8 +7,7 @@ import io.mpreg.engine.backup.BackupReader;
 import io.mpreg.engine.gate.Action;
 import io.mpreg.engine.queue.backup.QueueBackups;
 import io.mpreg.engine.queue.backup.TransitBlock;
-import io.mpreg.engine.queue.backup.TransitKind;
-import io.mpreg.engine.topic.TopicName;
+import io.mpreg.engine.topic.QueueKind;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -64,7 +63,7 @@ final class TransitRestore {
     }
 
     private void addUnsaved(String target, long count) {
-        if (TransitKind.isLink(target)) {
+        if (QueueKind.of(target) == QueueKind.LINK) {
             in.node()
                     .federation()
                     .flatMap(port -> port.successorOf(target))
@@ -75,7 +74,7 @@ final class TransitRestore {
                                             target,
                                             count,
                                             "are left out, because this cluster is not federated, or is their target"));
-        } else if (target.startsWith(TopicName.CONTROL_PREFIX)) {
+        } else if (QueueKind.of(target).isReserved()) {
             note(target, count, "are left out, because that persistent name had ended");
         } else {
             in.permissions().authorize(Action.ADMINISTER, target);

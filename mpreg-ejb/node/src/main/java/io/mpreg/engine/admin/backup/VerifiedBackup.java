@@ -8,12 +8,12 @@ import io.mpreg.engine.admin.spi.RestResponse;
 import io.mpreg.engine.backup.BackupBlock;
 import io.mpreg.engine.backup.BackupReader;
 import io.mpreg.engine.definitions.spi.DefinitionsFile;
-import io.mpreg.engine.queue.backup.QueueBackups;
 import io.mpreg.engine.queue.backup.QueueHead;
 import io.mpreg.engine.queue.backup.SavedMessage;
 import io.mpreg.engine.queue.backup.TransitBlock;
 import io.mpreg.engine.rpc.RequestBackups;
 import io.mpreg.engine.rpc.spi.SavedRequest;
+import io.mpreg.engine.topic.QueueKind;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -163,7 +163,7 @@ final class VerifiedBackup {
                         head.next(),
                         head.cursors());
         String name = head.definition().name();
-        if (!QueueBackups.isSaved(name)
+        if (!QueueKind.of(name).isSaved()
                 || queues.put(
                                 name,
                                 new SavedQueue(

@@ -16,8 +16,7 @@ import io.mpreg.engine.admin.spi.RestResponse;
 import io.mpreg.engine.gate.Action;
 import io.mpreg.engine.queue.QueueAdministration;
 import io.mpreg.engine.queue.spi.QueueGauges;
-import io.mpreg.engine.queue.spi.subscription.QueueSubscription;
-import io.mpreg.engine.topic.TopicName;
+import io.mpreg.engine.topic.QueueKind;
 import io.mpreg.wire.Fields;
 import io.mpreg.wire.name.NameGrammar;
 import io.mpreg.wire.queue.QueueForms;
@@ -137,12 +136,12 @@ final class QueueResource {
         if (in.permissions().reads(Action.BROWSE, name)) {
             may.add(Action.BROWSE.word());
         }
-        if (!name.startsWith(TopicName.CONTROL_PREFIX)) {
+        if (!QueueKind.of(name).isReserved()) {
             may.addAll(in.may(name, Action.SEND, Action.CONSUME));
             if (in.mayAsOwner(Action.ADMINISTER, name, maker, in.permissions().usesQueue(name))) {
                 may.add(Action.ADMINISTER.word());
             }
-        } else if (QueueAdministration.isOperated(name)) {
+        } else if (QueueKind.of(name).isOperated()) {
             may.addAll(in.may(name, Action.ADMINISTER));
         }
         return may;
@@ -185,7 +184,7 @@ final class QueueResource {
 
     /* The patterns of a persistent name tell what another user listens to. */
     private static boolean showsPatterns(Inquiry in, String queue) {
-        return !queue.startsWith(QueueSubscription.QUEUES)
+        return !QueueKind.of(queue).isSubscription()
                 || in.permissions().reads(Action.BROWSE, queue);
     }
 

@@ -32,6 +32,7 @@ import io.mpreg.engine.route.Provenance;
 import io.mpreg.engine.route.RouteReceiver;
 import io.mpreg.engine.route.UnifiedMessage;
 import io.mpreg.engine.time.Timers;
+import io.mpreg.engine.topic.QueueKind;
 import io.mpreg.engine.topic.TopicName;
 import io.mpreg.engine.topic.TopicPattern;
 import io.mpreg.wire.text.LogText;
@@ -79,7 +80,7 @@ public final class NameReceiver implements RouteReceiver {
         this.queues = queues;
         this.directory = directory;
         this.queue = queue;
-        this.internal = QueueSubscription.isInternal(queue);
+        this.internal = QueueKind.of(queue) == QueueKind.AWAITED_EVENTS;
         this.name = PersistentName.of(definition);
         this.line = new NameLine(shared, queues, queue);
         this.drops = new PendingDrops(shared.events, new DropSource(), line);

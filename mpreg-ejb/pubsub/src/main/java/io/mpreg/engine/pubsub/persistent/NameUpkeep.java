@@ -3,10 +3,10 @@ package io.mpreg.engine.pubsub.persistent;
 import io.mpreg.api.MpregException;
 import io.mpreg.engine.pubsub.deliver.ExchangeContext;
 import io.mpreg.engine.queue.spi.client.SubscriptionQueues;
-import io.mpreg.engine.queue.spi.subscription.QueueSubscription;
 import io.mpreg.engine.queue.spi.subscription.SubscriptionLimits;
 import io.mpreg.engine.time.Deadlines;
 import io.mpreg.engine.time.Scheduler;
+import io.mpreg.engine.topic.QueueKind;
 import io.mpreg.wire.text.LogText;
 import java.lang.System.Logger;
 import java.time.Duration;
@@ -70,7 +70,7 @@ final class NameUpkeep {
         if (!queues.isCurrent()) {
             return MIN_PAUSE_MS;
         }
-        boolean internal = QueueSubscription.isInternal(receiver.queue());
+        boolean internal = QueueKind.of(receiver.queue()) == QueueKind.AWAITED_EVENTS;
         long allowed = internal ? Math.max(lifetime, INTERNAL_LIFETIME.toMillis()) : lifetime;
         long idle =
                 queues.gauges(receiver.queue())

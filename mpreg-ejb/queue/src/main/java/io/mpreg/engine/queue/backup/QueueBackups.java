@@ -19,6 +19,7 @@ import io.mpreg.engine.queue.live.QueueContext;
 import io.mpreg.engine.queue.spi.StoredQueue;
 import io.mpreg.engine.queue.spi.subscription.QueueSubscription;
 import io.mpreg.engine.time.Scheduler;
+import io.mpreg.engine.topic.QueueKind;
 import io.mpreg.engine.topic.TopicPattern;
 import java.time.Duration;
 import java.util.List;
@@ -80,11 +81,6 @@ public final class QueueBackups {
         sessions.tidy(member -> cluster.filter(one -> !one.members().contains(member)).isPresent());
     }
 
-    /** Returns whether a queue belongs into a backup. Those of the node itself do not. */
-    public static boolean isSaved(String queue) {
-        return !QueueSubscription.isNodeLocal(queue) && !QueueSubscription.isInternal(queue);
-    }
-
     /**
      * Returns the queues of the cluster that belong into a backup, sorted; throws if this node may
      * not know all.
@@ -95,7 +91,7 @@ public final class QueueBackups {
                     ErrorCode.UNAVAILABLE,
                     "this node is not current, so it may not know all queues; try again, or use another node");
         }
-        return homes.names().filter(QueueBackups::isSaved).sorted().toList();
+        return homes.names().filter(name -> QueueKind.of(name).isSaved()).sorted().toList();
     }
 
     /**
@@ -116,7 +112,10 @@ public final class QueueBackups {
         Map<String, Long> all = new TreeMap<>();
         homes.served()
                 .all()
-                .filter(queue -> !isSaved(queue.name()) && TransitKind.of(queue.name()).isEmpty())
+                .filter(
+                        queue ->
+                                !QueueKind.of(queue.name()).isSaved()
+                                        && TransitKind.of(queue.name()).isEmpty())
                 .forEach(
                         queue ->
                                 all.put(
@@ -134,7 +133,10 @@ public final class QueueBackups {
     public List<String> stranded() {
         return homes.served()
                 .all()
-                .filter(queue -> isSaved(queue.name()) && homes.servedHere(queue.name()) != queue)
+                .filter(
+                        queue ->
+                                QueueKind.of(queue.name()).isSaved()
+                                        && homes.servedHere(queue.name()) != queue)
                 .map(LiveQueue::name)
                 .toList();
     }

@@ -5,7 +5,7 @@ import io.mpreg.engine.queue.host.QueueEditor;
 import io.mpreg.engine.queue.host.ServedQueues;
 import io.mpreg.engine.queue.live.LiveQueue;
 import io.mpreg.engine.queue.spi.StoredQueue;
-import io.mpreg.engine.queue.spi.subscription.QueueSubscription;
+import io.mpreg.engine.topic.QueueKind;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -24,7 +24,7 @@ public interface QueueHomes {
     /** Returns the queue of a name if only this node knows it. */
     default @Nullable LiveQueue nodeLocal(String name) {
         served().own().checkOpen();
-        return QueueSubscription.isNodeLocal(name) ? served().own().find(name) : null;
+        return !QueueKind.of(name).isShared() ? served().own().find(name) : null;
     }
 
     /** Pins the queue of a name if this node is its owner or leader. */

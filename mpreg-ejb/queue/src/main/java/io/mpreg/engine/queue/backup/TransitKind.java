@@ -1,7 +1,7 @@
 package io.mpreg.engine.queue.backup;
 
 import io.mpreg.engine.queue.spi.OwnerSettings;
-import io.mpreg.engine.queue.spi.message.TransitNames;
+import io.mpreg.engine.topic.QueueKind;
 import java.util.Optional;
 
 /**
@@ -21,21 +21,21 @@ public enum TransitKind {
      * backup saves.
      */
     public static Optional<TransitKind> of(String queue) {
-        if (queue.startsWith(OwnerSettings.PARKED)) {
-            String target = queue.substring(OwnerSettings.PARKED.length());
-            return Optional.of(PARKED).filter(any -> isTarget(target));
-        }
-        if (queue.startsWith(TransitNames.HELD) || queue.startsWith(TransitNames.HELD_REPLICATED)) {
-            return Optional.of(HELD);
-        }
-        return Optional.of(LINK).filter(any -> isLink(queue));
+        return switch (QueueKind.of(queue)) {
+            case PARKED ->
+                    Optional.of(PARKED)
+                            .filter(
+                                    any ->
+                                            isTarget(
+                                                    queue.substring(
+                                                            OwnerSettings.PARKED.length())));
+            case HELD -> Optional.of(HELD);
+            case LINK -> Optional.of(LINK);
+            default -> Optional.empty();
+        };
     }
 
     static boolean isTarget(String queue) {
-        return QueueBackups.isSaved(queue) || isLink(queue);
-    }
-
-    public static boolean isLink(String queue) {
-        return queue.startsWith(TransitNames.LINK);
+        return QueueKind.of(queue).isSaved() || QueueKind.of(queue) == QueueKind.LINK;
     }
 }

@@ -4,6 +4,7 @@ import io.mpreg.api.queue.SendReceipt;
 import io.mpreg.concurrent.Futures;
 import io.mpreg.engine.queue.live.LiveQueue;
 import io.mpreg.engine.queue.live.QueueSend;
+import io.mpreg.engine.queue.spi.SendOrigin;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -44,7 +45,7 @@ final class TransitWriter {
         List<CompletableFuture<SendReceipt>> sent = new ArrayList<>();
         for (QueueSend send : block.sends()) {
             if (!present.matchInAnyGroup(send.id())) {
-                sent.add(send.writeBeyondLimits(queue));
+                sent.add(send.writeBeyondLimits(queue, SendOrigin.HERE));
             }
         }
         queue.shared().store.drive();

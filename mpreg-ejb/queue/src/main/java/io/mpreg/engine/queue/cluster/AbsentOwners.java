@@ -2,13 +2,13 @@ package io.mpreg.engine.queue.cluster;
 
 import io.mpreg.api.queue.Durability;
 import io.mpreg.api.queue.QueueSettings;
-import io.mpreg.api.schedule.MpregSchedule;
 import io.mpreg.concurrent.Futures;
 import io.mpreg.engine.queue.cluster.directory.OwnerContext;
 import io.mpreg.engine.queue.cluster.directory.QueueHosts;
 import io.mpreg.engine.queue.definition.KnownQueue;
 import io.mpreg.engine.queue.definition.QueueHome;
 import io.mpreg.engine.time.Deadlines;
+import io.mpreg.engine.topic.QueueKind;
 import io.mpreg.wire.text.LogText;
 import java.lang.System.Logger;
 import java.time.Duration;
@@ -96,7 +96,7 @@ public final class AbsentOwners {
 
     private static boolean cannotWait(KnownQueue queue) {
         QueueSettings settings = queue.definition().settings();
-        return queue.name().startsWith(MpregSchedule.QUEUES)
+        return QueueKind.of(queue.name()) == QueueKind.SCHEDULE
                 || (settings.durability() == Durability.MEMORY
                         && settings.unusedTimeout().isPresent());
     }

@@ -14,9 +14,9 @@ import io.mpreg.engine.queue.spi.StoredNote;
 import io.mpreg.engine.queue.spi.StoredQueue;
 import io.mpreg.engine.queue.spi.StreamStore;
 import io.mpreg.engine.queue.spi.client.ConsumerEnd;
-import io.mpreg.engine.queue.spi.subscription.QueueSubscription;
 import io.mpreg.engine.queue.state.QueueContents;
 import io.mpreg.engine.queue.state.QueueState;
+import io.mpreg.engine.topic.QueueKind;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -182,7 +182,7 @@ public final class OwnQueues implements AutoCloseable {
     }
 
     private static boolean isLimited(String name) {
-        return !name.startsWith(QueueSubscription.QUEUES);
+        return !QueueKind.of(name).isSubscription();
     }
 
     boolean delete(LiveQueue queue) {

@@ -8,7 +8,7 @@ import io.mpreg.api.queue.QueueSettings;
 import io.mpreg.api.queue.QueueSpec;
 import io.mpreg.api.queue.QueueType;
 import io.mpreg.engine.time.Deadlines;
-import io.mpreg.engine.topic.TopicName;
+import io.mpreg.engine.topic.QueueKind;
 import io.mpreg.wire.name.NameGrammar;
 import io.mpreg.wire.queue.ThrottleLimits;
 import java.time.Duration;
@@ -154,7 +154,7 @@ public final class QueueArguments {
         if (time.isZero()) {
             return Optional.empty();
         }
-        if (queue.startsWith(TopicName.CONTROL_PREFIX)) {
+        if (QueueKind.of(queue).isReserved()) {
             throw MpregRequestException.field(
                     "unusedTimeoutMs",
                     "the node decides when queue '" + queue + "' ends; leave this setting out");

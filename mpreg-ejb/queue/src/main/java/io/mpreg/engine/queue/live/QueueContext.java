@@ -16,7 +16,7 @@ import io.mpreg.engine.route.Router;
 import io.mpreg.engine.time.Platform;
 import io.mpreg.engine.time.Scheduler;
 import io.mpreg.engine.time.UlidSource;
-import io.mpreg.engine.topic.TopicName;
+import io.mpreg.engine.topic.QueueKind;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -101,7 +101,7 @@ public final class QueueContext {
         this.router = router;
         this.store = store;
         this.random = new Random(ulids.next().low());
-        this.routing = name -> !clustered || name.startsWith(TopicName.CONTROL_PREFIX);
+        this.routing = name -> !clustered || QueueKind.of(name).isReserved();
         this.events = new QueueEvents(this, monitor);
         this.memory = memory;
         this.batches = new ConfirmedBatches();

@@ -94,10 +94,10 @@ public record QueueSend(
     }
 
     /** Starts the write of a message that was confirmed earlier, which a full queue takes too. */
-    public CompletableFuture<SendReceipt> writeBeyondLimits(LiveQueue queue) {
+    public CompletableFuture<SendReceipt> writeBeyondLimits(LiveQueue queue, SendOrigin origin) {
         return deadReason.isEmpty()
-                ? queue.writer().sendBeyondLimits(stamped(queue, SendOrigin.HERE), resent)
-                : writeTo(queue, SendOrigin.HERE, false);
+                ? queue.writer().sendBeyondLimits(stamped(queue, origin), resent)
+                : writeTo(queue, origin, false);
     }
 
     /** Returns the receipt of this message, if it is no duplicate. */

@@ -1,10 +1,9 @@
 package io.mpreg.engine.queue.live;
 
 import io.mpreg.api.queue.temporary.TemporaryQueue;
-import io.mpreg.engine.queue.spi.OwnerSettings;
-import io.mpreg.engine.queue.spi.subscription.QueueSubscription;
 import io.mpreg.engine.route.MessageKind;
 import io.mpreg.engine.route.Router;
+import io.mpreg.engine.topic.QueueKind;
 import io.mpreg.engine.topic.Taxonomy;
 import io.mpreg.engine.topic.TopicName;
 import java.util.Map;
@@ -27,13 +26,13 @@ final class QueueTopics {
 
     QueueTopics(String queue, Router router) {
         this.queue = queue;
-        this.parking = queue.startsWith(OwnerSettings.PARKED);
+        this.parking = QueueKind.of(queue) == QueueKind.PARKED;
         this.details = Map.of("queue", queue);
         this.forwardedDetails = Map.of("queue", queue, "forwarded", "true");
         // A durable name may listen to these events, and would feed on those of its own queue.
         // The name of a temporary queue is the right to send to it.
         Function<TopicName, Topic> events =
-                queue.startsWith(QueueSubscription.QUEUES) || TemporaryQueue.isTemporary(queue)
+                QueueKind.of(queue).isSubscription() || TemporaryQueue.isTemporary(queue)
                         ? name -> new Topic(name, () -> false)
                         : name -> Topic.of(name, router);
         this.enqueued = events.apply(Taxonomy.QUEUE_ENQUEUED.topic(queue));

@@ -7,6 +7,7 @@ import io.mpreg.engine.queue.spi.StoredMessage;
 import io.mpreg.engine.queue.spi.client.RecordQueue;
 import io.mpreg.engine.queue.state.QueueContents;
 import io.mpreg.engine.time.Clock;
+import io.mpreg.engine.topic.QueueKind;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -59,7 +60,7 @@ public final class RecordTable {
             Clock clock,
             QueueEngineSettings settings,
             LongSupplier journalBytes) {
-        return host.name().startsWith("mpreg.rpc.") && host.name().endsWith(".calls")
+        return QueueKind.of(host.name()) == QueueKind.WORKFLOWS && host.name().endsWith(".calls")
                 ? Optional.of(
                         new RecordTable(
                                 host,

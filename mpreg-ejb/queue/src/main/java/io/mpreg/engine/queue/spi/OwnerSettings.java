@@ -1,6 +1,6 @@
 package io.mpreg.engine.queue.spi;
 
-import io.mpreg.engine.topic.TopicName;
+import io.mpreg.engine.topic.QueueKind;
 import io.mpreg.engine.topic.TopicPattern;
 import java.time.Duration;
 import java.util.List;
@@ -22,7 +22,7 @@ public record OwnerSettings(List<TopicPattern> park, Duration ownerWait, Duratio
             new OwnerSettings(List.of(), Duration.ofSeconds(10), Duration.ofSeconds(15));
 
     /** The prefix of the node's queues that hold messages for a queue elsewhere. */
-    public static final String PARKED = "mpreg.parked.";
+    public static final String PARKED = QueueKind.PARKED.prefixes().get(0);
 
     public OwnerSettings {
         park = List.copyOf(park);
@@ -31,7 +31,7 @@ public record OwnerSettings(List<TopicPattern> park, Duration ownerWait, Duratio
     /** Returns whether the sends to a queue are parked without asking for it. */
     public boolean parks(String queue) {
         return !park.isEmpty()
-                && !queue.startsWith(TopicName.CONTROL_PREFIX)
+                && !QueueKind.of(queue).isReserved()
                 && park.stream().anyMatch(pattern -> pattern.matchesName(queue));
     }
 }

@@ -1,7 +1,7 @@
 package io.mpreg.engine.queue.spi;
 
 import io.mpreg.api.MpregRequestException;
-import io.mpreg.api.schedule.MpregSchedule;
+import io.mpreg.engine.topic.QueueKind;
 import io.mpreg.engine.topic.TopicPattern;
 import java.time.Duration;
 import java.util.List;
@@ -62,7 +62,7 @@ public record ReplicaSettings(List<Rule> defaults, Duration replaceAfter) {
      * remembers a due time, so it gets replicas unasked.
      */
     public int replicas(String queue, int nodes) {
-        int rule = byRule(queue).orElse(queue.startsWith(MpregSchedule.QUEUES) ? AUTO : 1);
+        int rule = byRule(queue).orElse(QueueKind.of(queue) == QueueKind.SCHEDULE ? AUTO : 1);
         if (rule != AUTO) {
             return rule;
         }

@@ -1,7 +1,7 @@
 package io.mpreg.engine.queue.state;
 
 import io.mpreg.engine.queue.retry.SuspectTurns;
-import io.mpreg.engine.queue.spi.subscription.QueueSubscription;
+import io.mpreg.engine.topic.QueueKind;
 import java.util.Comparator;
 import java.util.List;
 
@@ -42,8 +42,7 @@ public final class Crashes {
 
     Crashes(String queue, QueueState state) {
         this.state = state;
-        this.applies =
-                !QueueSubscription.isNodeLocal(queue) && !QueueSubscription.isInternal(queue);
+        this.applies = QueueKind.of(queue).isConsumed();
     }
 
     void delivered(DeliveryState delivery) {

@@ -15,6 +15,7 @@ import io.mpreg.engine.queue.spi.subscription.QueueSubscription;
 import io.mpreg.engine.queue.spi.subscription.SubscriptionGauges;
 import io.mpreg.engine.queue.spi.subscription.SubscriptionLimits;
 import io.mpreg.engine.queue.spi.subscription.Tenancy;
+import io.mpreg.engine.topic.QueueKind;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
@@ -105,7 +106,7 @@ public final class SubscriptionRules {
                                 && isBeyondLimits(messages() + 1, bytes())
                         : messages() - unguaranteed >= limits.messages()
                                 || bytes() - unguaranteedBytes >= limits.bytes();
-        if (full && QueueSubscription.isInternal(queue) && !hasConsumer()) {
+        if (full && QueueKind.of(queue) == QueueKind.AWAITED_EVENTS && !hasConsumer()) {
             throw MpregLimitException.refusal(
                     "queue '"
                             + queue

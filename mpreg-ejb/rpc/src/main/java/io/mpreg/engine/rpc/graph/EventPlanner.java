@@ -49,7 +49,7 @@ final class EventPlanner {
             default -> topics = event.pattern();
         }
         TopicPattern awaited = pattern(where, topics);
-        caller.permissions().authorizeSubscription(awaited);
+
         return new EventPlan(
                 index,
                 command,

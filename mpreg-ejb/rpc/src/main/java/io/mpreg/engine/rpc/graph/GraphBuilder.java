@@ -58,10 +58,16 @@ public final class GraphBuilder {
                             + " are allowed (mpreg.rpc.max-commands)",
                     Map.of("command", "", "path", "commands", "limit", settings.maxCommands()));
         }
-        return ofStored(settings, commands, caller);
+        Graph graph = ofStored(settings, commands, caller);
+        graph.events()
+                .forEach(event -> caller.permissions().authorizeSubscription(event.pattern()));
+        return graph;
     }
 
-    /** Builds the graph of a stored request, which a lowered limit of commands does not end. */
+    /**
+     * Builds the graph of a stored request, which a lowered limit of commands does not end. Nor
+     * does a lost right, which is checked for each event.
+     */
     public static Graph ofStored(
             RpcSettings settings, List<Command> commands, ClientContext caller) {
         return new GraphBuilder(settings, commands, caller).build();

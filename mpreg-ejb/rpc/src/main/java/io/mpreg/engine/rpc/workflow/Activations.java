@@ -159,7 +159,7 @@ final class Activations {
             History history = call.history(resident, store);
             resident.uncertainUntil = store.now(resident);
             long quietUntil = new Waits(history, call.request()).quietUntil();
-            if (quietUntil > store.now(resident) && call.refusal().isEmpty()) {
+            if (quietUntil > store.now(resident)) {
                 alarms.set(resident, quietUntil);
             }
             return resume(resident, call, history);

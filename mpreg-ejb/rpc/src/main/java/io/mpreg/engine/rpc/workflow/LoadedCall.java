@@ -23,10 +23,8 @@ import java.util.Optional;
  * A stored request with its graph.
  *
  * @param caller the submitter, with the permissions of today
- * @param refusal the reason why the submitter may no longer make this request
  */
-record LoadedCall(
-        StoredCall stored, Graph graph, ClientContext caller, Optional<MpregException> refusal) {
+record LoadedCall(StoredCall stored, Graph graph, ClientContext caller) {
 
     /**
      * Builds the graph of a request.
@@ -37,20 +35,7 @@ record LoadedCall(
         RpcSettings settings = services.host().settings();
         List<Command> commands = stored.request().commands();
         ClientContext caller = services.own().forCaller(stored.caller());
-        try {
-            return new LoadedCall(
-                    stored,
-                    GraphBuilder.ofStored(settings, commands, caller),
-                    caller,
-                    Optional.empty());
-        } catch (MpregAccessException denied) {
-            // The request fails, but what it has done must still be undone.
-            return new LoadedCall(
-                    stored,
-                    GraphBuilder.ofStored(settings, commands, services.own()),
-                    caller,
-                    Optional.of(denied));
-        }
+        return new LoadedCall(stored, GraphBuilder.ofStored(settings, commands, caller), caller);
     }
 
     RpcRequest request() {

@@ -1,7 +1,6 @@
 package io.mpreg.engine.rpc.workflow;
 
 import io.mpreg.api.ErrorCode;
-import io.mpreg.api.MpregException;
 import io.mpreg.api.rpc.CommandOutcome;
 import io.mpreg.engine.rpc.graph.CommandPlan;
 import io.mpreg.engine.rpc.history.Fact;
@@ -21,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 final class Stopping {
 
     private final Resident resident;
-    private final LoadedCall call;
+
     private final History history;
     private final Waits waits;
     private final FactWriter writer;
@@ -30,15 +29,10 @@ final class Stopping {
     /** The write of the stop; null unless this activation has begun it. */
     private @Nullable CompletableFuture<Boolean> write;
 
-    Stopping(
-            Resident resident,
-            LoadedCall call,
-            History history,
-            Waits waits,
-            FactWriter writer,
-            Calls calls) {
+    Stopping(Resident resident, History history, Waits waits, FactWriter writer, Calls calls) {
+
         this.resident = resident;
-        this.call = call;
+
         this.history = history;
         this.waits = waits;
         this.writer = writer;
@@ -74,9 +68,6 @@ final class Stopping {
                             Optional.of(history.graph.commands().get(failed.call()).name()),
                             failed.error().orElseThrow(),
                             now);
-        } else if (call.refusal().isPresent()) {
-            MpregException refusal = call.refusal().get();
-            var unused = begin(refusal.code(), String.valueOf(refusal.getMessage()), now);
         } else if (deadline <= now) {
             var unused =
                     begin(

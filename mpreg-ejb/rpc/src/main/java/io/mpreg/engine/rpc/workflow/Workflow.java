@@ -85,7 +85,7 @@ final class Workflow {
                 new Calls(store, resident, call, history, waits, activation.serial, this::tryEnded);
         this.arrivals = new Arrivals(history, waits, writer, all.watches, resident.shift);
         this.view = new WorkflowView(history, waits, this::isBusy, () -> resident.retryAt);
-        this.stopping = new Stopping(resident, call, history, waits, writer, calls);
+        this.stopping = new Stopping(resident, history, waits, writer, calls);
     }
 
     /** Does all that is due, and returns the time at which more will be. */

@@ -10,6 +10,7 @@ import io.mpreg.engine.queue.live.LiveQueue;
 import io.mpreg.engine.queue.live.QueueSend;
 import io.mpreg.engine.queue.spi.DeliveryTerms;
 import io.mpreg.engine.queue.spi.MessageContent;
+import io.mpreg.engine.queue.spi.SendOrigin;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
@@ -75,7 +76,7 @@ final class GapNotices {
         try {
             var unused =
                     new QueueSend(context.shared().ulids.next(), content, DeliveryTerms.PLAIN, true)
-                            .writeBeyondLimits(queue);
+                            .writeBeyondLimits(queue, SendOrigin.HERE);
         } catch (MpregException ended) {
             // The end of a queue tells its consumer too.
         }

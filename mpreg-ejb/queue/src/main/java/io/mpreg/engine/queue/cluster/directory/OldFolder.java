@@ -6,12 +6,10 @@ import io.mpreg.engine.queue.definition.KnownQueue;
 import io.mpreg.engine.queue.host.HeldQueue;
 import io.mpreg.engine.queue.live.LiveQueue;
 import io.mpreg.engine.queue.spi.NoteLog;
-import io.mpreg.engine.queue.spi.OwnerSettings;
 import io.mpreg.engine.queue.spi.client.RecordQueue;
-import io.mpreg.engine.queue.spi.message.TransitNames;
-import io.mpreg.engine.queue.spi.subscription.QueueSubscription;
 import io.mpreg.engine.queue.state.QueueContents;
 import io.mpreg.engine.time.Scheduler;
+import io.mpreg.engine.topic.QueueKind;
 import io.mpreg.wire.bin.BinaryReader;
 import io.mpreg.wire.bin.BinaryWriter;
 import io.mpreg.wire.text.LogText;
@@ -25,7 +23,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -137,16 +134,13 @@ public final class OldFolder {
         if (queue.records().isPresent()) {
             return queue.recordDepth() > 0;
         }
-        return (forwards(queue) || !QueueSubscription.isNodeLocal(queue.name()))
-                && !QueueSubscription.isInternal(queue.name())
+        return (forwards(queue) || QueueKind.of(queue.name()).isSaved())
                 && (queue.stream().isPresent()
                         || queue.call(state -> QueueContents.hasSince(state, Long.MIN_VALUE)));
     }
 
-    /** Returns whether a queue has messages on their way to another. */
     private static boolean forwards(LiveQueue queue) {
-        return Stream.of(OwnerSettings.PARKED, TransitNames.LINK, TransitNames.HELD)
-                .anyMatch(queue.name()::startsWith);
+        return QueueKind.of(queue.name()).isInTransit();
     }
 
     private void thaw(LiveQueue queue) {

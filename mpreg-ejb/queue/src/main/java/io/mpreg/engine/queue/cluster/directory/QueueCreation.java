@@ -14,7 +14,7 @@ import io.mpreg.engine.queue.definition.QueueHome;
 import io.mpreg.engine.queue.host.ServedQueues;
 import io.mpreg.engine.queue.spi.StoredQueue;
 import io.mpreg.engine.time.SerialLoop;
-import io.mpreg.engine.topic.TopicName;
+import io.mpreg.engine.topic.QueueKind;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -190,7 +190,7 @@ public final class QueueCreation {
      */
     void admitReplicas(KnownQueue queue, int replicas) {
         String name = queue.name();
-        if (name.startsWith(TopicName.CONTROL_PREFIX)) {
+        if (QueueKind.of(name).isReserved()) {
             throw MpregRequestException.field(
                     "replicas",
                     "the node decides on those of queue '" + name + "'; see mpreg.queue.replicas");

@@ -9,9 +9,9 @@ import io.mpreg.engine.queue.definition.QueueHome;
 import io.mpreg.engine.queue.host.HeldQueue;
 import io.mpreg.engine.queue.host.ServedQueues;
 import io.mpreg.engine.queue.live.LiveQueue;
-import io.mpreg.engine.queue.spi.subscription.QueueSubscription;
 import io.mpreg.engine.registry.spi.SharedRegistry;
 import io.mpreg.engine.route.Reach;
+import io.mpreg.engine.topic.QueueKind;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -92,7 +92,7 @@ public final class QueueDirectory {
      * they are replicated, and a temporary queue does at all nodes but its own.
      */
     public boolean isShared(String name) {
-        return !QueueSubscription.isNodeLocal(name)
+        return QueueKind.of(name).isShared()
                 || definitions.find(name) != null
                 || (TemporaryQueue.isTemporary(name) && temporaries.own(name) == null);
     }
@@ -205,7 +205,7 @@ public final class QueueDirectory {
      */
     public List<HeldQueue> held(String name) {
         List<HeldQueue> all = new ArrayList<>(1);
-        LiveQueue own = QueueSubscription.isNodeLocal(name) ? null : host.own().find(name);
+        LiveQueue own = !QueueKind.of(name).isShared() ? null : host.own().find(name);
         if (own != null && !oldFolder.holds(name)) {
             all.add(new HeldQueue(context.here(), own));
         }

@@ -8,10 +8,10 @@ import io.mpreg.engine.queue.definition.QueueDefinitions;
 import io.mpreg.engine.queue.host.HeldQueue;
 import io.mpreg.engine.queue.live.LiveQueue;
 import io.mpreg.engine.queue.spi.StoredQueue;
-import io.mpreg.engine.queue.spi.subscription.QueueSubscription;
 import io.mpreg.engine.queue.state.QueueContents;
 import io.mpreg.engine.registry.spi.SharedRegistry;
 import io.mpreg.engine.time.SerialLoop;
+import io.mpreg.engine.topic.QueueKind;
 import io.mpreg.wire.text.LogText;
 import java.lang.System.Logger;
 import java.util.List;
@@ -102,7 +102,7 @@ public final class QueueKeeper {
         definitions.introduce(
                 context.here(),
                 context.host().own().all().stream()
-                        .filter(queue -> !QueueSubscription.isNodeLocal(queue.name()))
+                        .filter(queue -> QueueKind.of(queue.name()).isShared())
                         .filter(queue -> fresh || !isKnown(new HeldQueue(context.here(), queue)))
                         .map(LiveQueue::definition)
                         .filter(queue -> !queue.isInTransit())

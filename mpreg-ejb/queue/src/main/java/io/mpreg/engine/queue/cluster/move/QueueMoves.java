@@ -5,9 +5,9 @@ import io.mpreg.engine.queue.cluster.directory.OwnerContext;
 import io.mpreg.engine.queue.cluster.directory.QueueDirectory;
 import io.mpreg.engine.queue.cluster.directory.QueueKeeper;
 import io.mpreg.engine.queue.live.LiveQueue;
-import io.mpreg.engine.queue.spi.subscription.QueueSubscription;
 import io.mpreg.engine.time.Scheduler;
 import io.mpreg.engine.time.SerialLoop;
+import io.mpreg.engine.topic.QueueKind;
 import io.mpreg.wire.text.LogText;
 import java.lang.System.Logger;
 import java.time.Duration;
@@ -120,7 +120,7 @@ public final class QueueMoves {
     public List<String> movable() {
         return context.host().own().all().stream()
                 .map(LiveQueue::name)
-                .filter(name -> !QueueSubscription.isNodeLocal(name))
+                .filter(name -> QueueKind.of(name).isShared())
                 .sorted()
                 .toList();
     }

@@ -125,6 +125,9 @@ final class ParkedMessages {
     private final ConcurrentLinkedQueue<Flush> flushes = new ConcurrentLinkedQueue<>();
     private volatile long usedAt;
 
+    /** The value of {@link #forwarded} up to which messages enter even a full queue. */
+    private volatile long forcedUntil;
+
     /** The refusal of the oldest message; null if it was not refused. */
     private volatile @Nullable MpregException stalledBy;
 
@@ -189,6 +192,19 @@ final class ParkedMessages {
         flushes.add(flush);
         step.wakeHere();
         return flush.done;
+    }
+
+    /** Lets the present messages enter even a full queue. */
+    void force() {
+        forcedUntil = end();
+        wake();
+    }
+
+    /** Returns whether some of those are left, and can leave now. */
+    boolean isForcing() {
+        return forwarded.get() < forcedUntil
+                && !queue.isFrozen()
+                && parking.directory.locate(target).owner() != null;
     }
 
     boolean isAhead() {
@@ -316,7 +332,10 @@ final class ParkedMessages {
             QueueSend send = blocksAdditional ? item.send().asAdditional() : item.send();
             items.add(
                     new SendBatch.Item(
-                            send, item.repeat() || items.size() < uncertain, item.firstSender()));
+                            send,
+                            item.repeat() || items.size() < uncertain,
+                            item.firstSender(),
+                            forwarded.get() + items.size() < forcedUntil && !send.additional()));
             bytes += copy.size();
             if (bytes >= SendBatch.FULL_BYTES) {
                 break;

@@ -58,4 +58,10 @@ public interface ParkedSends {
     default Map<Ulid, String> unconfirmed(Supplier<Set<Ulid>> all, Supplier<Set<Ulid>> ordered) {
         return Map.of();
     }
+
+    /**
+     * Gives the messages to their queues, even to full ones, because the node leaves. It blocks for
+     * a moment.
+     */
+    default void handOver() {}
 }

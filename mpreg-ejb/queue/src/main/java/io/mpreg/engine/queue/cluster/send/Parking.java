@@ -24,6 +24,7 @@ import io.mpreg.engine.queue.spi.OwnerSettings;
 import io.mpreg.engine.queue.spi.StoredQueue;
 import io.mpreg.engine.queue.spi.client.OrderedSends;
 import io.mpreg.engine.queue.state.QueueContents;
+import io.mpreg.engine.topic.QueueKind;
 import io.mpreg.wire.bin.BinaryWriter;
 import java.time.Duration;
 import java.util.Collection;
@@ -47,6 +48,8 @@ import java.util.function.Supplier;
  */
 public final class Parking implements ParkedSends {
     private static final String CONTENT_TYPE = "application/vnd.mpreg.parked";
+    private static final Duration HAND_OVER_TIME = Duration.ofSeconds(2);
+
     final OwnerContext context;
     final QueueDirectory directory;
     final QueueCreation creation;
@@ -63,7 +66,7 @@ public final class Parking implements ParkedSends {
         this.creation = creation;
         this.carrier = carrier;
         for (LiveQueue queue : context.host().own().all()) {
-            if (queue.name().startsWith(OwnerSettings.PARKED)) {
+            if (QueueKind.of(queue.name()) == QueueKind.PARKED) {
                 String target = queue.name().substring(OwnerSettings.PARKED.length());
                 byTarget.put(target, new ParkedMessages(this, target, queue));
             }
@@ -78,7 +81,7 @@ public final class Parking implements ParkedSends {
      * @param firstSender the node that may have sent it already
      */
     public static QueueSend wrap(QueueSend send, Optional<String> firstSender) {
-        return wrap(new SendBatch.Item(send, firstSender.isPresent(), firstSender));
+        return wrap(new SendBatch.Item(send, firstSender.isPresent(), firstSender, false));
     }
 
     private static QueueSend wrap(SendBatch.Item item) {
@@ -129,6 +132,19 @@ public final class Parking implements ParkedSends {
                                 context.workers().until(led, context.settings().ownerWait())))) {
             throw directory.locate(target).refusal(target, false);
         }
+    }
+
+    @Override
+    public void handOver() {
+        byTarget.values().forEach(ParkedMessages::force);
+        context.awaitDone(
+                context.workers()
+                        .until(
+                                () ->
+                                        byTarget.values().stream()
+                                                .noneMatch(ParkedMessages::isForcing),
+                                HAND_OVER_TIME),
+                HAND_OVER_TIME);
     }
 
     @Override

@@ -32,8 +32,9 @@ record SendBatch(String queue, long epoch, long sequence, boolean parked, List<I
      *
      * @param repeat true if an earlier attempt may have stored it
      * @param firstSender the node that has made that attempt, if it may be another one
+     * @param forced true if it is confirmed and its node leaves, so that even a full queue takes it
      */
-    record Item(QueueSend send, boolean repeat, Optional<String> firstSender) {
+    record Item(QueueSend send, boolean repeat, Optional<String> firstSender, boolean forced) {
         private static final int OWN_LIFE = 1;
         private static final int RESENT = 2;
         private static final int REPEAT = 4;
@@ -41,9 +42,10 @@ record SendBatch(String queue, long epoch, long sequence, boolean parked, List<I
         private static final int ADDITIONAL = 16;
         private static final int REPEAT_AFTER = 32;
         private static final int FIRST_SENDER = 64;
+        private static final int FORCED = 128;
 
         Item(QueueSend send, boolean repeat) {
-            this(send, repeat, Optional.empty());
+            this(send, repeat, Optional.empty(), false);
         }
 
         /* Parked messages are stored in this form. */
@@ -52,6 +54,7 @@ record SendBatch(String queue, long epoch, long sequence, boolean parked, List<I
                             (send.ownLife() ? OWN_LIFE : 0)
                                     | (send.resent() ? RESENT : 0)
                                     | (repeat ? REPEAT : 0)
+                                    | (forced ? FORCED : 0)
                                     | (firstSender.isPresent() ? FIRST_SENDER : 0)
                                     | (send.repeatAfterMs() > 0 ? REPEAT_AFTER : 0)
                                     | (send.additional() ? ADDITIONAL : 0)
@@ -90,7 +93,8 @@ record SendBatch(String queue, long epoch, long sequence, boolean parked, List<I
                             repeatAfterMs,
                             (flags & ADDITIONAL) != 0),
                     (flags & REPEAT) != 0,
-                    firstSender);
+                    firstSender,
+                    (flags & FORCED) != 0);
         }
     }
 

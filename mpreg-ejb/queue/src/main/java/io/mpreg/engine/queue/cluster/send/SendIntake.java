@@ -95,8 +95,11 @@ final class SendIntake {
                 continue;
             }
             try {
+                SendOrigin origin = item.repeat() ? repeatedBy(item) : first;
                 CompletableFuture<SendReceipt> written =
-                        item.send().writeTo(queue, item.repeat() ? repeatedBy(item) : first, false);
+                        item.forced()
+                                ? item.send().writeBeyondLimits(queue, origin)
+                                : item.send().writeTo(queue, origin, false);
                 open.incrementAndGet();
                 written.whenComplete(
                         (receipt, failure) -> {

@@ -3,6 +3,7 @@ package io.mpreg.engine.queue.cluster.send;
 import io.mpreg.engine.queue.live.QueueSend;
 import io.mpreg.engine.queue.spi.MessageContent;
 import io.mpreg.engine.queue.spi.OwnerSettings;
+import io.mpreg.engine.topic.QueueKind;
 import io.mpreg.wire.bin.BinaryReader;
 
 /**
@@ -14,7 +15,7 @@ public record WrappedSend(String queue, QueueSend send) {
     public static WrappedSend in(String waitingQueue, MessageContent content) {
         BinaryReader in = BinaryReader.record(content.payload().bytes());
         return new WrappedSend(
-                waitingQueue.startsWith(OwnerSettings.PARKED)
+                QueueKind.of(waitingQueue) == QueueKind.PARKED
                         ? waitingQueue.substring(OwnerSettings.PARKED.length())
                         : in.text(),
                 SendBatch.Item.read(in, 0).send());

@@ -5,7 +5,7 @@ import io.mpreg.api.queue.Durability;
 import io.mpreg.api.queue.QueueSettings;
 import io.mpreg.api.queue.QueueType;
 import io.mpreg.api.topic.SlowConsumerPolicy;
-import io.mpreg.engine.topic.TopicName;
+import io.mpreg.engine.topic.QueueKind;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -33,7 +33,7 @@ public record QueueSubscription(
         SubscriptionLimits limits) {
 
     /** The prefix of the names of all subscription queues. */
-    public static final String QUEUES = "mpreg.durable.";
+    public static final String QUEUES = QueueKind.PERSISTENT_NAME.prefixes().get(0);
 
     /** The owner of the names that the node itself uses, which is that of no caller. */
     public static final String NODE = "node";
@@ -53,16 +53,6 @@ public record QueueSubscription(
     public QueueSubscription {
         patterns = List.copyOf(patterns);
         filter = Map.copyOf(filter);
-    }
-
-    /** Returns whether a queue is known to its node alone, unless it is replicated. */
-    public static boolean isNodeLocal(String queue) {
-        return queue.startsWith(TopicName.CONTROL_PREFIX) && !queue.startsWith(QUEUES);
-    }
-
-    /** Returns whether a queue collects for the node itself. */
-    public static boolean isInternal(String queue) {
-        return queue.startsWith(QUEUES + NODE + '.');
     }
 
     public QueueSubscription onNode(String other) {

@@ -1,0 +1,151 @@
+package io.mpreg.engine.node;
+
+import io.mpreg.api.MpregClient;
+import io.mpreg.api.Payload;
+import io.mpreg.api.queue.ConsumerSpec;
+import io.mpreg.api.queue.QueueBinding;
+import io.mpreg.api.queue.QueueSpec;
+import io.mpreg.api.queue.QueueType;
+import io.mpreg.api.rpc.Command;
+import io.mpreg.api.rpc.FunctionSpec;
+import io.mpreg.api.rpc.Ref;
+import io.mpreg.api.rpc.RpcRequest;
+import io.mpreg.api.schedule.ScheduleSpec;
+import io.mpreg.api.topic.SubscriptionSpec;
+import java.time.Duration;
+
+/**
+ * The rows of {@link RightsTest}: the ways in which user bob gets or causes something below {@code
+ * payroll} by what he has set up earlier.
+ */
+enum GuardedWay {
+    SUBSCRIPTION {
+        @Override
+        void attach(MpregClient bob, Runnable effect) {
+            bob.topics().subscribe(SubscriptionSpec.of(SECRET), Payload.class, one -> effect.run());
+        }
+    },
+    PERSISTENT_NAME {
+        @Override
+        void attach(MpregClient bob, Runnable effect) {
+            bob.topics()
+                    .subscribe(
+                            SubscriptionSpec.of(SECRET).durable("audit").persistent(true),
+                            Payload.class,
+                            one -> effect.run());
+        }
+    },
+    TEMPORARY_QUEUE {
+        @Override
+        void attach(MpregClient bob, Runnable effect) {
+            String queue = bob.queues().createTemporary(QueueType.FIFO).name();
+            bob.queues().bind(QueueBinding.of(queue, SECRET));
+            consume(bob, queue, effect);
+        }
+    },
+    JMS_SUBSCRIPTION {
+        @Override
+        void store(MpregClient bob, MpregClient hr) {
+            hr.queues().create(QueueSpec.named(JMS));
+            hr.queues().bind(QueueBinding.of(JMS, SECRET));
+        }
+
+        @Override
+        void attach(MpregClient bob, Runnable effect) {
+            consume(bob, JMS, effect);
+        }
+    },
+    CONSUMER {
+        @Override
+        void store(MpregClient bob, MpregClient hr) {
+            hr.queues().create(QueueSpec.named(SECRET));
+            hr.queues().bind(QueueBinding.of(SECRET, SECRET));
+        }
+
+        @Override
+        void attach(MpregClient bob, Runnable effect) {
+            consume(bob, SECRET, effect);
+        }
+    },
+    TOPIC_TRIGGER {
+        @Override
+        void attach(MpregClient bob, Runnable effect) {
+            provide(bob, FunctionSpec.named("triggered").topics(SECRET), effect);
+        }
+    },
+    AWAITED_EVENT {
+        @Override
+        void store(MpregClient bob, MpregClient hr) {
+            submit(bob, RpcRequest.of(step("awaiting", SECRET)));
+        }
+
+        @Override
+        void observe(MpregClient hr, Runnable effect) {
+            provide(hr, FunctionSpec.named("awaiting"), effect);
+        }
+    },
+    WORKFLOW_STEP {
+        @Override
+        void store(MpregClient bob, MpregClient hr) {
+            submit(bob, RpcRequest.of(step("payroll.pay", PUBLIC)));
+        }
+
+        @Override
+        void observe(MpregClient hr, Runnable effect) {
+            provide(hr, FunctionSpec.named("payroll.pay"), effect);
+        }
+    },
+    SCHEDULE {
+        @Override
+        void store(MpregClient bob, MpregClient hr) {
+            bob.schedules()
+                    .put(
+                            ScheduleSpec.of("raise")
+                                    .every(Duration.ofSeconds(5))
+                                    .queue("payroll.raise"));
+        }
+
+        @Override
+        void observe(MpregClient hr, Runnable effect) {
+            hr.queues().create(QueueSpec.named("payroll.raise"));
+            consume(hr, "payroll.raise", effect);
+        }
+    };
+
+    static final String SECRET = "payroll.paid";
+    static final String PUBLIC = "go";
+
+    private static final String JMS = "jms.durable.audit.1";
+
+    /** Makes what outlasts a restart. */
+    void store(MpregClient bob, MpregClient hr) {}
+
+    /** Opens what ends with its node or its right. */
+    void attach(MpregClient bob, Runnable effect) {}
+
+    /** Lets another user look out for the effect. */
+    void observe(MpregClient hr, Runnable effect) {}
+
+    static void consume(MpregClient user, String queue, Runnable effect) {
+        user.queues()
+                .consume(ConsumerSpec.of(queue).autoAck(true), Payload.class, one -> effect.run());
+    }
+
+    static void provide(MpregClient user, FunctionSpec function, Runnable effect) {
+        user.rpc()
+                .register(
+                        function,
+                        call -> {
+                            effect.run();
+                            return null;
+                        });
+    }
+
+    static Command step(String function, String topic) {
+        return Command.of("step", function, Ref.event(topic).within(Duration.ofDays(1)));
+    }
+
+    static void submit(MpregClient user, RpcRequest request) {
+        var unused = user.rpc().submitAsync(request);
+    }
+}
