@@ -23,6 +23,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -252,5 +253,20 @@ class LostCoordinatorTest {
         lab.pass(5_000);
         assertThat(got).containsExactly("1", "2", "3");
         assertNothingIsOpen();
+    }
+
+    @Test
+    void aNodeThatReturnsEmptyNeverDeniesItsBranch() {
+        branches("a").prepare(xid(1), xa.work(receive(3)));
+        lab.crash("a");
+        lab.pass(8_000);
+        lab.wipe("a");
+        lab.launch("a");
+
+        AtomicReference<List<Branch>> first = new AtomicReference<>();
+        lab.eventually(() -> first.set(branches("a").recoverLocal()));
+        assertThat(first.get()).extracting(Branch::xid).containsExactly(xid(1));
+        assertThat(branches("a").commit(xid(1))).isEqualTo(BranchState.COMMITTED);
+        assertPassedOnce();
     }
 }

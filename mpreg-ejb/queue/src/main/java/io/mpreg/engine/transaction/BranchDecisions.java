@@ -173,23 +173,31 @@ final class BranchDecisions {
                 Stream.of(
                                 pageHere(listing, true).stream(),
                                 others.stream().flatMap(List::stream),
-                                takeovers.stream()
-                                        .flatMap(Takeovers::inTransit)
-                                        .filter(head -> listing.includes(head.id(), head.sender()))
-                                        .map(head -> branch(head, BranchState.PREPARED)))
+                                deposited(listing, Takeovers::inTransit).stream())
                         .flatMap(Function.identity()));
+    }
+
+    private List<Branch> deposited(
+            Listing listing, Function<Takeovers, Stream<TransactionHead>> some) {
+        return takeovers.stream()
+                .flatMap(some)
+                .filter(head -> listing.includes(head.id(), head.sender()))
+                .map(head -> branch(head, BranchState.PREPARED))
+                .toList();
     }
 
     /* The transaction manager of this node's server would roll back the branches of another. */
     private List<Branch> pageHere(Listing listing, boolean withAdopted) {
         table.checkOpen();
-        return firstPage(
+        List<Branch> lost = deposited(listing, Takeovers::lostHere);
+        Stream<Branch> stored =
                 table.all()
                         .filter(
                                 one ->
                                         listing.includes(one.id, one.sender)
                                                 && (withAdopted || !one.isAdopted()))
-                        .flatMap(one -> listed(one).stream()));
+                        .flatMap(one -> listed(one).stream());
+        return firstPage(Stream.concat(stored, lost.stream()));
     }
 
     private static List<Branch> firstPage(Stream<Branch> all) {

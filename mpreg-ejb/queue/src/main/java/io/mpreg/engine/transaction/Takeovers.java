@@ -1,5 +1,6 @@
 package io.mpreg.engine.transaction;
 
+import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.Ulid;
 import io.mpreg.api.queue.Durability;
@@ -21,6 +22,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -88,10 +90,37 @@ final class Takeovers {
      * Returns the undecided branches that may be between two nodes, so that no listing misses them.
      */
     Stream<TransactionHead> inTransit() {
+        return undecided(head -> cluster.member(head.node()).isEmpty());
+    }
+
+    /**
+     * Returns the undecided branches that this node has prepared and lost with its disk. Open
+     * Liberty asks only once.
+     *
+     * @throws MpregException UNAVAILABLE while a node with an empty disk cannot tell
+     */
+    Stream<TransactionHead> lostHere() {
+        if (deposits.hasStartedEmpty()
+                && !services.store().hasJoined()
+                && table.all().noneMatch(PreparedTransaction::isBranch)) {
+            throw MpregException.of(
+                    ErrorCode.UNAVAILABLE,
+                    "this node has started with an empty data folder, and its cluster may have its branches; try again when it has joined");
+        }
+        return deposits.hasLeader()
+                ? undecided(
+                        head ->
+                                head.node().equals(self)
+                                        && table.find(head.id()).isEmpty()
+                                        && table.outcome(head.id()).isEmpty())
+                : Stream.empty();
+    }
+
+    private Stream<TransactionHead> undecided(Predicate<TransactionHead> chosen) {
         return deposits.known().entrySet().stream()
                 .filter(one -> !one.getValue().isDecided())
                 .flatMap(one -> head(one.getKey(), one.getValue()).stream())
-                .filter(head -> head.isBranch() && cluster.member(head.node()).isEmpty())
+                .filter(head -> head.isBranch() && chosen.test(head))
                 .filter(
                         head ->
                                 deposits.read(head.id())

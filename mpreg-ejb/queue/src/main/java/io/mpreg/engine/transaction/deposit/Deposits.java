@@ -52,6 +52,7 @@ public final class Deposits implements AutoCloseable {
     private final LeaderQuestions leader;
     private final MemoryAccount account;
     private final long maxBytes;
+    private final boolean startedEmpty;
     private final RateLimit warnings;
     private final Set<String> ids = ConcurrentHashMap.newKeySet();
     private final Map<String, Integer> sizes = new ConcurrentHashMap<>();
@@ -62,6 +63,7 @@ public final class Deposits implements AutoCloseable {
     public Deposits(Cluster cluster, Registry registry, Platform platform, MemoryBudget memory) {
         this.cluster = cluster;
         this.registry = registry;
+        this.startedEmpty = registry.isFresh();
         this.account = memory.account("deposits");
         this.maxBytes = memory.limit() / MEMORY_PART;
         this.warnings = new RateLimit(Duration.ofMinutes(1), platform.clock()::nanos);
@@ -109,6 +111,10 @@ public final class Deposits implements AutoCloseable {
         return hasLeader()
                 && cluster.members().stream()
                         .noneMatch(member -> cluster.catalog().entries(member, KNOWN).isEmpty());
+    }
+
+    public boolean hasStartedEmpty() {
+        return startedEmpty;
     }
 
     public boolean isLeader() {
