@@ -3,8 +3,12 @@ package io.mpreg.engine.registry;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.mpreg.api.Payload;
 import io.mpreg.api.codec.Codecs;
+import io.mpreg.api.queue.ConsumerSpec;
 import io.mpreg.api.queue.Dedupe;
+import io.mpreg.api.queue.Delivery;
+import io.mpreg.api.queue.QueueClient;
 import io.mpreg.api.queue.QueueMessage;
 import io.mpreg.api.queue.QueueSpec;
 import io.mpreg.api.rpc.Command;
@@ -18,12 +22,15 @@ import io.mpreg.api.transaction.EarlyOperations;
 import io.mpreg.api.transaction.TransactionClient;
 import io.mpreg.api.transaction.TransactionWork;
 import io.mpreg.engine.consensus.HeapDisk;
+import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.queue.cluster.HeapQueueDisk;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -201,5 +208,27 @@ class OldFolderTest {
 
     private static TransactionWork work(DeferredOperation operation) {
         return new TransactionWork(List.of(operation), List.of());
+    }
+
+    @Test
+    void aLinkQueueNeitherSendsNorGrows() {
+        String link = "mpreg.federation.link.far";
+        Supplier<QueueClient> own =
+                () -> lab.node("a").sessions().detached(Caller.NODE).client().queues();
+        own.get().create(QueueSpec.named(link));
+        lab.await(own.get().sendAsync(link, QueueMessage.of(Payload.NULL)));
+        List<Delivery<Payload>> sent = new ArrayList<>();
+        revert(
+                false,
+                () -> own.get().<Payload>consume(ConsumerSpec.of(link), Payload.class, sent::add));
+        lab.pass(10_000);
+
+        assertThat(sent).isEmpty();
+        assertThatThrownBy(
+                        () -> lab.await(own.get().sendAsync(link, QueueMessage.of(Payload.NULL))))
+                .hasMessageContaining("mpreg node resume a");
+        lab.node("a").queues().ownership().releaseHeldBack();
+        lab.pass(1_000);
+        assertThat(sent).hasSize(1);
     }
 }

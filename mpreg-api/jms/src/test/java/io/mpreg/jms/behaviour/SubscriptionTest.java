@@ -4,8 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.mpreg.api.Guarantee;
+import io.mpreg.api.MpregAccessException;
+import io.mpreg.api.Payload;
+import io.mpreg.api.queue.QueueClient;
+import io.mpreg.api.queue.QueueMessage;
 import io.mpreg.api.queue.QueueSpec;
+import io.mpreg.api.spi.GapNotice;
 import io.mpreg.api.topic.Publication;
+import io.mpreg.engine.gate.Caller;
 import io.mpreg.jms.MpregConnectionFactory;
 import jakarta.jms.DeliveryMode;
 import jakarta.jms.IllegalStateRuntimeException;
@@ -14,11 +20,15 @@ import jakarta.jms.InvalidDestinationRuntimeException;
 import jakarta.jms.InvalidSelectorRuntimeException;
 import jakarta.jms.JMSConsumer;
 import jakarta.jms.JMSContext;
+import jakarta.jms.JMSException;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class SubscriptionTest extends ProviderCase {
 
@@ -200,5 +210,32 @@ class SubscriptionTest extends ProviderCase {
         assertThat(Thread.interrupted()).isTrue();
         assertThat(queues()).containsExactly("orders");
         assertThat(node.client("test").locks().list()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aGapGoesToTheExceptionListenerAndIsNoMessage(boolean listens) throws InterruptedException {
+        BlockingQueue<JMSException> reports = new LinkedBlockingQueue<>();
+        BlockingQueue<String> got = new LinkedBlockingQueue<>();
+        JMSContext context = context(Way.DIRECT);
+        context.setExceptionListener(reports::add);
+        JMSConsumer consumer = context.createConsumer(NEWS);
+        QueueClient own = node.node().sessions().detached(Caller.NODE).client().queues();
+        String queue = own.list().get(0);
+        QueueMessage notice = QueueMessage.of(Payload.NULL).topic(GapNotice.TOPIC);
+        assertThatThrownBy(() -> node.client("test").queues().send(queue, notice))
+                .isInstanceOf(MpregAccessException.class);
+
+        own.send(queue, notice);
+        send(NEWS, "a");
+        if (listens) {
+            consumer.setMessageListener(message -> got.add(shown(message)));
+        } else {
+            got.addAll(drain(consumer));
+        }
+
+        assertThat(take(reports, 1).get(0)).hasMessageContaining("may have missed messages");
+        assertThat(take(got, 1)).containsExactly("a");
+        assertThat(got).isEmpty();
     }
 }

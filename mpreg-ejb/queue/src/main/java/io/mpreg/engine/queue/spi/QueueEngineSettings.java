@@ -39,7 +39,7 @@ import java.util.Optional;
  * @param dropsDeadLetters whether a user has set that limit
  * @param groupTime {@code mpreg.queue.group-time}: how long a group without consumers is kept,
  *     unless it is the last. Only if it is set does a group with messages go. A due {@code
- *     BROADCAST} or {@code QUORUM} message waits as long for an absent receiver.
+ *     BROADCAST} or {@code QUORUM} message then waits only as long for an absent receiver.
  * @param dropsGroups whether a user has set that time
  * @param quietTime {@code mpreg.queue.quiet-time}: how long a closing consumer or node waits for a
  *     running listener
