@@ -17,6 +17,8 @@ import io.mpreg.engine.time.Platform;
 import io.mpreg.engine.time.ThreadTimers;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -55,12 +57,13 @@ class WorkflowsInASmallJournalTest {
                         ConfigKeys.read(keys).node(),
                         new Platform(Clock.system(), timers, workers, Thread::new))) {
             MpregClient client = node.client("test", Codecs.plain());
+            List<String> ids = new ArrayList<>();
             RpcRequest request =
                     RpcRequest.of(Command.of("step", "echo-later", "x".repeat(20_000)));
             assertThatThrownBy(
                             () ->
                                     IntStream.range(0, 1_000)
-                                            .forEach(n -> client.rpc().submit(request)))
+                                            .forEach(n -> ids.add(client.rpc().submit(request))))
                     .isInstanceOf(MpregException.class);
 
             client.rpc()
@@ -75,6 +78,15 @@ class WorkflowsInASmallJournalTest {
                                                     .stats()
                                                     .depth()
                                             == 0);
+
+            for (int n = 0; n < 8; n++) {
+                String id = client.rpc().submit(request);
+                await().pollInterval(Duration.ofMillis(2))
+                        .until(() -> client.rpc().result(id).isPresent());
+            }
+            assertThat(ids)
+                    .as("results may exceed a quarter")
+                    .allMatch(id -> client.rpc().result(id).isPresent());
             assertThat(client.queues().send("other", QueueMessage.of(1)).duplicate()).isFalse();
         }
     }

@@ -117,6 +117,11 @@ final class RecordPeriod implements RecordQueue {
     }
 
     @Override
+    public long journalBytes() {
+        return table.journalBytes;
+    }
+
+    @Override
     public long capacity() {
         return table.capacity;
     }

@@ -26,16 +26,11 @@ import org.jspecify.annotations.Nullable;
  */
 public final class RecordTable {
 
-    /**
-     * Requests and results may each take this part. The rest is for the outcomes, without which no
-     * request ends.
-     */
-    private static final int JOURNAL_PART = 4;
-
     final RecordHost host;
     final QueueStore store;
     final Clock clock;
     final long capacity;
+    final long journalBytes;
     private final boolean movable;
     volatile LongFunction<Optional<RecordQueue.Hold>> holds = since -> Optional.empty();
 
@@ -45,11 +40,13 @@ public final class RecordTable {
 
     private volatile @Nullable RecordPeriod period;
 
-    private RecordTable(RecordHost host, QueueStore store, Clock clock, long capacity) {
+    private RecordTable(
+            RecordHost host, QueueStore store, Clock clock, long capacity, long journalBytes) {
         this.host = host;
         this.store = store;
         this.clock = clock;
         this.capacity = capacity;
+        this.journalBytes = journalBytes;
         this.movable = host.settings().replicas() > 1;
     }
 
@@ -63,12 +60,7 @@ public final class RecordTable {
         return QueueKind.of(host.name()) == QueueKind.WORKFLOWS && host.name().endsWith(".calls")
                 ? Optional.of(
                         new RecordTable(
-                                host,
-                                store,
-                                clock,
-                                Math.min(
-                                        settings.maxBytes(),
-                                        journalBytes.getAsLong() / JOURNAL_PART)))
+                                host, store, clock, settings.maxBytes(), journalBytes.getAsLong()))
                 : Optional.empty();
     }
 

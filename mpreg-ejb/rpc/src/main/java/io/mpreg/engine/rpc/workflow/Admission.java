@@ -17,6 +17,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class Admission {
 
+    /** The rest of a journal is for the outcomes, without which no request ends. */
+    private static final int JOURNAL_PART = 4;
+
     private final WorkflowStore store;
     private final WorkflowServices services;
     private final Map<String, Resident> open = new ConcurrentHashMap<>();
@@ -44,7 +47,8 @@ final class Admission {
                             + " durable requests are waiting, which is the limit (mpreg.rpc.durable-calls); try again later",
                     limit);
         }
-        long capacity = store.records.capacity();
+        long capacity =
+                Math.min(store.records.capacity(), store.records.journalBytes() / JOURNAL_PART);
         if (bytes.get() + size > capacity) {
             throw MpregLimitException.of(
                     "the durable requests would have more than "

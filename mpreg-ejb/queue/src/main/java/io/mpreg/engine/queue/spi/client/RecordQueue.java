@@ -66,6 +66,11 @@ public interface RecordQueue {
     /** Returns the queue's limit of bytes, which the user of the records has to enforce. */
     long capacity();
 
+    /** Returns the configured limit of its journal, which it shares with other queues. */
+    default long journalBytes() {
+        return Long.MAX_VALUE;
+    }
+
     /** Returns false while another node may have taken the queue over. */
     boolean isCurrent();
 
