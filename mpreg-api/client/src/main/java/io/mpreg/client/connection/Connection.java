@@ -135,6 +135,16 @@ public final class Connection implements AutoCloseable {
     }
 
     /**
+     * Sends a request that registers a receiver. The action runs on a successful reply before any
+     * later push is handled, which on a bridge may be before this method returns.
+     */
+    public CompletionStage<Fields> register(Request request, Runnable onReply) {
+        Reply.Raw reply = new Reply.Raw(this::beforeBlocking, onReply);
+        MpregException refusal = begin(request, settings.timeout(), reply);
+        return refusal == null ? reply : new RefusedStage<>(refusal);
+    }
+
+    /**
      * Sends a request and maps its reply. The stage completes as a callback under the caller's
      * correlation id, or at once if the client refuses the request.
      */

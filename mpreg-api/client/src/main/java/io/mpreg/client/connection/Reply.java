@@ -46,6 +46,7 @@ interface Reply {
     final class Raw extends CompletableFuture<Fields> implements Reply {
 
         private final Consumer<BooleanSupplier> blocks;
+        private final Runnable onSuccess;
 
         /**
          * Creates the future.
@@ -53,7 +54,13 @@ interface Reply {
          * @param blocks called before a thread waits, with the condition that it waits for
          */
         Raw(Consumer<BooleanSupplier> blocks) {
+            this(blocks, () -> {});
+        }
+
+        /** Creates a future that runs an action just before it completes normally. */
+        Raw(Consumer<BooleanSupplier> blocks, Runnable onSuccess) {
             this.blocks = blocks;
+            this.onSuccess = onSuccess;
         }
 
         @Override
@@ -69,6 +76,7 @@ interface Reply {
             if (reply instanceof MpregException failure) {
                 completeExceptionally(failure);
             } else {
+                onSuccess.run();
                 complete(fields(reply));
             }
             return true;

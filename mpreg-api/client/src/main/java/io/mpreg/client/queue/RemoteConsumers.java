@@ -22,6 +22,8 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The consumers of a connection, and the receiver of their pushes.
@@ -94,21 +96,21 @@ public final class RemoteConsumers {
                         connection,
                         live::remove);
         Request request = newer.checked(made.request(), spec);
-        RemoteConsumer<?> before = live.put(id, made);
+        // A former consumer, perhaps of another queue, gets the deliveries that precede the reply.
+        live.putIfAbsent(id, made);
+        AtomicReference<@Nullable RemoteConsumer<?>> former = new AtomicReference<>();
         try {
             made.started(
                     ClientFailures.awaitNewOperation(
-                            operation.name(), connection.request(request)));
+                            operation.name(),
+                            connection.register(request, () -> former.set(live.put(id, made)))));
         } catch (RuntimeException e) {
-            if (before == null) {
-                live.remove(id, made);
-            } else {
-                live.replace(id, made, before);
-            }
+            live.remove(id, made);
             throw e;
         }
+        RemoteConsumer<?> before = former.get();
         connection.registrations().add(made);
-        if (before != null) {
+        if (before != null && before != made) {
             before.replaced();
         }
         return made;

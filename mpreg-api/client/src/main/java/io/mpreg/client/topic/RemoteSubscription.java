@@ -93,10 +93,9 @@ final class RemoteSubscription<T> implements Subscription, Restorable {
     private volatile int replayed;
     private volatile boolean truncated;
     private volatile String tag = "";
-    private final Object asking = new Object();
 
-    /** The reply to the first request; guarded by asking. */
-    private @Nullable CompletableFuture<Fields> asked;
+    /** Whether the node has accepted the first request. */
+    private volatile boolean confirmed;
 
     /** The subscription that this one replaces if the node agrees. */
     private volatile @Nullable RemoteSubscription<?> former;
@@ -126,11 +125,8 @@ final class RemoteSubscription<T> implements Subscription, Restorable {
     }
 
     CompletionStage<?> begin(UnaryOperator<Request> bound) {
-        CompletionStage<Fields> reply;
-        synchronized (asking) {
-            reply = connection.request(bound.apply(request()));
-            asked = reply.toCompletableFuture();
-        }
+        CompletionStage<Fields> reply =
+                connection.register(bound.apply(request()), () -> confirmed = true);
         return reply.thenAccept(
                 fields -> {
                     TopicForms.Subscribed made = TopicForms.SUBSCRIBE.reply().read(fields);
@@ -145,14 +141,7 @@ final class RemoteSubscription<T> implements Subscription, Restorable {
      */
     RemoteSubscription<?> receiver() {
         RemoteSubscription<?> before = former;
-        return before == null || isConfirmed() ? this : before.receiver();
-    }
-
-    private boolean isConfirmed() {
-        synchronized (asking) {
-            CompletableFuture<Fields> reply = asked;
-            return reply != null && reply.isDone() && !reply.isCompletedExceptionally();
-        }
+        return before == null || confirmed ? this : before.receiver();
     }
 
     @Override

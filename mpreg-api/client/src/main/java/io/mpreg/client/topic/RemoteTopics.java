@@ -114,8 +114,14 @@ public final class RemoteTopics implements TopicClient {
                         window,
                         this);
         acks.flush();
-        RemoteSubscription<?> before = live.put(id, made);
-        made.follows(before);
+        // In one step, or a message could reach it before it queues behind the former one.
+        live.compute(
+                id,
+                (key, former) -> {
+                    made.follows(former);
+                    return made;
+                });
+        RemoteSubscription<?> before = made.former();
         try {
             ClientFailures.await(made.begin(bound));
         } catch (RuntimeException e) {

@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <ul>
  *   <li>Replies and control messages go first, but leave a quarter of the frame to pushes.
+ *   <li>No push passes the reply that announces its receiver.
  *   <li>A publication for several subscriptions is sent once, unless that would reorder one of
  *       them.
  *   <li>A long message is split and sends one part per frame. Replies may pass it; pushes may not.
@@ -36,6 +37,9 @@ final class FramePlanner {
     private PeerCapabilities peer = PeerCapabilities.NONE;
     private long bytes;
     private long transfers;
+
+    /** The position behind the last urgent message that no push may pass. */
+    private long barrier;
 
     /** The message that is being sent in parts. Its bytes count until the last part has left. */
     private @Nullable LongMessage splitting;
@@ -76,6 +80,9 @@ final class FramePlanner {
             return false;
         }
         (isUrgent ? urgent : pushes).addLast(message);
+        if (message.precedesPushes()) {
+            barrier = urgent.tail();
+        }
         bytes += size;
         return true;
     }
@@ -131,7 +138,7 @@ final class FramePlanner {
         takePart(frame);
         int limit = settings.batchBytes();
         int taken = take(urgent, frame, 0, pushes.size() == 0 ? limit : limit - limit / 4);
-        if (splitting == null) {
+        if (splitting == null && urgent.head() >= barrier) {
             taken = take(pushes, frame, taken, limit);
         }
         bytes -= taken;

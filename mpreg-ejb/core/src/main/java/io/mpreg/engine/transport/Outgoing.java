@@ -21,6 +21,11 @@ public interface Outgoing {
         return true;
     }
 
+    /** Returns whether no push may leave before this urgent message. */
+    default boolean precedesPushes() {
+        return false;
+    }
+
     /** Writes one JSON object. */
     void write(JsonWriter out);
 

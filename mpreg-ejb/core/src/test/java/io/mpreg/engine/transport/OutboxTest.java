@@ -205,6 +205,35 @@ class OutboxTest {
     }
 
     @Test
+    void noPushPassesTheReplyThatAnnouncesItsReceiver() {
+        for (long i = 100; i < 130; i++) {
+            outbox.offer(number(i, 10, true), true);
+        }
+        outbox.offer(
+                new Outgoing() {
+                    @Override
+                    public int size() {
+                        return 10;
+                    }
+
+                    @Override
+                    public boolean precedesPushes() {
+                        return true;
+                    }
+
+                    @Override
+                    public void write(JsonWriter out) {
+                        number(1, 10, true).write(out);
+                    }
+                },
+                true);
+        outbox.offer(number(2, 10, true), false);
+        line.atOnce = true;
+        line.through();
+        assertThat(line.all()).endsWith(1L, 2L);
+    }
+
+    @Test
     void discardsUnwantedMessages() {
         outbox.offer(number(0, 10, true), false);
         outbox.offer(number(1, 10, false), false);

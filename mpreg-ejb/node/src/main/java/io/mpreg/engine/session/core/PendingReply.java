@@ -39,6 +39,7 @@ public final class PendingReply implements Outgoing {
     private final String op;
     private final long started;
     private boolean affectsBreaker = true;
+    private boolean announces;
     private int size;
     private volatile @Nullable Object reply;
     private volatile @Nullable Runnable onAbandon;
@@ -62,6 +63,16 @@ public final class PendingReply implements Outgoing {
 
     void excludeFromBreaker() {
         affectsBreaker = false;
+    }
+
+    /** Marks the reply as the start of a receiver, whose pushes must follow it. */
+    public void announcesReceiver() {
+        announces = true;
+    }
+
+    @Override
+    public boolean precedesPushes() {
+        return announces;
     }
 
     String op() {

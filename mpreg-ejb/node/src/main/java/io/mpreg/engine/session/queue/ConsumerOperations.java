@@ -96,6 +96,7 @@ public final class ConsumerOperations {
             before.abort();
         }
         boolean provisional = session.client().isProvisionalQueue(spec.queue());
+        answer.announcesReceiver();
         answer.ok(
                 PendingReply.fields(
                         ConsumerForms.CONSUME,

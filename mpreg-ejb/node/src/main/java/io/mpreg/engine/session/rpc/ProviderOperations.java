@@ -73,6 +73,7 @@ public final class ProviderOperations {
         rpc.announced()
                 .thenRun(
                         () -> {
+                            answer.announcesReceiver();
                             answer.okWith(RpcForms.REGISTER, registration.id());
                             function.open();
                         });

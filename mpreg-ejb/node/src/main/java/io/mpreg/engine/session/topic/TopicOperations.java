@@ -177,6 +177,7 @@ public final class TopicOperations {
                     TopicForms.Subscribed reply =
                             new TopicForms.Subscribed(
                                     id, subscription.replayed(), subscription.truncated());
+                    answer.announcesReceiver();
                     answer.ok(PendingReply.fields(TopicForms.SUBSCRIBE, reply, provisional));
                     feed.open();
                 };
