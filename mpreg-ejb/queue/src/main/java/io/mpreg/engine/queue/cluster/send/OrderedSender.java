@@ -9,20 +9,15 @@ import io.mpreg.api.queue.QueueSettings;
 import io.mpreg.api.queue.SendReceipt;
 import io.mpreg.concurrent.Futures;
 import io.mpreg.engine.cluster.spi.ErrorCodec;
+import io.mpreg.engine.gate.Permissions;
 import io.mpreg.engine.queue.host.ServedQueues;
 import io.mpreg.engine.queue.live.LiveQueue;
 import io.mpreg.engine.queue.live.QueueSend;
-import io.mpreg.engine.queue.live.WriteResult;
 import io.mpreg.engine.queue.spi.DeliveryTerms;
-import io.mpreg.engine.queue.spi.MessageContent;
 import io.mpreg.engine.queue.spi.QueueEngineSettings;
 import io.mpreg.engine.queue.spi.SendOrigin;
 import io.mpreg.engine.queue.spi.client.OrderedSends;
-import io.mpreg.engine.queue.state.Copy;
-import io.mpreg.engine.queue.state.QueueContents;
-import io.mpreg.wire.bin.BinaryReader;
 import io.mpreg.wire.bin.BinaryWriter;
-import io.mpreg.wire.transaction.RefusalKind;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -79,28 +74,10 @@ public final class OrderedSender implements OrderedSends {
                     Optional.empty(),
                     1);
 
-    /**
-     * The progress of one holding queue since this node has begun to serve it.
-     *
-     * @param limit the size of the next batch, so that little is read for a queue with little room
-     * @param inherited the leading messages that an earlier owner may have forwarded
-     * @param uncertain the leading messages that this node may have forwarded
-     */
-    private record Progress(LiveQueue queue, int limit, int inherited, int uncertain) {
-
-        Progress after(int moved, int doubtful) {
-            return new Progress(
-                    queue,
-                    Math.max(1, Math.min(MAX_BATCH, 2 * moved)),
-                    Math.max(0, inherited - moved),
-                    Math.max(uncertain - moved, doubtful));
-        }
-    }
-
     private final Destinations queues;
     private final Function<String, CompletableFuture<Optional<QueueInfo>>> info;
     private final Executor workers;
-    private final Map<String, Progress> forwarding = new ConcurrentHashMap<>();
+    private final Map<String, SendForwarder> forwarding = new ConcurrentHashMap<>();
 
     /** The last offer to each shared queue, whose owner takes one batch of a node at a time. */
     private final Map<String, CompletableFuture<?>> offers = new ConcurrentHashMap<>();
@@ -158,7 +135,13 @@ public final class OrderedSender implements OrderedSends {
             }
         }
         return CompletableFuture.completedFuture(batch)
-                .thenCompose(this::begin)
+                .thenCompose(
+                        all ->
+                                begin(
+                                        all.get(0).queue(),
+                                        all.get(0).creator(),
+                                        all.stream().map(OrderedSender::item).toList()))
+                .thenApply(OrderedSender::summary)
                 .exceptionally(failure -> new Taken(List.of(), refusal(failure), 0));
     }
 
@@ -166,22 +149,22 @@ public final class OrderedSender implements OrderedSends {
         return Optional.of(ErrorCodec.typed(failure));
     }
 
-    private CompletableFuture<Taken> begin(List<Send> batch) {
-        Send first = batch.get(0);
-        String name = first.queue();
+    private CompletableFuture<List<SendOutcome>> begin(
+            String name, @Nullable Permissions creator, List<SendBatch.Item> batch) {
         if (replicas(name) == 0) {
             // Only an ordinary send creates a queue, or knows that there is none.
-            SendOptions options = new SendOptions(first.creator() != null, first.creator(), false);
-            return taken(List.of(queues.send(name, plain(first), options, false)));
+            return writeAll(
+                    name, batch.subList(0, 1), new SendOptions(creator != null, creator, false));
         }
         if (!queues.isShared(name)) {
-            return writeAll(batch);
+            return writeAll(name, batch, SendOptions.PLAIN);
         }
         CompletableFuture<Boolean> over = new CompletableFuture<>();
         CompletableFuture<?> before = offers.put(name, over);
         return (before == null
-                        ? queues.parking().offer(batch)
-                        : before.thenComposeAsync(done -> queues.parking().offer(batch), workers))
+                        ? queues.parking().offer(name, batch)
+                        : before.thenComposeAsync(
+                                done -> queues.parking().offer(name, batch), workers))
                 .whenComplete(
                         (taken, failure) -> {
                             offers.remove(name, over);
@@ -189,23 +172,20 @@ public final class OrderedSender implements OrderedSends {
                         });
     }
 
-    private CompletableFuture<Taken> writeAll(List<Send> batch) {
-        List<CompletableFuture<SendReceipt>> writes = new ArrayList<>();
+    private CompletableFuture<List<SendOutcome>> writeAll(
+            String name, List<SendBatch.Item> batch, SendOptions options) {
+        List<CompletableFuture<SendOutcome>> outcomes = new ArrayList<>();
         try {
-            for (Send send : batch) {
-                writes.add(queues.send(send.queue(), plain(send), SendOptions.PLAIN, false));
+            for (SendBatch.Item item : batch) {
+                outcomes.add(
+                        queues.send(name, item.send(), options, false)
+                                .handle(OrderedSender::outcome));
             }
         } catch (MpregException refused) {
-            writes.add(CompletableFuture.failedFuture(refused));
+            outcomes.add(CompletableFuture.completedFuture(new SendOutcome(null, refused, false)));
         }
-        return taken(writes);
-    }
-
-    private static CompletableFuture<Taken> taken(List<CompletableFuture<SendReceipt>> writes) {
-        List<CompletableFuture<SendOutcome>> outcomes =
-                writes.stream().map(write -> write.handle(OrderedSender::outcome)).toList();
         return Futures.allOf(outcomes)
-                .thenApply(all -> summary(outcomes.stream().map(CompletableFuture::join).toList()));
+                .thenApply(all -> outcomes.stream().map(CompletableFuture::join).toList());
     }
 
     private static SendOutcome outcome(SendReceipt receipt, @Nullable Throwable failure) {
@@ -217,7 +197,7 @@ public final class OrderedSender implements OrderedSends {
     }
 
     /** Returns the result of an offer from the outcomes of its sends. */
-    static Taken summary(List<SendOutcome> outcomes) {
+    private static Taken summary(List<SendOutcome> outcomes) {
         List<SendReceipt> stored =
                 outcomes.stream()
                         .takeWhile(one -> one.receipt() != null)
@@ -234,26 +214,25 @@ public final class OrderedSender implements OrderedSends {
     }
 
     /** Returns a send as a part of a batch. */
-    static SendBatch.Item item(Send send) {
+    private static SendBatch.Item item(Send send) {
         return new SendBatch.Item(plain(send), send.repeat());
     }
 
     /* The holding queue deduplicates what its queue would, which may be too late to do so. */
     @Override
     public Send wrap(String holdingQueue, Send send) {
-        byte[] bytes = BinaryWriter.record(out -> item(send).write(out.text(send.queue())));
-        return new Send(
-                holdingQueue,
-                send.id(),
-                Parking.wrapped(send.content(), new Payload(CONTENT_TYPE, bytes)),
-                isExact(send.terms()) ? ONCE : DeliveryTerms.PLAIN,
-                true,
-                null,
-                false);
+        QueueSend held = held(send.queue(), item(send));
+        return new Send(holdingQueue, send.id(), held.content(), held.terms(), true, null, false);
     }
 
-    private static boolean isExact(DeliveryTerms terms) {
-        return terms.guarantee() == Guarantee.EXACTLY_ONCE;
+    private static QueueSend held(String queue, SendBatch.Item item) {
+        byte[] bytes = BinaryWriter.record(out -> item.write(out.text(queue)));
+        QueueSend send = item.send();
+        return new QueueSend(
+                send.id(),
+                Parking.wrapped(send.content(), new Payload(CONTENT_TYPE, bytes)),
+                send.terms().guarantee() == Guarantee.EXACTLY_ONCE ? ONCE : DeliveryTerms.PLAIN,
+                true);
     }
 
     @Override
@@ -268,94 +247,45 @@ public final class OrderedSender implements OrderedSends {
             forwarding.remove(name);
             return CompletableFuture.completedFuture(0);
         }
-        Progress known = forwarding.get(name);
-        Progress progress =
-                known != null && known.queue == queue
-                        ? known
-                        : new Progress(
-                                queue, 1, Math.min(MAX_BATCH, queue.call(QueueContents::depth)), 0);
-        forwarding.put(name, progress);
-        List<Send> batch = oldest(progress);
-        return batch.isEmpty()
-                ? CompletableFuture.completedFuture(0)
-                : offer(successor.map(next -> wrapAll(next, batch)).orElse(batch))
-                        .thenComposeAsync(taken -> settle(progress, batch.get(0), taken), workers);
+        SendForwarder known = forwarding.get(name);
+        SendForwarder forwarder =
+                known != null && known.queue == queue ? known : new SendForwarder(queue, workers);
+        forwarding.put(name, forwarder);
+        return forwarder.forward(new HeldRoute(successor)).thenApply(SendForwarder.Round::removed);
     }
 
-    private List<Send> wrapAll(String holdingQueue, List<Send> sends) {
-        return sends.stream()
-                .map(
-                        send ->
-                                send.repeat()
-                                        ? wrap(holdingQueue, send).repeated()
-                                        : wrap(holdingQueue, send))
-                .toList();
-    }
+    /** The way of held messages to their queue, or to another holding queue. */
+    private final class HeldRoute implements SendForwarder.Route {
+        private final Optional<String> successor;
 
-    private static List<Send> oldest(Progress progress) {
-        LiveQueue queue = progress.queue;
-        List<Send> batch = new ArrayList<>();
-        long bytes = 0;
-        for (Copy copy : queue.call(held -> QueueContents.oldest(held, progress.limit))) {
-            MessageContent content =
-                    Objects.requireNonNullElseGet(copy.cached(), () -> queue.read(copy.ref()));
-            BinaryReader in = BinaryReader.record(content.payload().bytes());
-            String target = in.text();
-            SendBatch.Item item = SendBatch.Item.read(in, 0);
-            QueueSend send = item.send();
-            // A replicated queue takes a repeat even if it is full, so a mere guess is avoided.
-            boolean repeat =
-                    item.repeat()
-                            || batch.size() < progress.uncertain
-                            || (batch.size() < progress.inherited && !isExact(send.terms()));
-            batch.add(
-                    new Send(
-                            target,
-                            send.id(),
-                            send.content(),
-                            send.terms(),
-                            send.ownLife(),
+        HeldRoute(Optional<String> successor) {
+            this.successor = successor;
+        }
+
+        @Override
+        public CompletableFuture<List<SendOutcome>> offer(
+                String queue, List<SendBatch.Item> items) {
+            return successor.isEmpty()
+                    ? begin(queue, null, items)
+                    : begin(
+                            successor.get(),
                             null,
-                            repeat));
-            bytes += copy.size();
-            if (bytes >= BATCH_BYTES) {
-                break;
-            }
+                            items.stream()
+                                    .map(
+                                            item ->
+                                                    new SendBatch.Item(
+                                                            held(queue, item), item.repeat()))
+                                    .toList());
         }
-        return batch;
-    }
 
-    private CompletableFuture<Integer> settle(Progress progress, Send oldest, Taken taken) {
-        MpregException refusal = taken.refusal().orElse(null);
-        if (!taken.stored().isEmpty()
-                || refusal == null
-                || !RefusalKind.isFinal(
-                        refusal, ErrorCode.FORBIDDEN, ErrorCode.CONFLICT, ErrorCode.PROTOCOL)) {
-            return remove(progress, taken.stored().size(), taken.uncertain());
+        @Override
+        public CompletableFuture<?> divert(QueueSend dead) {
+            return queues.send(
+                    QueueEngineSettings.UNROUTABLE,
+                    dead,
+                    new SendOptions(true, null, false),
+                    false);
         }
-        String reason = "queue '" + oldest.queue() + "' has refused it: " + refusal.getMessage();
-        return queues.send(
-                        QueueEngineSettings.UNROUTABLE,
-                        QueueSend.dead(oldest.id(), oldest.content(), reason),
-                        new SendOptions(true, null, false),
-                        false)
-                .thenComposeAsync(buried -> remove(progress, 1, 0), workers);
-    }
-
-    /* The next batch waits for the removal, so that a crash repeats one at most. */
-    private CompletableFuture<Integer> remove(Progress progress, int count, int uncertain) {
-        forwarding.put(progress.queue.name(), progress.after(count, uncertain));
-        if (count == 0) {
-            return CompletableFuture.completedFuture(0);
-        }
-        WriteResult removed = new WriteResult();
-        progress.queue.call(
-                removed,
-                held -> {
-                    QueueContents.removeOldest(held, count);
-                    return count;
-                });
-        return removed.thenApply(stored -> count);
     }
 
     @Override

@@ -1,7 +1,6 @@
 package io.mpreg.engine.queue.cluster.send;
 
 import io.mpreg.api.Ulid;
-import io.mpreg.engine.queue.spi.client.OrderedSends;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -23,7 +22,7 @@ public interface ParkedSends {
     }
 
     /** Offers a batch to the owner of a shared queue, unless parked sends are ahead of it. */
-    default CompletableFuture<OrderedSends.Taken> offer(List<OrderedSends.Send> batch) {
+    default CompletableFuture<List<SendOutcome>> offer(String target, List<SendBatch.Item> items) {
         throw new IllegalStateException("a node that is alone shares no queue");
     }
 

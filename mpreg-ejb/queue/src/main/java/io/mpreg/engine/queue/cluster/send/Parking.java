@@ -22,7 +22,6 @@ import io.mpreg.engine.queue.spi.DeliveryTerms;
 import io.mpreg.engine.queue.spi.MessageContent;
 import io.mpreg.engine.queue.spi.OwnerSettings;
 import io.mpreg.engine.queue.spi.StoredQueue;
-import io.mpreg.engine.queue.spi.client.OrderedSends;
 import io.mpreg.engine.queue.state.QueueContents;
 import io.mpreg.engine.topic.QueueKind;
 import io.mpreg.wire.bin.BinaryWriter;
@@ -222,20 +221,17 @@ public final class Parking implements ParkedSends {
     }
 
     @Override
-    public CompletableFuture<OrderedSends.Taken> offer(List<OrderedSends.Send> batch) {
-        String target = batch.get(0).queue();
+    public CompletableFuture<List<SendOutcome>> offer(String target, List<SendBatch.Item> items) {
         QueueLocation location = directory.locate(target);
         Member owner = location.owner();
         if (owner == null || isAhead(target)) {
-            Optional<MpregException> refusal =
-                    location.state() == QueueLocation.State.AWAY
-                            ? Optional.of(location.refusal(target, false))
-                            : Optional.empty();
-            return CompletableFuture.completedFuture(new OrderedSends.Taken(List.of(), refusal, 0));
+            return CompletableFuture.completedFuture(
+                    List.of(
+                            location.state() == QueueLocation.State.AWAY
+                                    ? new SendOutcome(null, location.refusal(target, false), false)
+                                    : SendOutcome.NOT_TAKEN));
         }
-        List<SendBatch.Item> items = batch.stream().map(OrderedSender::item).toList();
-        return carrier.send(owner, new SendBatch(target, 0, 0, true, items))
-                .thenApply(OrderedSender::summary);
+        return carrier.send(owner, new SendBatch(target, 0, 0, true, items));
     }
 
     @Override

@@ -48,6 +48,10 @@ record SendBatch(String queue, long epoch, long sequence, boolean parked, List<I
             this(send, repeat, Optional.empty(), false);
         }
 
+        Item repeated() {
+            return new Item(send, true, firstSender, forced);
+        }
+
         /* Parked messages are stored in this form. */
         void write(BinaryWriter out) {
             out.octet(
