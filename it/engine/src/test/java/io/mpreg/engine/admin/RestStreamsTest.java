@@ -119,7 +119,8 @@ class RestStreamsTest extends RestFixture {
         nodes.client("a")
                 .queues()
                 .<String>consume(ConsumerSpec.of("s").prefetch(1), String.class, held::add);
-        send(200, "POST /queues/s/groups/seek {'from':'FIRST'}");
+        assertThat(send(200, "POST /queues/s/groups/seek {'from':'FIRST'}"))
+                .doesNotContainKey("newGroup");
         for (int i = 0; i < 6; i++) {
             pass(6_000);
             nodes.await(held.get(i).ack());
@@ -140,5 +141,14 @@ class RestStreamsTest extends RestFixture {
                 .filteredOn(line -> line.startsWith("mpreg_stream_lag"))
                 .hasSize(Metrics.MAX_VALUES + 1)
                 .contains("mpreg_stream_lag{queue=\"sq\",group=\"(other)\"} 2");
+    }
+
+    @Test
+    void aSeekSaysThatItHasCreatedItsGroup() {
+        start("a");
+        send(201, "PUT /queues/events {'retainMs':60000}");
+        String seek = "POST /queues/events/groups/seek {'group':'biling','from':'FIRST'}";
+        assertThat(send(200, seek)).containsEntry("newGroup", true);
+        assertThat(send(200, seek)).doesNotContainKey("newGroup");
     }
 }

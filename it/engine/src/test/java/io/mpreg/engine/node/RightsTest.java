@@ -1,23 +1,33 @@
 package io.mpreg.engine.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.mpreg.api.Guarantee;
 import io.mpreg.api.MpregAccessException;
 import io.mpreg.api.MpregClient;
 import io.mpreg.api.codec.Codecs;
+import io.mpreg.api.queue.QueueBinding;
+import io.mpreg.api.queue.QueueClient;
+import io.mpreg.api.queue.QueueSpec;
 import io.mpreg.api.topic.Publication;
 import io.mpreg.engine.access.AccessRules;
 import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.gate.Permissions;
 import io.mpreg.engine.registry.RegistrySteps;
+import io.mpreg.engine.registry.SavedCluster;
+import java.nio.file.Path;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /**
  * Each {@link GuardedWay} after bob has lost his right, and after he has got it back. He works at
@@ -33,14 +43,12 @@ class RightsTest {
     private enum Event {
         NONE,
         RESTART,
-        MOVE
+        MOVE,
+        RESTORE
     }
 
     private final RegistrySteps lab =
             new RegistrySteps(1, "mpreg.transport.secured", "true").form("a", "b", "c");
-    private final Permissions admin = lab.node("c").gate().permissions(user("ada", "mpreg-admin"));
-    private final AccessRules access = lab.node("c").access();
-    private final MpregClient hr = client("c", "hr");
     private final Set<GuardedWay> effects = EnumSet.noneOf(GuardedWay.class);
 
     @AfterEach
@@ -54,6 +62,18 @@ class RightsTest {
 
     private MpregClient client(String node, String user) {
         return lab.node(node).client(user(user, "mpreg-client"), Codecs.plain(), Runnable::run);
+    }
+
+    private Permissions admin() {
+        return lab.node("c").gate().permissions(user("ada", "mpreg-admin"));
+    }
+
+    private AccessRules access() {
+        return lab.node("c").access();
+    }
+
+    private MpregClient hr() {
+        return client("c", "hr");
     }
 
     private void attachAll() {
@@ -70,7 +90,7 @@ class RightsTest {
     private void provoke() {
         for (String topic : List.of(GuardedWay.SECRET, GuardedWay.PUBLIC)) {
             lab.await(
-                    hr.topics()
+                    hr().topics()
                             .publishAsync(
                                     Publication.on(topic)
                                             .payload(1)
@@ -84,24 +104,26 @@ class RightsTest {
         "RULE,NONE",
         "RULE,RESTART",
         "RULE,MOVE",
+        "RULE,RESTORE",
+        "BLOCK,RESTORE",
         "BLOCK,NONE",
         "BLOCK,RESTART",
         "BLOCK,MOVE"
     })
-    void nothingIsReadOrCausedUntilTheRightReturns(Denial denial, Event event) {
+    void nothingIsReadOrCausedUntilTheRightReturns(
+            Denial denial, Event event, @TempDir Path uploads) {
         for (GuardedWay way : GuardedWay.values()) {
-            way.observe(hr, () -> effects.add(way));
-            way.store(client("a", "bob"), hr);
+            way.observe(hr(), () -> effects.add(way));
+            way.store(client("a", "bob"), hr());
         }
         attachAll();
-        if (denial == Denial.RULE) {
-            access.put(admin, "pay", "deny all on payroll.# to user:bob");
-        } else {
-            access.block(admin, "bob", "left");
-        }
-        lab.pass(500);
+        deny(denial);
         effects.clear();
-        if (event != Event.NONE) {
+        if (event == Event.RESTORE) {
+            SavedCluster.replaceDisks(lab, uploads);
+            Stream.of(GuardedWay.values())
+                    .forEach(way -> way.observe(hr(), () -> effects.add(way)));
+        } else if (event != Event.NONE) {
             if (event == Event.MOVE) {
                 lab.leave("a");
             } else {
@@ -114,12 +136,49 @@ class RightsTest {
         assertThat(effects).isEmpty();
 
         if (denial == Denial.RULE) {
-            access.remove(admin, "pay");
+            access().remove(admin(), "pay");
         } else {
-            access.unblock(admin, "bob");
+            access().unblock(admin(), "bob");
         }
         attachAll();
         provoke();
         assertThat(effects).containsExactly(GuardedWay.values());
+    }
+
+    @ParameterizedTest
+    @EnumSource(Denial.class)
+    void nothingIsReadOrCausedThatWasDeniedBefore(Denial denial) {
+        deny(denial);
+        for (GuardedWay way : GuardedWay.values()) {
+            way.observe(hr(), () -> effects.add(way));
+            try {
+                way.store(client("a", "bob"), hr());
+            } catch (MpregAccessException denied) {
+                // Only the effects count.
+            }
+        }
+        attachAll();
+        provoke();
+        assertThat(effects).isEmpty();
+    }
+
+    @Test
+    void unbindingAJmsSubscriptionDoesNotOpenItsMessages() {
+        String queue = "jms.durable.own.1";
+        QueueClient bob = client("a", "bob").queues();
+        bob.create(QueueSpec.named(queue));
+        bob.bind(QueueBinding.of(queue, GuardedWay.SECRET));
+        deny(Denial.RULE);
+        assertThatThrownBy(() -> bob.unbind(queue, List.of()))
+                .isInstanceOf(MpregAccessException.class);
+    }
+
+    private void deny(Denial denial) {
+        if (denial == Denial.RULE) {
+            access().put(admin(), "pay", "deny all on payroll.# to user:bob");
+        } else {
+            access().block(admin(), "bob", "left");
+        }
+        lab.pass(500);
     }
 }

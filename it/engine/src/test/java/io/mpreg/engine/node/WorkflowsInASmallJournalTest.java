@@ -79,11 +79,15 @@ class WorkflowsInASmallJournalTest {
                                                     .depth()
                                             == 0);
 
-            for (int n = 0; n < 8; n++) {
-                String id = client.rpc().submit(request);
-                await().pollInterval(Duration.ofMillis(2))
-                        .until(() -> client.rpc().result(id).isPresent());
-            }
+            assertThatThrownBy(
+                            () -> {
+                                while (true) {
+                                    String id = client.rpc().submit(request);
+                                    await().pollInterval(Duration.ofMillis(2))
+                                            .until(() -> client.rpc().result(id).isPresent());
+                                }
+                            })
+                    .hasMessageContaining("kept results");
             assertThat(ids)
                     .as("results may exceed a quarter")
                     .allMatch(id -> client.rpc().result(id).isPresent());

@@ -36,11 +36,16 @@ public class RegistrySteps extends SimulatedNodes {
 
     final LoggedProblems log = new LoggedProblems(network().time(), "io.mpreg");
 
+    /** The configuration of the nodes that start from now on. */
+    final Map<String, String> keys;
+
     public RegistrySteps(long seed, String... keys) {
-        super(
-                seed,
-                ConfigKeys.with(KEYS, keys),
-                new NodeDisks(NodeDisks.Queues.HEAP, 1 << 20, seed));
+        this(seed, ConfigKeys.with(KEYS, keys));
+    }
+
+    private RegistrySteps(long seed, Map<String, String> keys) {
+        super(seed, keys, new NodeDisks(NodeDisks.Queues.HEAP, 1 << 20, seed));
+        this.keys = keys;
         clockOffset("b", Duration.ofHours(1));
     }
 

@@ -3,6 +3,7 @@ package io.mpreg.engine.registry;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.mpreg.api.Guarantee;
+import io.mpreg.api.Payload;
 import io.mpreg.api.Ulid;
 import io.mpreg.api.codec.Codecs;
 import io.mpreg.api.queue.ConsumerSpec;
@@ -11,11 +12,13 @@ import io.mpreg.api.queue.QueueMessage;
 import io.mpreg.api.queue.QueueSpec;
 import io.mpreg.api.queue.QueueType;
 import io.mpreg.api.queue.Refusal;
+import io.mpreg.api.queue.TopicQueues;
 import io.mpreg.api.rpc.Command;
 import io.mpreg.api.rpc.FunctionSpec;
 import io.mpreg.api.rpc.Ref;
 import io.mpreg.api.rpc.RpcRequest;
 import io.mpreg.api.rpc.RpcResult;
+import io.mpreg.api.schedule.MpregSchedule;
 import io.mpreg.api.schedule.ScheduleSpec;
 import io.mpreg.api.transaction.BranchId;
 import io.mpreg.api.transaction.BranchState;
@@ -24,14 +27,18 @@ import io.mpreg.api.transaction.DeferredOperations;
 import io.mpreg.api.transaction.TransactionWork;
 import io.mpreg.api.workflow.WorkflowState;
 import io.mpreg.concurrent.Futures;
+import io.mpreg.engine.federation.durable.LinkQueues;
 import io.mpreg.engine.gate.Action;
 import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.gate.Permissions;
+import io.mpreg.engine.queue.spi.client.ConsumerEnd;
+import io.mpreg.engine.topic.QueueKind;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
 
@@ -84,6 +91,40 @@ enum StoredThing {
             checkBothGroups(lab);
         }
     },
+    BROADCAST {
+        /* Its addressee is lost with the delivery. */
+        @Override
+        void store(RegistrySteps lab) {
+            lab.at("a").create(QueueSpec.named(queue()));
+            var lost =
+                    lab.node("a")
+                            .sessions()
+                            .detached(NAMED)
+                            .client()
+                            .queues()
+                            .attach(ConsumerSpec.of(queue()).id("audit"), delivery -> {});
+            lab.pass(100);
+            lab.send("a", queue(), QueueMessage.of(1).guarantee(Guarantee.BROADCAST));
+            lab.pass(100);
+            lost.end(ConsumerEnd.LOST);
+        }
+
+        @Override
+        void check(RegistrySteps lab) {
+            List<Payload> got = new ArrayList<>();
+            lab.node("b")
+                    .sessions()
+                    .detached(NAMED)
+                    .client()
+                    .queues()
+                    .<Payload>consume(
+                            ConsumerSpec.of(queue()).id("audit").autoAck(true),
+                            Payload.class,
+                            one -> got.add(one.payload()));
+            lab.pass(1_000);
+            assertThat(got).hasSize(1);
+        }
+    },
     DEAD_LETTER {
         @Override
         void store(RegistrySteps lab) {
@@ -109,7 +150,7 @@ enum StoredThing {
     DELAYED_MESSAGE {
         @Override
         void store(RegistrySteps lab) {
-            lab.send("a", queue(), QueueMessage.of(1).delay(Duration.ofMinutes(30)));
+            lab.send("a", queue(), QueueMessage.of(1).delay(Duration.ofDays(13)));
         }
 
         @Override
@@ -121,7 +162,8 @@ enum StoredThing {
     DEDUPLICATION_KEY {
         @Override
         void store(RegistrySteps lab) {
-            lab.at("a").create(QueueSpec.builder(queue()).dedupeWindow(Duration.ofDays(1)).build());
+            lab.at("a")
+                    .create(QueueSpec.builder(queue()).dedupeWindow(Duration.ofDays(13)).build());
             lab.send("a", queue(), ONCE);
             lab.drain("a", queue(), "readers");
         }
@@ -198,6 +240,30 @@ enum StoredThing {
             assertThat(calls).containsExactlyInAnyOrderElementsOf(numbers(4));
         }
     },
+    CALL_BY_TOPIC {
+        @Override
+        void store(RegistrySteps lab) {
+            lab.application("a")
+                    .rpc()
+                    .register(FunctionSpec.named(queue()).topics(queue()), call -> 0)
+                    .close();
+            lab.publish("a", queue(), 0);
+        }
+
+        @Override
+        void check(RegistrySteps lab) {
+            List<Integer> calls = new ArrayList<>();
+            lab.application("b")
+                    .rpc()
+                    .register(
+                            FunctionSpec.named(queue()),
+                            call -> calls.add(call.arg(0, Integer.class)));
+            for (int i = 0; i < 100 && calls.isEmpty(); i++) {
+                lab.pass(1_000);
+            }
+            assertThat(calls).containsExactly(0);
+        }
+    },
     JMS_SUBSCRIPTION {
         @Override
         String queue() {
@@ -248,6 +314,69 @@ enum StoredThing {
                             one -> got.add(one.body()));
             lab.pass(3_000);
             assertThat(got).isEqualTo(numbers(3));
+        }
+    },
+    LINK_QUEUE {
+        @Override
+        void store(RegistrySteps lab) {
+            numbers(3).forEach(n -> lab.publish("a", "far." + n, n));
+        }
+
+        @Override
+        void check(RegistrySteps lab) {
+            String own = LinkQueues.PREFIX + "far";
+            assertThat(
+                            lab.running().stream()
+                                    .flatMap(
+                                            node ->
+                                                    lab
+                                                            .node(node)
+                                                            .queues()
+                                                            .gauges()
+                                                            .entrySet()
+                                                            .stream())
+                                    .filter(queue -> queue.getKey().startsWith(own))
+                                    .map(
+                                            queue ->
+                                                    queue.getValue().ready()
+                                                            + queue.getValue().unacknowledged())
+                                    .filter(count -> count > 0))
+                    .containsExactly(3);
+        }
+    },
+    TOPIC_QUEUE {
+        @Override
+        String queue() {
+            return TopicQueues.name("collected");
+        }
+
+        @Override
+        void store(RegistrySteps lab) {
+            lab.at("a").create(QueueSpec.named(queue()));
+            lab.at("a").bind(QueueBinding.of(queue(), "collected"));
+            lab.publish("a", "collected", 0);
+        }
+
+        @Override
+        void check(RegistrySteps lab) {
+            lab.publish("b", "collected", 1);
+            assertThat(lab.waiting("b", queue())).isEqualTo(numbers(2));
+        }
+    },
+    SCHEDULED_RUN {
+        @Override
+        String queue() {
+            return MpregSchedule.QUEUES + "shop.Reports.close";
+        }
+
+        @Override
+        void store(RegistrySteps lab) {
+            lab.send("a", queue(), QueueMessage.of(0));
+        }
+
+        @Override
+        void check(RegistrySteps lab) {
+            assertThat(lab.waiting("b", queue())).containsExactly(0);
         }
     },
     SCHEDULE {
@@ -304,7 +433,33 @@ enum StoredThing {
     private static final QueueMessage ONCE =
             QueueMessage.of(1).guarantee(Guarantee.EXACTLY_ONCE).dedupeId("order-1");
 
+    private static final Caller NAMED =
+            new Caller("shop", "ada", Set.of("mpreg-admin"), Caller.Origin.LOCAL);
     private static final BranchId XID = new BranchId(1, new byte[] {1}, new byte[] {1});
+
+    /**
+     * Returns the row that stores a queue of a kind. A new kind does not compile without a line
+     * here.
+     */
+    static Optional<StoredThing> of(QueueKind kind) {
+        return Optional.ofNullable(
+                switch (kind) {
+                    case APPLICATION -> QUEUE;
+                    case PERSISTENT_NAME -> PERSISTENT_NAME;
+                    case AWAITED_EVENTS, WORKFLOWS -> WAITING_WORKFLOW;
+                    case PARKED -> PARKED_COMMIT;
+                    case LINK -> LINK_QUEUE;
+                    case SCHEDULE -> SCHEDULED_RUN;
+                    case JMS_SUBSCRIPTION -> JMS_SUBSCRIPTION;
+                    case TOPIC_PATTERN -> TOPIC_QUEUE;
+                    // The rest of the reserved names, which have no messages of applications.
+                    case NODE -> null;
+                    // It ends with its client.
+                    case TEMPORARY -> null;
+                    // They need a second cluster: see HeldArrivalsTest and NodeLossSimulationTest.
+                    case HELD, ARRIVED_IDS -> null;
+                });
+    }
 
     abstract void store(RegistrySteps lab);
 
@@ -341,7 +496,7 @@ enum StoredThing {
                                                         "step",
                                                         queue(),
                                                         Ref.event(queue())
-                                                                .within(Duration.ofMinutes(30))))
+                                                                .within(Duration.ofDays(13))))
                                         .requestId(queue())));
     }
 

@@ -1,71 +1,220 @@
 package io.mpreg.engine.registry;
 
+import static io.mpreg.engine.registry.StoredThing.LINK_QUEUE;
+import static io.mpreg.engine.registry.StoredThing.PREPARED_BRANCH;
+import static io.mpreg.engine.registry.StoredThing.TOPIC_TRIGGER;
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertAll;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
+import io.mpreg.engine.consensus.HeapDisk;
+import io.mpreg.engine.federation.durable.LinkQueues;
+import io.mpreg.engine.node.ConfigKeys;
+import io.mpreg.engine.queue.cluster.HeapQueueDisk;
+import io.mpreg.engine.topic.QueueKind;
+import java.nio.file.Path;
 import java.time.Duration;
-import java.util.LinkedHashMap;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInfo;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Each {@link StoredThing} through each event in the life of node a, with one and three replicas.
+ * The upgrade needs the folders that each release has written, and is the subject of the tests of
+ * released data.
  */
 @Tag("slow")
 class StoredThingsTest {
 
     private static final String[] NODES = {"a", "b", "c"};
 
-    private static Stream<Arguments> columns() {
-        Map<String, Consumer<RegistrySteps>> events = new LinkedHashMap<>();
-        events.put("restart", lab -> absence(lab, 0));
-        events.put("away for longer than replace-after", lab -> absence(lab, 60_000));
-        events.put("stop with hand-over", lab -> lab.leave("a"));
-        events.put("drain and forget", StoredThingsTest::retire);
-        for (int millis : new int[] {4, 8, 12, 16, 24, 32, 48}) {
-            for (String victims : List.of("a", "bc")) {
-                events.put(
-                        victims + " killed " + millis + " ms into the stop",
-                        lab -> killInStop(lab, victims.split(""), millis));
-            }
-        }
-        events.put(
-                "all lose their power",
-                lab -> {
-                    lab.cutPower(NODES);
-                    lab.start(NODES);
-                });
+    private static final String REPLICAS = "mpreg.queue.replicas";
 
-        // These destroy the only copy of a thing without replicas.
-        Map<String, Consumer<RegistrySteps>> losses = new LinkedHashMap<>();
-        losses.put(
-                "lost disk",
-                lab -> {
-                    lab.cutPower("a");
-                    lab.wipe("a");
-                    lab.start("a");
-                });
-        losses.put("lost for good", StoredThingsTest::forget);
-        return Stream.of(
-                        cells(events, "1"),
-                        cells(events, "3"),
-                        cells(losses, "3"),
-                        cells(losses, "auto"))
-                .flatMap(Function.identity());
+    @TempDir static Path uploads;
+
+    /** An event in a cluster with some replicas, and the rows to which it does not apply. */
+    private static Arguments column(
+            String name, String replicas, Consumer<RegistrySteps> event, StoredThing... exempt) {
+        return Arguments.of(Named.of(name, event), replicas, Set.of(exempt));
     }
 
-    private static Stream<Arguments> cells(
-            Map<String, Consumer<RegistrySteps>> events, String replicas) {
-        return events.entrySet().stream()
-                .map(event -> Arguments.of(Named.of(event.getKey(), event.getValue()), replicas));
+    private static List<Arguments> columns() {
+        List<Arguments> all = new ArrayList<>();
+        for (String n : List.of("1", "3")) {
+            all.add(column("restart", n, lab -> absence(lab, 0)));
+            all.add(column("away for longer than replace-after", n, lab -> absence(lab, 60_000)));
+            all.add(
+                    column(
+                            "away for a week",
+                            n,
+                            lab -> {
+                                lab.cutPower("a");
+                                passWeek(lab);
+                                lab.start("a");
+                            }));
+            // A trigger ends when its nodes have run for five minutes without the function.
+            all.add(
+                    column(
+                            "receivers away for a week",
+                            n,
+                            StoredThingsTest::passWeek,
+                            TOPIC_TRIGGER));
+            all.add(
+                    column(
+                            "forgotten and back",
+                            n,
+                            lab -> {
+                                forget(lab);
+                                lab.pass(5_000);
+                                lab.start("a");
+                            }));
+            all.add(column("all lose their power", n, lab -> restartAll(lab)));
+            all.add(
+                    column(
+                            "all stop one by one",
+                            n,
+                            lab -> {
+                                Stream.of(NODES).forEach(lab::leave);
+                                lab.start(NODES);
+                            }));
+            all.add(column("old copy of the folder", n, StoredThingsTest::revert));
+            all.add(column("full disks", n, StoredThingsTest::stopAmongFullDisks));
+            all.add(column("limits reached", n, StoredThingsTest::stopBeyondLimits));
+            // A branch belongs to a transaction manager, whose log no backup has, and a trigger to
+            // a deployed function.
+            all.add(
+                    column(
+                            "backup and restore",
+                            n,
+                            lab -> SavedCluster.replaceDisks(lab, uploads),
+                            PREPARED_BRANCH,
+                            TOPIC_TRIGGER));
+            for (int millis : new int[] {4, 8, 12, 16, 24, 32, 48}) {
+                for (String victims : List.of("a", "bc")) {
+                    all.add(
+                            column(
+                                    victims + " killed " + millis + " ms into the stop",
+                                    n,
+                                    lab -> killInStop(lab, victims.split(""), millis)));
+                }
+            }
+        }
+        // Without replicas, the queue of a link that is down waits for its node, and holds a drain
+        // up.
+        all.add(column("stop with hand-over", "1", lab -> lab.leave("a"), LINK_QUEUE));
+        all.add(
+                column(
+                        "drain and forget",
+                        "1",
+                        lab -> retire(lab, LinkQueues.PREFIX + "far"),
+                        LINK_QUEUE));
+        all.add(column("stop with hand-over", "3", lab -> lab.leave("a")));
+        all.add(column("drain and forget", "3", lab -> retire(lab)));
+        all.add(
+                column(
+                        "more replicas, then lost for good",
+                        "1",
+                        lab -> {
+                            restartAll(lab, REPLICAS, "auto");
+                            lab.pass(90_000);
+                            forget(lab);
+                        }));
+        all.add(column("fewer replicas", "3", lab -> restartAll(lab, REPLICAS, "1")));
+        // These destroy the only copy of a thing without replicas.
+        for (String n : List.of("3", "auto")) {
+            all.add(
+                    column(
+                            "lost disk",
+                            n,
+                            lab -> {
+                                lab.cutPower("a");
+                                lab.wipe("a");
+                                lab.start("a");
+                            }));
+            all.add(column("lost for good", n, StoredThingsTest::forget));
+            all.add(column("damaged files", n, StoredThingsTest::damage));
+        }
+        return all;
+    }
+
+    private static void passWeek(RegistrySteps lab) {
+        lab.pass(10_000);
+        lab.network().time().skip(Duration.ofDays(7));
+        lab.pass(70_000);
+    }
+
+    private static void restartAll(RegistrySteps lab, String... keys) {
+        lab.cutPower(lab.running().toArray(String[]::new));
+        lab.keys.putAll(ConfigKeys.with(Map.of(), keys));
+        lab.start(NODES);
+    }
+
+    private static void revert(RegistrySteps lab) {
+        HeapDisk registry = lab.backUpRegistry("a");
+        HeapDisk replicas = lab.disks().replicas.get("a").afterCrash(lab.disks().random);
+        HeapQueueDisk queues = lab.disks().queues.get("a").copy();
+        lab.assertCanDoEverything("a");
+        lab.pass(6_000);
+        lab.cutPower("a");
+        lab.registryDisk("a", registry);
+        lab.disks().replicas.put("a", replicas);
+        lab.disks().queues.put("a", queues);
+        lab.start("a");
+        lab.pass(10_000);
+        lab.node("a").queues().ownership().releaseHeldBack();
+    }
+
+    private static void stopAmongFullDisks(RegistrySteps lab) {
+        lab.disks().queues.values().forEach(disk -> disk.capacity = disk.size());
+        lab.disks().replicas.values().forEach(disk -> disk.capacity(disk.liveBytes()));
+        lab.leave("a");
+        lab.start("a");
+        lab.pass(10_000);
+        lab.disks().queues.values().forEach(disk -> disk.capacity = Integer.MAX_VALUE);
+        lab.disks().replicas.values().forEach(disk -> disk.capacity(Long.MAX_VALUE));
+    }
+
+    private static void stopBeyondLimits(RegistrySteps lab) {
+        Map<String, String> usual = Map.copyOf(lab.keys);
+        restartAll(
+                lab,
+                "mpreg.queue.max-depth",
+                "1",
+                "mpreg.queue.max-queues",
+                "1",
+                "mpreg.rpc.durable-calls",
+                "1",
+                "mpreg.pubsub.durable-messages",
+                "1",
+                "mpreg.federation.queue-depth",
+                "1");
+        lab.pass(10_000);
+        lab.leave("a");
+        lab.keys.keySet().retainAll(usual.keySet());
+        restartAll(lab);
+    }
+
+    /* The healed copy must stand in for that of c. */
+    private static void damage(RegistrySteps lab) {
+        lab.cutPower("a");
+        lab.registryDisk("a").damage(lab.disks().random);
+        lab.disks().replicas.get("a").damage(lab.disks().random);
+        lab.start("a");
+        lab.pass(30_000);
+        lab.cutPower("c");
+        lab.wipe("c");
+        lab.start("c");
     }
 
     private static void absence(RegistrySteps lab, long millis) {
@@ -74,9 +223,10 @@ class StoredThingsTest {
         lab.start("a");
     }
 
-    private static void retire(RegistrySteps lab) {
+    private static void retire(RegistrySteps lab, String... waitedFor) {
         lab.node("a").departure().drain();
         lab.pass(20_000);
+        assertThat(lab.node("a").departure().remains().inTransit()).containsExactly(waitedFor);
         forget(lab);
     }
 
@@ -102,27 +252,56 @@ class StoredThingsTest {
         lab.start(stopped);
     }
 
+    private static RegistrySteps cluster(String replicas) {
+        return new RegistrySteps(
+                        1,
+                        REPLICAS,
+                        replicas,
+                        "mpreg.queue.replace-after",
+                        "40s",
+                        "mpreg.rpc.durable-result-time",
+                        "13d",
+                        "mpreg.federation.link.far",
+                        "incoming",
+                        "mpreg.federation.rule.far",
+                        "far.#",
+                        "mpreg.transport.secured",
+                        "true")
+                .form(NODES);
+    }
+
+    @Test
+    void eachKindOfQueueIsStoredByItsRow() {
+        for (QueueKind kind : QueueKind.values()) {
+            StoredThing.of(kind)
+                    .ifPresent(
+                            row -> {
+                                try (RegistrySteps lab = cluster("1")) {
+                                    row.store(lab);
+                                    assertThat(lab.node("a").queues().gauges().keySet())
+                                            .map(QueueKind::of)
+                                            .contains(kind);
+                                }
+                            });
+        }
+    }
+
     @ParameterizedTest(name = "{0}, {1} replicas")
     @MethodSource("columns")
-    void itIsThereOnceInOrderAndWithItsState(Consumer<RegistrySteps> event, String replicas) {
-        try (RegistrySteps lab =
-                new RegistrySteps(
-                                1,
-                                "mpreg.queue.replicas",
-                                replicas,
-                                "mpreg.queue.replace-after",
-                                "40s",
-                                "mpreg.transport.secured",
-                                "true")
-                        .form(NODES)) {
+    void itIsThereOnceInOrderAndWithItsState(
+            Consumer<RegistrySteps> event,
+            String replicas,
+            Set<StoredThing> exempt,
+            TestInfo column) {
+        try (RegistrySteps lab = cluster(replicas)) {
             Stream.of(StoredThing.values()).forEach(thing -> thing.store(lab));
             lab.pass(2_000);
-
             event.accept(lab);
             lab.pass(15_000);
-
             assertAll(
+                    column.getDisplayName(),
                     Stream.of(StoredThing.values())
+                            .filter(thing -> !exempt.contains(thing))
                             .map(
                                     thing ->
                                             () ->

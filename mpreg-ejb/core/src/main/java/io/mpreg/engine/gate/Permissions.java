@@ -448,6 +448,15 @@ public final class Permissions {
                 .allMatch(grant(Action.SUBSCRIBE)::covers);
     }
 
+    /**
+     * Checks that the caller may remove the patterns that guard the messages of a JMS subscription.
+     */
+    public void authorizeUnbinding(String queue) {
+        policy.queuePatterns.apply(queue).stream()
+                .map(TopicPattern::of)
+                .forEach(this::authorizeSubscription);
+    }
+
     /** Returns whether the caller has made a region of this node. */
     boolean madeRegion(String region) {
         String owner = policy.regionOwner(region);

@@ -73,6 +73,11 @@ public final class VirtualTime implements Clock, Timers {
         return true;
     }
 
+    /** Advances the time without running a task, as if all machines had been suspended. */
+    public synchronized void skip(Duration time) {
+        nanos += time.toNanos();
+    }
+
     /** Returns the number of scheduled tasks. */
     public synchronized int pending() {
         return tasks.size();

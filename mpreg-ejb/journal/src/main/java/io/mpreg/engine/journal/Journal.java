@@ -94,10 +94,8 @@ public final class Journal implements AutoCloseable {
         this.latest = recovered.latest();
         this.maxRecordBytes = settings.maxRecordBytes();
         this.usableBytes =
-                settings.maxBytes() == 0
-                        ? Long.MAX_VALUE
-                        : settings.maxBytes()
-                                - (long) JournalSettings.RESERVE * settings.segmentBytes();
+                files.capacity(recovered.chain().bytes())
+                        - (long) JournalSettings.RESERVE * settings.segmentBytes();
         SegmentChain chain = recovered.chain();
         this.sequenceAtOpen = recovered.nextSequence();
         this.log = new AppendLog(disk, settings, chain, recovered.end(), recovered.nextSequence());
@@ -321,7 +319,7 @@ public final class Journal implements AutoCloseable {
         return latest;
     }
 
-    /** Returns the configured limit of its size without the reserve. */
+    /** Returns the size that its limit and its disk allowed when it opened, without the reserve. */
     public long usableBytes() {
         return usableBytes;
     }

@@ -25,10 +25,14 @@ import org.jspecify.annotations.Nullable;
  */
 public final class NodeDeparture {
 
+    private static final System.Logger LOG = System.getLogger(NodeDeparture.class.getName());
     private static final String DRAINING = "draining";
 
     /** The time that clients get to move by themselves in a drain. */
     private static final Duration GRACE = Duration.ofSeconds(10);
+
+    /** The time within which a message passes a link queue or a parking queue that works. */
+    private static final Duration PASSAGE = Duration.ofSeconds(1);
 
     private final Systems systems;
     private final Sessions sessions;
@@ -51,6 +55,7 @@ public final class NodeDeparture {
      *     text
      * @param groups the replica groups that it leads
      * @param ownQueues the queues with messages that belong to this node, and never move
+     * @param inTransit those of them whose confirmed messages have yet to reach another queue
      * @param transactions its branches and commits that have not ended
      */
     public record Remains(
@@ -60,6 +65,7 @@ public final class NodeDeparture {
             List<String> groups,
             boolean leadsRegistry,
             List<String> ownQueues,
+            List<String> inTransit,
             long workflows,
             long transactions) {}
 
@@ -192,6 +198,7 @@ public final class NodeDeparture {
                         .map(Map.Entry::getKey)
                         .filter(queue -> !queue.equals(RequestMoves.QUEUE))
                         .toList(),
+                systems.queues().inTransit(age.compareTo(PASSAGE) < 0 ? age : PASSAGE),
                 calls.map(moves -> moves.remaining(age)).orElse(0L),
                 systems.transactions().lasting(age));
     }
@@ -259,6 +266,13 @@ public final class NodeDeparture {
             handOvers++;
         }
         handOver(true);
+        List<String> staying = systems.queues().inTransit(Duration.ZERO);
+        if (!staying.isEmpty()) {
+            LOG.log(
+                    System.Logger.Level.WARNING,
+                    "confirmed messages wait in {0} until this node starts again; keep its data folder",
+                    staying);
+        }
     }
 
     /* A hand-over that is still running would undo it. */

@@ -217,6 +217,11 @@ final class ClusterPlacement implements QueuePlacement {
     }
 
     @Override
+    public boolean areAllPresent() {
+        return cluster.context.cluster().standing().away().isEmpty();
+    }
+
+    @Override
     public boolean isPresent(String node) {
         return cluster.context.cluster().member(node).isPresent();
     }

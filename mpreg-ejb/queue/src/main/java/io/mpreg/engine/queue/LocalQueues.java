@@ -264,6 +264,9 @@ final class LocalQueues implements NodeQueueClient {
         if (temporary || QueueKind.of(queue).isSubscription()) {
             admit(queue);
         }
+        if (QueueKind.of(queue) == QueueKind.JMS_SUBSCRIPTION) {
+            permissions.authorizeUnbinding(queue);
+        }
         List<String> removed = edit(queue).unbind(patterns.stream().map(TopicPattern::of).toList());
         if (temporary) {
             placement.announceTemporaries();

@@ -218,6 +218,11 @@ final class NodeSubscriptionQueues implements SubscriptionQueues {
     }
 
     @Override
+    public boolean areAllPresent() {
+        return placement.areAllPresent();
+    }
+
+    @Override
     public boolean isPresent(String node) {
         return placement.isPresent(node);
     }

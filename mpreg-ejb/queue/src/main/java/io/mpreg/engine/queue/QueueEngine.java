@@ -31,12 +31,16 @@ import io.mpreg.engine.queue.spi.client.OrderedSends;
 import io.mpreg.engine.queue.spi.client.SubscriptionQueues;
 import io.mpreg.engine.queue.spi.hold.QueueHolds;
 import io.mpreg.engine.queue.spi.subscription.QueueSubscription;
+import io.mpreg.engine.queue.state.QueueReadings;
 import io.mpreg.engine.queue.state.QueueState;
 import io.mpreg.engine.registry.spi.SharedRegistry;
 import io.mpreg.engine.route.Router;
 import io.mpreg.engine.time.Platform;
 import io.mpreg.engine.time.UlidSource;
+import io.mpreg.engine.topic.QueueKind;
 import io.mpreg.wire.form.Nothing;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -260,6 +264,24 @@ public final class QueueEngine implements AutoCloseable {
         Map<String, QueueGauges> all = new TreeMap<>();
         served.all().forEach(queue -> all.put(queue.name(), queue.gauges()));
         return all;
+    }
+
+    /**
+     * Returns the queues whose messages have been on their way to another for some time, on this
+     * disk alone.
+     */
+    public List<String> inTransit(Duration age) {
+        List<String> names = new ArrayList<>();
+        served.all()
+                .forEach(
+                        queue -> {
+                            if (QueueKind.of(queue.name()).isInTransit()
+                                    && queue.settings().replicas() == 1
+                                    && queue.call(QueueReadings::unsettledAge) >= age.toMillis()) {
+                                names.add(queue.name());
+                            }
+                        });
+        return names;
     }
 
     /**

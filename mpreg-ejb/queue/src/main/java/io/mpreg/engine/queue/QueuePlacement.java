@@ -84,6 +84,11 @@ interface QueuePlacement
     /** Returns whether a node is this one, or a member of its cluster. */
     boolean isPresent(String node);
 
+    /** Returns whether no node of the cluster is away. */
+    default boolean areAllPresent() {
+        return true;
+    }
+
     /** Waits until the other members know this node's temporary queues and their bindings. */
     default void announceTemporaries() {}
 

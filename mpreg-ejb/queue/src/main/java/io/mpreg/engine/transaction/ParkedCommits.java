@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 /**
  * Deposits what a commit without a deposit has left parked for replicated queues, as when one is
  * full. These messages become a committed transaction of their own, which {@link Takeovers} carries
- * out as repetitions.
+ * out as repetitions unless this node still has them.
  */
 final class ParkedCommits {
     private static final Logger LOG = System.getLogger(ParkedCommits.class.getName());

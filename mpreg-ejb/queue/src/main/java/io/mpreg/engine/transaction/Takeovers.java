@@ -44,6 +44,11 @@ final class Takeovers {
     private final String self;
     private final Set<Ulid> adopting = ConcurrentHashMap.newKeySet();
 
+    /**
+     * The messages of the deposits of {@link ParkedCommits} that this node has found still parked.
+     */
+    private final Map<Ulid, Set<Ulid>> parked = new ConcurrentHashMap<>();
+
     /** The deposits that the last review has seen. Most have ended by the next. */
     private Set<Ulid> seen = Set.of();
 
@@ -171,6 +176,7 @@ final class Takeovers {
                 .map(Map.Entry::getKey)
                 .forEach(id -> attempt(() -> review(id, Objects.requireNonNull(known.get(id)))));
         seen = known.keySet();
+        parked.keySet().retainAll(seen);
     }
 
     private boolean isOrphan(Ulid id, Deposit deposit) {
@@ -196,8 +202,13 @@ final class Takeovers {
             }
         }
         PreparedTransaction own = table.find(id).orElse(null);
+        Set<Ulid> messages = parked.get(id);
         if (own != null) {
             follow(own, deposit);
+        } else if (messages != null) {
+            if (!isAnyParked(messages)) {
+                var unused = deposits.release(id, self);
+            }
         } else if (deposit.keepers().contains(self)) {
             adopt(id);
         }
@@ -232,6 +243,7 @@ final class Takeovers {
                     && deposit.isWhole()
                     && !services.executed().contains(id)) {
                 deposits.notes(id, deposit)
+                        .filter(notes -> !awaitsParked(id, notes))
                         .ifPresent(notes -> follow(restore(id, deposit, notes), deposit));
             } else if (deposit.isDecided() || !deposit.isWhole()) {
                 cluster.await(deposits.release(id, self));
@@ -239,6 +251,23 @@ final class Takeovers {
         } finally {
             adopting.remove(id);
         }
+    }
+
+    /**
+     * Returns whether this node still has the messages of its own commit, which need no repetition
+     * then.
+     */
+    private boolean awaitsParked(Ulid id, List<byte[]> notes) {
+        TransactionHead head = TransactionNotes.readHead(ByteBuffer.wrap(notes.get(0)));
+        Set<Ulid> messages = TransactionNotes.operationIds(notes);
+        if (!head.isBranch() && head.node().equals(self) && isAnyParked(messages)) {
+            parked.put(id, messages);
+        }
+        return parked.containsKey(id);
+    }
+
+    private boolean isAnyParked(Set<Ulid> messages) {
+        return !services.store().unconfirmed(() -> messages, Set::of).isEmpty();
     }
 
     /** Stores the notes here, and reads them as a start would. */

@@ -17,6 +17,8 @@ import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -210,6 +212,14 @@ final class TransactionNotes {
                 visitor.mark(note.ref(), id(in), mark, text(in, in.remaining()));
             }
         }
+    }
+
+    /** Returns the ids of the operations among some notes. */
+    static Set<Ulid> operationIds(List<byte[]> notes) {
+        return notes.stream()
+                .filter(note -> note[0] == PREPARED)
+                .map(note -> readPrepared(ByteBuffer.wrap(note).position(1)).operation.id())
+                .collect(Collectors.toSet());
     }
 
     /** Reads the note of a head from its start. */

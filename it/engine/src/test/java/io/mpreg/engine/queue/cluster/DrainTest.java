@@ -56,7 +56,7 @@ class DrainTest {
         assertThat(node.departure().remains())
                 .isEqualTo(
                         new NodeDeparture.Remains(
-                                false, 0, Map.of(), List.of(), false, List.of(), 0, 0));
+                                false, 0, Map.of(), List.of(), false, List.of(), List.of(), 0, 0));
         assertThat(node.isReady()).isFalse();
         assertThat(lab.waiting("a", "q")).isEqualTo(numbers(0, 10));
         assertThat(lab.owner("b", "later")).isNotEqualTo("a");

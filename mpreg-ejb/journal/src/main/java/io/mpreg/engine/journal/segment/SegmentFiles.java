@@ -70,6 +70,16 @@ public final class SegmentFiles {
                 : null;
     }
 
+    /** Returns the size that segments of a present size can reach. */
+    public long capacity(long bytes) {
+        long limit = settings.maxBytes() > 0 ? settings.maxBytes() : Long.MAX_VALUE;
+        try {
+            return bytes + Math.min(limit - bytes, disk.free());
+        } catch (IOException unknown) {
+            return limit;
+        }
+    }
+
     /** Makes a new segment; null if that is not possible at present, see {@link #lastShortage}. */
     public @Nullable Segment create(long number, long oldest, long safe) throws IOException {
         try {

@@ -114,6 +114,14 @@ public final class DrainResource {
                     "transactions that have not ended, see 'mpreg branch ls' and 'mpreg transaction ls': "
                             + remains.transactions());
         }
+        if (!remains.inTransit().isEmpty()) {
+            waits.add(
+                    "confirmed messages that only this node has, until their link is up, or their queue exists and has an owner and room. A restart keeps them: "
+                            + remains.inTransit().stream()
+                                    .filter(in.permissions()::seesQueue)
+                                    .limit(MAX_NAMED)
+                                    .toList());
+        }
         remains.groups().forEach(group -> waits.add("it still leads group " + group));
         if (remains.leadsRegistry()) {
             waits.add("it still leads the registry");

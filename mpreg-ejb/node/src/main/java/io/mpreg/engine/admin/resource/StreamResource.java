@@ -2,6 +2,7 @@ package io.mpreg.engine.admin.resource;
 
 import io.mpreg.api.MpregRequestException;
 import io.mpreg.api.queue.QueueClient;
+import io.mpreg.api.queue.QueueInfo;
 import io.mpreg.api.stream.StreamInfo;
 import io.mpreg.api.stream.StreamMessage;
 import io.mpreg.api.stream.StreamPage;
@@ -94,9 +95,26 @@ final class StreamResource {
     }
 
     static Row seek(Inquiry in) {
-        return in.reply(
+        QueueClient queues = in.client().queues();
+        return in.perform(
                 StreamForms.SEEK,
-                seek -> in.client().queues().seek(seek.queue(), seek.group(), seek.from()));
+                seek -> {
+                    boolean created =
+                            in.permissions().seesQueue(seek.queue())
+                                    && queues.info(seek.queue()).flatMap(QueueInfo::stream).stream()
+                                            .flatMap(stream -> stream.groups().stream())
+                                            .noneMatch(group -> group.group().equals(seek.group()));
+                    Row start =
+                            Row.of(
+                                    StreamForms.SEEK
+                                            .reply()
+                                            .json(
+                                                    queues.seek(
+                                                            seek.queue(),
+                                                            seek.group(),
+                                                            seek.from())));
+                    return created ? start.with("newGroup", true) : start;
+                });
     }
 
     static Row deleteGroup(Inquiry in) {

@@ -11,6 +11,8 @@ import io.mpreg.wire.text.LogText;
 import java.lang.System.Logger;
 import java.time.Duration;
 import java.util.Comparator;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Deletes this node's queues whose names have had no subscriber for the configured time, and gives
@@ -36,6 +38,9 @@ final class NameUpkeep {
     private final Scheduler workers;
     private final long lifetime;
 
+    /** The monotonic time of the last round that has missed a node; null if none has. */
+    private @Nullable Long missedAt;
+
     NameUpkeep(ExchangeContext shared, SubscriptionQueues queues, NameDirectory directory) {
         this.shared = shared;
         this.queues = queues;
@@ -48,6 +53,9 @@ final class NameUpkeep {
     void round() {
         if (shared.isClosed()) {
             return;
+        }
+        if (!queues.areAllPresent()) {
+            missedAt = shared.platform.clock().nanos();
         }
         long pause = Math.min(MAX_PAUSE_MS, lifetime);
         for (NameReceiver receiver :
@@ -77,6 +85,15 @@ final class NameUpkeep {
                         .filter(gauges -> gauges.guaranteed() == 0 || shared.settings.dropsNames())
                         .map(gauges -> gauges.idleMillis().orElse(0))
                         .orElse(0L);
+        // A queue that looks empty may have older messages on a node that is away, or has just
+        // returned.
+        if (missedAt != null && !shared.settings.dropsNames()) {
+            idle =
+                    Math.min(
+                            idle,
+                            TimeUnit.NANOSECONDS.toMillis(
+                                    shared.platform.clock().nanos() - missedAt));
+        }
         if (idle >= allowed) {
             queues.delete(receiver.queue());
             shared.events.controlEvents.deleted(receiver.name.name(), receiver.terms(), "");

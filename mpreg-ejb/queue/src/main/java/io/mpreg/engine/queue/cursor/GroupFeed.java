@@ -182,6 +182,18 @@ public final class GroupFeed {
         return count;
     }
 
+    /**
+     * Closes an offset that is not in the window, unless the cursor has no room for another range.
+     */
+    public void skip(long offset) {
+        if (offset >= position
+                && (offset == cursor.open.tail()
+                        || window + cursor.open.writtenBytes() < CURSOR_BYTES)) {
+            cursor.close(offset, offset + 1);
+            changed = true;
+        }
+    }
+
     // The window
 
     /** Records that a listener may have had the open offsets below one. */

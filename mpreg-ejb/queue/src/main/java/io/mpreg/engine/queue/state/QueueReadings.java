@@ -404,6 +404,19 @@ public final class QueueReadings {
         return sum[0];
     }
 
+    /** Returns the age of the oldest message that is next or in flight; -1 if there is none. */
+    public static long unsettledAge(QueueState state) {
+        List<Copy> copies = new ArrayList<>();
+        state.groups.forEachReady(ready -> ready.forEach(first -> !copies.add(first)));
+        for (ConsumerGroup group : state.groups.all()) {
+            state.deliveries().of(group).forEach(delivery -> copies.add(delivery.copy()));
+        }
+        return copies.stream()
+                .mapToLong(copy -> copy.age(state.step.now(), state.step.millis()))
+                .max()
+                .orElse(-1);
+    }
+
     private static long unloadedAge(QueueState state) {
         return state.feeds == null ? 0 : state.feeds.oldestAge();
     }

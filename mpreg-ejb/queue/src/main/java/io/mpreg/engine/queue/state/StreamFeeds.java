@@ -37,6 +37,7 @@ public final class StreamFeeds {
     private final QueueStep step;
     private final QueueCounters counters;
     private long first;
+    private int imports;
 
     // The oldest message that a group has yet to load, as it was last read.
     private long oldestOffset = -1;
@@ -137,11 +138,21 @@ public final class StreamFeeds {
 
     // Loading
 
+    /** Lets no load begin, because the groups may have settled the next messages elsewhere. */
+    public void beginImport() {
+        imports++;
+    }
+
+    public void endImport() {
+        imports--;
+        tick();
+    }
+
     /** Begins the load that {@link Dispatcher#take} has asked for, unless it is no longer due. */
     public Optional<Load> beginLoad(ConsumerState consumer) {
         GroupFeed feed = consumer.group.feed;
         // Refusing senders would not bound the dead letters of what is retained already.
-        if (feed != null && copies.dead.isTwiceTheLimit()) {
+        if (feed != null && (imports > 0 || copies.dead.isTwiceTheLimit())) {
             feed.rest();
         }
         return feed == null || !feed.canLoad()

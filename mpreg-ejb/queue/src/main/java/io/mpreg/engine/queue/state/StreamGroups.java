@@ -111,6 +111,19 @@ public final class StreamGroups {
                         : feed.cursor().movedTo(offset, Standing.CLAIMED, ++highestEpoch));
     }
 
+    /** Closes offsets whose messages a group has settled in another part of the stream. */
+    public void skip(String name, List<Long> offsets) {
+        ConsumerGroup group = groups.find(name).orElse(null);
+        if (group == null || group.feed == null) {
+            return;
+        }
+        if (group.feed.cursor().standing() == Standing.RESERVED) {
+            place(group, group.feed.cursor().claimedBy(name, ++highestEpoch));
+        }
+        offsets.forEach(group.feed::skip);
+        step.effects().storeCursors();
+    }
+
     /** Moves all groups to the end, has the store trim up to it, and counts the messages. */
     long purge() {
         feeds.refresh();
@@ -167,6 +180,10 @@ public final class StreamGroups {
         remove(group);
         markDeleted(group.bit, Optional.of(name));
         return true;
+    }
+
+    public boolean exists(String name) {
+        return groups.find(name).isPresent();
     }
 
     /** Returns whether a group was deleted, as long as no other one has taken its number. */

@@ -120,7 +120,15 @@ public final class LiveStream {
     /** Moves a group, which may be consuming or missing, and returns when that is stored. */
     public StreamStart seek(String group, StreamPosition from) {
         StreamStart start = reader.resolve(from);
+        boolean missing = !queue.call(state -> state.streamGroups().exists(group));
         change(group, state -> state.streamGroups().seek(group, start.offset()));
+        if (missing) {
+            LOG.log(
+                    Logger.Level.WARNING,
+                    "a seek has created group ''{0}'' of stream ''{1}''; if the name is mistyped, remove it with ''mpreg queue rm-group''",
+                    LogText.of(group),
+                    queue.name());
+        }
         return start;
     }
 

@@ -17,15 +17,19 @@ import org.jspecify.annotations.Nullable;
  */
 final class Admission {
 
-    /** The rest of a journal is for the outcomes, without which no request ends. */
+    /**
+     * Requests, their outcomes and results share one half. The other is for queues and compaction.
+     */
     private static final int JOURNAL_PART = 4;
 
     private final WorkflowStore store;
+    private final ResultIndex results;
     private final WorkflowServices services;
     private final Map<String, Resident> open = new ConcurrentHashMap<>();
     private final AtomicLong bytes = new AtomicLong();
 
-    Admission(WorkflowStore store) {
+    Admission(WorkflowStore store, ResultIndex results) {
+        this.results = results;
         this.store = store;
         this.services = store.services;
     }
@@ -48,12 +52,16 @@ final class Admission {
                     limit);
         }
         long capacity =
-                Math.min(store.records.capacity(), store.records.journalBytes() / JOURNAL_PART);
+                Math.min(
+                        store.records.capacity(),
+                        Math.max(
+                                0,
+                                store.records.journalBytes() / JOURNAL_PART - results.bytes() / 2));
         if (bytes.get() + size > capacity) {
             throw MpregLimitException.of(
                     "the durable requests would have more than "
                             + capacity
-                            + " bytes, which is the limit (mpreg.queue.max-bytes, or a quarter of mpreg.journal.max-bytes); try again later",
+                            + " bytes, which is the limit (mpreg.queue.max-bytes, or a quarter of the journal, less what kept results take of mpreg.journal.max-bytes or of the disk); try again later",
                     capacity);
         }
     }

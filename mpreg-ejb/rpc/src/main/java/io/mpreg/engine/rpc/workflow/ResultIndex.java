@@ -123,6 +123,10 @@ final class ResultIndex {
                 : store.records.remove(receipt);
     }
 
+    synchronized long bytes() {
+        return bytes;
+    }
+
     /** Returns whether a further result would displace none. */
     synchronized boolean hasRoom(int size) {
         return entries.size() < settings.maxResults() && bytes + size <= store.records.capacity();

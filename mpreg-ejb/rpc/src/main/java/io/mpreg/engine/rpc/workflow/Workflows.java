@@ -75,8 +75,8 @@ public final class Workflows {
             LongSupplier clock) {
         this.services = services;
         store = new WorkflowStore(services, records, clock);
-        open = new Admission(store);
         results = new ResultIndex(store);
+        open = new Admission(store, results);
         watches = new Watches(topics, services, clock);
         endings = new Endings(store, results, watches, this::gone);
         activations = new Activations(store, watches, endings);

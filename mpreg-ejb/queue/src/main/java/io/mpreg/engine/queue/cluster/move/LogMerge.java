@@ -1,8 +1,10 @@
 package io.mpreg.engine.queue.cluster.move;
 
 import io.mpreg.engine.queue.cluster.directory.OwnerContext;
+import io.mpreg.engine.queue.cursor.GroupCursor;
 import io.mpreg.engine.queue.host.HeldQueue;
 import io.mpreg.engine.queue.live.WriteResult;
+import io.mpreg.engine.queue.spi.ConsumerName;
 import io.mpreg.engine.queue.spi.StoredCopies;
 import io.mpreg.engine.queue.spi.StoredHead;
 import io.mpreg.engine.queue.spi.StoredMessage;
@@ -26,6 +28,7 @@ final class LogMerge {
     private final HeldQueue source;
     private final StreamStore log;
     private final MoveCarrier carrier;
+    private final List<GroupCursor> cursors;
 
     /** The time before which messages are deleted instead of moved. */
     private final long since;
@@ -38,7 +41,13 @@ final class LogMerge {
             HeldQueue source,
             StreamStore log,
             MoveCarrier carrier,
-            long since) {
+            long since,
+            List<byte[]> cursors) {
+        this.cursors =
+                cursors.stream()
+                        .map(state -> GroupCursor.read(state).cursor())
+                        .filter(cursor -> cursor.standing() == GroupCursor.Standing.CLAIMED)
+                        .toList();
         this.context = context;
         this.source = source;
         this.log = log;
@@ -64,7 +73,7 @@ final class LogMerge {
         return next < log.next();
     }
 
-    /** Reads the next messages, each for all groups of this part. */
+    /** Reads the next messages, each with the names of the groups that have settled it. */
     List<TransferBatch.Moved> read(int maxMessages, int maxBytes) {
         List<TransferBatch.Moved> messages = new ArrayList<>();
         long groups = source.queue().receivers();
@@ -76,10 +85,20 @@ final class LogMerge {
                         (offset, head, content) -> {
                             if (head.sentAt() >= since) {
                                 StoredMessage one = new StoredMessage(to(groups, head), content);
-                                messages.add(new TransferBatch.Moved(one, StoredCopies.FRESH));
+                                messages.add(new TransferBatch.Moved(one, settledBy(offset)));
                             }
                         });
         return messages;
+    }
+
+    private StoredCopies settledBy(long offset) {
+        StoredCopies copies = StoredCopies.FRESH;
+        for (GroupCursor cursor : cursors) {
+            if (cursor.lowest(offset) != offset) {
+                copies = copies.acknowledged(new ConsumerName(cursor.group().orElseThrow(), ""));
+            }
+        }
+        return copies;
     }
 
     /** Removes the messages that were read, once the home has them. */

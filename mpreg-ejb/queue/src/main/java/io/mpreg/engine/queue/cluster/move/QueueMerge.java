@@ -115,7 +115,8 @@ final class QueueMerge {
             return CompletableFuture.completedFuture(null);
         }
         LogMerge merge =
-                new LogMerge(context, source, queue.stream("a merge").store(), carrier, since);
+                new LogMerge(
+                        context, source, queue.stream("a merge").store(), carrier, since, cursors);
         retained = Optional.of(merge);
         return merge.begin();
     }

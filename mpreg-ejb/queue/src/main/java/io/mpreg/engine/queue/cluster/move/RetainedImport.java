@@ -5,22 +5,24 @@ import io.mpreg.api.MpregException;
 import io.mpreg.api.Ulid;
 import io.mpreg.engine.queue.live.LiveQueue;
 import io.mpreg.engine.queue.live.WriteResult;
+import io.mpreg.engine.queue.spi.ConsumerName;
 import io.mpreg.engine.queue.spi.StoredHead;
 import io.mpreg.engine.queue.spi.StoredMessage;
 import io.mpreg.engine.queue.spi.StreamStore;
 import io.mpreg.engine.queue.stream.LiveStream;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.function.Function;
 
 /**
  * Appends a batch of another part's retained messages to a stream of this node, with new offsets.
- * An append cannot be taken back, so a repeated batch is compared with the log.
+ * An append cannot be taken back, so a repeated batch is compared with the log. A group skips the
+ * messages that it had settled in the other part.
  *
  * <p><b>Threads.</b> Used by one worker at a time.
  */
@@ -58,36 +60,81 @@ final class RetainedImport {
     CompletableFuture<Void> run(long earlier, Executor workers) {
         int window = batch.messages().size() + INTERLEAVED;
         long from = earlier >= 0 ? earlier : Math.max(0, log.next() - window);
-        Set<Integer> present = batch.first() ? present(from, window) : Set.of();
-        List<WriteResult> writes = new ArrayList<>();
+        Map<Integer, CompletableFuture<Long>> offsets = new TreeMap<>();
+        if (batch.first()) {
+            present(from, window)
+                    .forEach(
+                            (i, offset) ->
+                                    offsets.put(i, CompletableFuture.completedFuture(offset)));
+        }
+        queue.run(state -> state.streamFeeds().beginImport());
+        return CompletableFuture.completedFuture(offsets)
+                .thenCompose(this::appendOthers)
+                .handleAsync(
+                        (stored, failure) ->
+                                skipSettled(offsets)
+                                        .thenCompose(
+                                                skipped ->
+                                                        failure == null
+                                                                ? CompletableFuture
+                                                                        .<Void>completedFuture(null)
+                                                                : CompletableFuture
+                                                                        .<Void>failedFuture(
+                                                                                failure)),
+                        workers)
+                .thenCompose(Function.identity())
+                .whenCompleteAsync((stored, failure) -> stream.watch(), workers);
+    }
+
+    private CompletableFuture<Void> appendOthers(Map<Integer, CompletableFuture<Long>> offsets) {
         for (int i = 0; i < batch.messages().size(); i++) {
             StoredMessage message = batch.messages().get(i).message();
-            if (!present.contains(i) && !isDuplicate(message.head())) {
+            if (!offsets.containsKey(i) && !isDuplicate(message.head())) {
                 WriteResult write = append(message);
-                writes.add(write);
+                offsets.put(i, write);
                 if (write.isCompletedExceptionally()) {
                     break;
                 }
             }
         }
         queue.shared().store.drive();
-        return CompletableFuture.allOf(writes.toArray(WriteResult[]::new))
-                .whenCompleteAsync(
-                        (stored, failure) -> {
-                            queue.run(state -> state.streamFeeds().refresh());
-                            stream.watch();
-                        },
-                        workers);
+        return CompletableFuture.allOf(offsets.values().toArray(CompletableFuture<?>[]::new));
     }
 
-    /** Returns the indexes of the batch's messages that a stretch of the log has. */
-    private Set<Integer> present(long from, int count) {
+    /** Ends the import; the result completes when the cursors are stored. */
+    private WriteResult skipSettled(Map<Integer, CompletableFuture<Long>> offsets) {
+        Map<String, List<Long>> byGroup = new TreeMap<>();
+        offsets.forEach(
+                (i, offset) -> {
+                    if (offset.isDone() && !offset.isCompletedExceptionally()) {
+                        for (ConsumerName by : batch.messages().get(i).copies().acknowledged()) {
+                            byGroup.computeIfAbsent(by.group(), any -> new ArrayList<>())
+                                    .add(offset.join());
+                        }
+                    }
+                });
+        WriteResult stored = new WriteResult();
+        queue.call(
+                stored,
+                state -> {
+                    state.streamFeeds().endImport();
+                    byGroup.forEach(state.streamGroups()::skip);
+                    return true;
+                });
+        queue.shared().store.drive();
+        return stored;
+    }
+
+    /**
+     * Returns the offsets of the batch's messages that a stretch of the log has, by their indexes.
+     */
+    private Map<Integer, Long> present(long from, int count) {
         Map<Ulid, List<Integer>> byId = new HashMap<>();
         for (int i = 0; i < batch.messages().size(); i++) {
             Ulid id = batch.messages().get(i).message().head().id();
             byId.computeIfAbsent(id, key -> new ArrayList<>(1)).add(i);
         }
-        Set<Integer> present = new HashSet<>();
+        Map<Integer, Long> present = new HashMap<>();
         log.read(
                 from,
                 count,
@@ -96,7 +143,7 @@ final class RetainedImport {
                     // A sender may have given two messages one id.
                     for (int i : byId.getOrDefault(head.id(), List.of())) {
                         if (batch.messages().get(i).message().content().equals(content)
-                                && present.add(i)) {
+                                && present.putIfAbsent(i, offset) == null) {
                             begin = Math.min(begin, offset);
                             return;
                         }

@@ -103,6 +103,9 @@ public interface SubscriptionQueues {
     /** Returns whether a node is this one or a member of its cluster, without blocking. */
     boolean isPresent(String node);
 
+    /** Returns whether no node of the cluster is away, without blocking. */
+    boolean areAllPresent();
+
     /** Returns whether only this node knows a queue's definition, without blocking. */
     boolean isProvisional(String queue);
 }
