@@ -49,7 +49,7 @@ const RECONNECTING = 4000;
 const DRAIN_POLL_MS = 20;
 const ACK_RETRY_MS = 1000;
 /** The features of a node without which it would ignore an option. */
-const FEATURES = ["streams", "shared", "throttle", "atomics", "workflows", "copies", "pull", "selectors", "unused"];
+const FEATURES = ["streams", "shared", "throttle", "atomics", "workflows", "copies", "pull", "selectors", "unused", "signals"];
 /** Operations that carry commands. */
 const WITH_COMMANDS = /^rpc\.(call|submit|explain)$/;
 
@@ -157,6 +157,8 @@ export const ref = Object.freeze({
   to: (path) => ({ $ref: path }),
   /** The payload of the first message on a topic pattern. @param {string} pattern @param {EventOptions} [options] */
   event: (pattern, options) => eventRef(undefined, pattern, options),
+  /** The payload of a signal to this workflow. @param {string} name @param {EventOptions} [options] */
+  signal: (name, { field, timeoutMs } = {}) => ({ $signal: name, field, timeoutMs }),
   /** The payload of a queue's message: `ref.queue("payments", "completed")`. @param {string} queue @param {string} [event] @param {EventOptions} [options] */
   queue: (queue, event, options) => eventRef("QUEUE_MESSAGE", `${escaped(named(queue, "queue"))}.${segment(event)}`, options),
   /** The next value of a cache entry; null if it goes. @param {string} region @param {string} key @param {EventOptions} [options] */
@@ -257,6 +259,7 @@ export function inOrder(...commands) {
  * @property {number} [delayMs] the time that it waits after all its commands and events
  * @property {Date | string} [notBefore] the earliest time of its start
  * @property {{attempts: number, backoffMs?: number, on?: string[]}} [retry] its tries, the first included; `on` names types or codes
+ * @property {object | object[]} [when] a workflow skips it unless an earlier result fits: `{field: "check.risk", less: 3}`
  * @property {{function: string, args?: any[], kwargs?: Record<string, any>}} [compensate] undoes it if its submitted request fails
  */
 
@@ -425,6 +428,14 @@ function workflowDemandOf({ commands, onEnd }) {
   );
   const field = fields[0] ?? (onEnd && "onEnd");
   return field ? { field, feature: "workflows", what: "workflows" } : undefined;
+}
+
+/* Returns the first field of a workflow or a search that a node of 0.3.0 would ignore or misread. */
+function signalDemandOf({ commands = [], ...options }) {
+  const waits = (value) => value instanceof Object && !("$lit" in value) && ("$signal" in value || Object.values(value).some(waits));
+  const index = commands.findIndex((command) => command?.when != null || waits([command?.args, command?.kwargs]));
+  const field = index >= 0 ? `commands[${index}]` : ["kind", "from", "until"].find((name) => options[name] != null);
+  return field ? { field, feature: "signals", what: "signals, kinds and conditions" } : undefined;
 }
 
 /* Returns the option by which a consumer or a page chooses its messages, if there is one. */
@@ -1049,7 +1060,7 @@ export class Mpreg {
    * same `requestId` runs once, so choose one if you may have to repeat this.
    *
    * @param {Array<Command & Record<string, any>>} commands see {@link inOrder}
-   * @param {{requestId?: string, onEnd?: {queue: string} | {topic: string}, deadline?: Date | string, timeoutMs?: number,
+   * @param {{requestId?: string, kind?: string, onEnd?: {queue: string} | {topic: string}, deadline?: Date | string, timeoutMs?: number,
    *   [more: string]: any}} [options] `onEnd` gets the result once; `timeoutMs` bounds each call, and `deadline` the whole
    * @returns {Promise<string>} its id
    */
@@ -1072,6 +1083,14 @@ export class Mpreg {
         const reply = await ask("result");
         return reply.found ? withState(reply) : undefined;
       },
+      /**
+       * Ends one wait for a signal, or keeps the signal until the workflow exists.
+       *
+       * @param {string} signal
+       * @param {any} [payload]
+       * @returns {Promise<boolean>} whether a wait has taken it
+       */
+      signal: async (signal, payload = null) => (await ask("signal", { signal, payload })).delivered,
       /** Makes the calls now that wait for their next try. @returns {Promise<boolean>} whether there were any */
       retry: async () => (await ask("retry")).retried,
       /**
@@ -1091,7 +1110,8 @@ export class Mpreg {
    * Returns a page of the cluster's submitted requests, newest first. `next` is the `cursor` of the following page, and `missing`
    * names the nodes and queues that have not answered.
    *
-   * @param {{state?: WorkflowState, stuck?: boolean, limit?: number, cursor?: string}} [options]
+   * @param {{state?: WorkflowState, stuck?: boolean, kind?: string, from?: Date | string, until?: Date | string, limit?: number,
+   *   cursor?: string}} [options] the times are those of the submission
    * @returns {Promise<{workflows: WorkflowInfo[], next?: string, counts: Record<string, number>, stuck: number, missing: string[]}>}
    */
   workflows(options = {}) {
@@ -2117,7 +2137,7 @@ export class Mpreg {
   async #opened(socket) {
     try {
       this.#frameBytes = Infinity;
-      const greeting = { client: this.#options.client, features: ["leaving", ...FEATURES, "redelivered"] };
+      const greeting = { client: this.#options.client, features: ["leaving", ...FEATURES, "redelivered", "late"] };
       const hello = await this.#ask("hello", greeting, Math.min(HELLO_MS, this.#options.timeoutMs), true);
       this.#frameBytes = hello.limits?.frameBytes ?? Infinity;
       this.#features = hello.features ?? [];
@@ -2379,6 +2399,9 @@ export class Mpreg {
     if (WITH_COMMANDS.test(op) && Array.isArray(fields.commands)) {
       checkTimes(fields.commands);
       demand = this.#features.includes("workflows") ? undefined : workflowDemandOf(fields);
+      demand ??= this.#features.includes("signals") ? undefined : signalDemandOf(fields);
+    } else if (op === "rpc.workflows") {
+      demand = signalDemandOf(fields);
     }
     if (demand && !this.#features.includes(demand.feature)) {
       const { field, what } = demand;
@@ -2649,7 +2672,8 @@ export class Mpreg {
     const controller = new AbortController();
     const answer = (fields) => {
       this.#running.delete(id);
-      if (this.#socket === socket && !controller.signal.aborted) {
+      // Also after a cancellation, because the undoing of a step waits for the end of its function.
+      if (this.#socket === socket) {
         this.request("rpc.return", { ...fields, invocation: id }).catch((failure) => {
           // The function has had its effect, so the node must neither repeat it nor omit its compensation.
           if ("value" in fields && (failure.code === TOO_LARGE || !(failure instanceof MpregError))) {

@@ -10,7 +10,11 @@ import { actions, derived, List, numeric, Table, text } from "../ui/table.js";
 const SYSTEMS = ["", "pubsub", "queue", "rpc", "cache", "federation", "transport"];
 const TYPE = text("Event", "type", (type, { success }) => (success ? type : html`<span class="bad">✕ ${type}</span>`));
 const DETAILS = [
-  text("Topic or name", "topic", (topic, { details }) => html`${code(topic)} ${link("queues", details?.queue)}`),
+  text(
+    "Topic or name",
+    "topic",
+    (topic, { details }) => html`${code(topic)} ${link("queues", details?.queue)} ${details?.command} ${code(details?.function)}`,
+  ),
   text("Node", "node", (node, { cluster }) => html`${node} <small>${cluster}</small>`),
   numeric("Took", "latencyNs", (took) => took > 0 && duration(took / 1e6)),
   actions(({ details, latencyNs, ...event }) => button("Details", () => show(event.type, facts({ ...event, ...details })))),

@@ -1,4 +1,4 @@
-// Submitted requests by state, and one of them with its graph and its steps.
+// Workflows by kind, state and time, and one of them with its graph and its steps.
 import { path, request, useResource, withQuery } from "../api.js";
 import { count, duration, list, number, shortened, time, words } from "../format.js";
 import { html, useState } from "../preact.js";
@@ -7,6 +7,7 @@ import { CommandGraph } from "../ui/command-graph.js";
 import { confirmed } from "../ui/dialog.js";
 import { button, code, link, Notice, onSubmit, Resource, state, tone } from "../ui/parts.js";
 import { actions, derived, List, numeric, prose, Table, text } from "../ui/table.js";
+import { OpenWaits, StepDetails, TimeAxis } from "./workflow-history.js";
 
 const STATES = ["WAITING", "RUNNING", "COMPENSATING", "SUCCEEDED", "FAILED", "COMPENSATED", "CANCELLED"];
 const STEPS_PER_PAGE = 25;
@@ -15,12 +16,14 @@ const ERROR_LENGTH = 400;
 
 const some = (names) =>
   list(names.slice(0, NAMES_SHOWN)) + (names.length > NAMES_SHOWN ? ` and ${number(names.length - NAMES_SHOWN)} more` : "");
-const condition = (item) => html`${state(item.state)}${item.stuck && html` · <b class="bad">stuck</b>`}`;
+const condition = (item) =>
+  html`${state(item.state)}${item.inDoubt && html` · <b class="warn">in doubt</b>`}${item.stuck && html` · <b class="bad">stuck</b>`}`;
 const age = ({ submittedAt, endedAt }) => duration(Math.max(0, (endedAt ? Date.parse(endedAt) : Date.now()) - Date.parse(submittedAt)));
 
 const WORKFLOWS = [
   text("Workflow", "requestId", (id) => link("workflows", id)),
   derived("State", condition),
+  text("Kind", "kind"),
   text("Functions", "functions", (names) => html`<span title=${list(names)}>${list(names)}</span>`),
   text("User", "owner"),
   text("Node", "node"),
@@ -40,12 +43,28 @@ function tabs({ counts, stuck }, query) {
   </p>`;
 }
 
+const instant = (local) => (local && !Number.isNaN(Date.parse(local)) ? new Date(local).toISOString() : undefined);
+
+function search({ kinds = {} }, query) {
+  const change = ({ target }) => setQuery({ [target.name]: target.value });
+  const moment = (label, name) =>
+    html`<label>${label} <input type="datetime-local" name=${name} defaultValue=${query[name]} onChange=${change} /></label>`;
+  const names = [...new Set([...Object.keys(kinds), query.kind].filter(Boolean))];
+  return html`<p class="bar">
+    <select name="kind" aria-label="Kind" value=${query.kind ?? ""} onChange=${change}>
+      <option value="">All kinds</option>${names.map((kind) => html`<option value=${kind}>${kind} (${number(kinds[kind] ?? 0)})</option>`)}
+    </select>
+    ${moment("Submitted from", "from")}${moment("until", "until")}
+  </p>`;
+}
+
 export const Workflows = ({ query }) => html`<h1>Workflows</h1>
   <form class="bar" onSubmit=${onSubmit(({ id }) => go("workflows", id))}>
     <input type="search" name="id" required aria-label="Request id" placeholder="Request id" /><button>Open</button>
   </form>
-  <${List} from="workflows" ordered query=${{ state: query.state, stuck: query.stuck }} columns=${WORKFLOWS}
-    notice=${(page) => tabs(page, query)} empty=${query.stuck ? "No workflow is stuck" : "No workflows"} />`;
+  <${List} from="workflows" ordered columns=${WORKFLOWS}
+    query=${{ state: query.state, stuck: query.stuck, kind: query.kind, from: instant(query.from), until: instant(query.until) }}
+    notice=${(page) => [search(page, query), tabs(page, query)]} empty=${query.stuck ? "No workflow is stuck" : "No workflows"} />`;
 
 /** The workflow with this id as a table, or nothing. */
 export function FoundWorkflow({ name }) {
@@ -138,13 +157,13 @@ function Steps({ workflow, focus, chosen, select }) {
   const last = pageOf(steps.length - 1);
   const view = `${chosen} ${wanted}`;
   const page = Math.min(last, turned[view] ?? pageOf(steps.findIndex(({ name }) => name === focus)));
-  const rows = steps
-    .slice(page * STEPS_PER_PAGE, (page + 1) * STEPS_PER_PAGE)
-    .flatMap((step) => calls(step).map((call) => ({ ...call, step, isUndo: call !== step.call })));
+  const shown = steps.slice(page * STEPS_PER_PAGE, (page + 1) * STEPS_PER_PAGE);
+  const rows = shown.flatMap((step) => calls(step).map((call) => ({ ...call, step, isUndo: call !== step.call })));
   const onInput = ({ target }) => setWanted(target.value.trim().toLowerCase());
   return html`<section aria-label="Steps">
     <h2>Steps</h2>
     ${workflow.steps.length > STEPS_PER_PAGE && html`<p class="bar"><input type="search" aria-label="Filter steps" placeholder="Part of a name, state or error" onInput=${onInput} /></p>`}
+    <${TimeAxis} workflow=${workflow} steps=${shown} focus=${focus} />
     <${Table} columns=${stepColumns(workflow, focus, select)} rows=${rows} empty="Nothing matches the filter" />
     ${
       last > 0 &&
@@ -189,17 +208,19 @@ export function Workflow({ name, query }) {
     const heldUp = held.map((step) => (step.call.stuck ? step.name : `undoing ${step.name}`));
     return html`
       <div>
-        ${stuck && html`<${Notice}>Stuck${held.length > 0 && ` at ${some(heldUp)}`}. It keeps trying: mend the cause${held.length > 0 && ", or skip the step"}.<//>`}
+        ${stuck && html`<${Notice}>Stuck${held.length > 0 && ` at ${some(heldUp)}`}. ${held.some((step) => step.call.inDoubt) && "It may have had its effect, and only a value or a refusal settles that. "}It keeps trying: mend the cause${held.length > 0 && ", or skip the step"}.<//>`}
         ${reason && html`<${Notice} level=${tone(workflow.state) === "bad" ? "bad" : "warn"}>${shortened(reason, ERROR_LENGTH)}<//>`}
       </div>
       <p class="bar">
         <span>${condition(workflow)}</span><a href=${href("events", workflow.correlationId)}>Timeline</a>
         ${endedAt && html`<a href=${withQuery("api/v1/workflows/-/result", { workflow: name })}>Result as JSON</a>`}
         ${workflow.may.includes("cancel") && controls(workflow)}
-        <span class="note">${workflow.owner && `${workflow.owner} `}on ${workflow.node} · ${time(workflow.submittedAt)} · ${age(workflow)}</span>
+        <span class="note">${workflow.kind && `${workflow.kind} · `}${workflow.owner && `${workflow.owner} `}on ${workflow.node} · ${time(workflow.submittedAt)} · ${age(workflow)}</span>
       </p>
+      <${OpenWaits} workflow=${workflow} />
       <${CommandGraph} commands=${commands} focus=${focus} onSelect=${select} />
-      <${Steps} workflow=${workflow} focus=${focus?.name} chosen=${query.step} select=${select} />`;
+      <${Steps} workflow=${workflow} focus=${focus?.name} chosen=${query.step} select=${select} />
+      ${focus && html`<${StepDetails} step=${focus} />`}`;
   };
-  return html`<h1>Workflow ${code(name)}</h1><${Resource} from=${path`workflows/${name}`} everyMs=${1000}>${view}<//>`;
+  return html`<h1>Workflow ${code(name)}</h1><${Resource} from=${withQuery(path`workflows/${name}`, { payload: true })} everyMs=${1000}>${view}<//>`;
 }

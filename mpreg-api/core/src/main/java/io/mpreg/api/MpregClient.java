@@ -14,6 +14,7 @@ import io.mpreg.api.rpc.RpcClient;
 import io.mpreg.api.schedule.ScheduleClient;
 import io.mpreg.api.topic.TopicClient;
 import io.mpreg.api.transaction.TransactionClient;
+import io.mpreg.api.workflow.WorkflowClient;
 
 /**
  * The entry point to the RPC, topics, queues and cache of a node.
@@ -49,6 +50,15 @@ public interface MpregClient {
 
     /** Returns the client that calls and provides functions. */
     RpcClient rpc();
+
+    /**
+     * Returns the typed way to define workflows and to send them signals.
+     *
+     * @since 0.4
+     */
+    default WorkflowClient workflows() {
+        return new WorkflowClient(rpc());
+    }
 
     /** Returns the client that publishes and subscribes. */
     TopicClient topics();

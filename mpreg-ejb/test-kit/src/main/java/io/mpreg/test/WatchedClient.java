@@ -8,6 +8,7 @@ import io.mpreg.api.spi.ApplicationDeclarer;
 import io.mpreg.api.spi.EarlyDeclarer;
 import io.mpreg.api.spi.MpregNode;
 import io.mpreg.api.topic.MessageListener;
+import io.mpreg.api.workflow.WorkflowClient;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
@@ -57,6 +58,11 @@ record WatchedClient(Object target, HandlerWatch watch) implements InvocationHan
     public @Nullable Object invoke(Object proxy, Method method, Object @Nullable [] arguments)
             throws Throwable {
         Class<?> returned = method.getReturnType();
+        if (returned == WorkflowClient.class) {
+            // It works through the proxy of the calls.
+            return InvocationHandler.invokeDefault(proxy, method, arguments);
+        }
+
         boolean returnsClient =
                 returned == MpregNode.class || returned.getName().endsWith("Client");
         if (watch.isDown()

@@ -9,8 +9,11 @@ import io.mpreg.api.Payload;
 import io.mpreg.api.queue.Delivery;
 import io.mpreg.api.queue.QueueBinding;
 import io.mpreg.api.queue.QueueSpec;
+import io.mpreg.api.rpc.RpcRequest;
+import io.mpreg.api.rpc.RpcResult;
 import io.mpreg.api.topic.Publication;
 import io.mpreg.api.workflow.EndTarget;
+import io.mpreg.api.workflow.WorkflowState;
 import io.mpreg.api.workflow.WorkflowStatus;
 import io.mpreg.api.workflow.WorkflowStatus.CallState;
 import io.mpreg.bench.Await;
@@ -82,12 +85,9 @@ final class SagaLoad implements AutoCloseable {
     void start(int replicas) {
         for (RigNode node : rig.nodes()) {
             String url = node.spec().webSocket();
-            // Without replicas, a submission that is repeated at another node may run twice.
+
             RemoteMpregClient client =
-                    MpregClients.connect(
-                            replicas == 1
-                                    ? RemoteOptions.to(url)
-                                    : RemoteOptions.to(url, rig.next(node).spec().webSocket()));
+                    MpregClients.connect(RemoteOptions.to(url, rig.next(node).spec().webSocket()));
             clients.add(client);
             client.queues()
                     .create(QueueSpec.builder(ENDS).replicas(replicas).maxRetries(1_000).build());
@@ -109,6 +109,31 @@ final class SagaLoad implements AutoCloseable {
                             insist(
                                     () -> client.rpc().submitAsync(saga.request()),
                                     () -> confirm(saga)));
+        }
+    }
+
+    /**
+     * Submits a request through the client of a number after some milliseconds, until it is
+     * confirmed.
+     */
+    void submit(int client, long millis, RpcRequest request) {
+        later(
+                millis,
+                () ->
+                        insist(
+                                () ->
+                                        clients.get(client % clients.size())
+                                                .rpc()
+                                                .submitAsync(request),
+                                () -> {}));
+    }
+
+    /** Returns the final state of a request; empty while it is open or out of reach. */
+    Optional<WorkflowState> endOf(String id) {
+        try {
+            return clients.get(0).rpc().result(id).map(RpcResult::state);
+        } catch (MpregException away) {
+            return Optional.empty();
         }
     }
 

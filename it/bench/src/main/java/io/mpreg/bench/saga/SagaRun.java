@@ -2,6 +2,7 @@ package io.mpreg.bench.saga;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
+import io.mpreg.api.workflow.WorkflowState;
 import io.mpreg.bench.report.Lines;
 import io.mpreg.bench.report.Series;
 import io.mpreg.bench.rig.Fault;
@@ -55,6 +56,7 @@ final class SagaRun {
     private final StepsApplication application;
     private final SagaLog log;
     private final SagaLoad load;
+    private final BankSagas bank;
     private final Random scripts;
     private final Random faults;
     private final SagaAudit audit = new SagaAudit();
@@ -67,6 +69,7 @@ final class SagaRun {
         this.application = application;
         this.log = log;
         this.load = load;
+        bank = new BankSagas(load, log.folder());
         scripts = new Random(seed);
         faults = new Random(scripts.nextLong());
     }
@@ -88,6 +91,7 @@ final class SagaRun {
      * @return the name of the round
      */
     String round(Trouble trouble, int sagas) throws IOException, InterruptedException {
+        bank.release(sagas / 4, BURST, trouble == Trouble.CUT);
         load.release(draw(sagas / 2), BURST);
         load.release(draw(sagas - sagas / 2), TRICKLE);
         TimeUnit.MILLISECONDS.sleep(BURST.toMillis() * 2 / 3);
@@ -98,6 +102,7 @@ final class SagaRun {
         application.await(rig.nodes());
         // The rest meets the next fault, in its waits and pauses.
         load.awaitOpen(sagas / 2);
+        bank.awaitEnds();
         return name;
     }
 
@@ -155,9 +160,16 @@ final class SagaRun {
         counts.put("runs", audit.runs().all());
         counts.put("failed_runs", audit.runs().failures());
         counts.put("repeated_runs", audit.runs().repeats());
+        List<String> wrong = bank.wrongBalances();
+        counts.put("bank_succeeded", bank.count(WorkflowState.SUCCEEDED));
+        counts.put("bank_compensated", bank.count(WorkflowState.COMPENSATED));
+        counts.put("wrong_balances", wrong.size());
         counts.put("violations", result.violations().size());
         counts.forEach((metric, count) -> lines.result(metric, Series.of(count), settings));
         result.violations().stream().limit(EXAMPLES).forEach(lines::progress);
+        if (!wrong.isEmpty()) {
+            throw new IllegalStateException(wrong.size() + " wrong balances; " + wrong.get(0));
+        }
         if (!result.violations().isEmpty()) {
             throw new IllegalStateException(
                     "%d violations, see %s; %s"

@@ -26,6 +26,8 @@ final class StepsApplication {
     private static final List<String> TYPES =
             List.of(
                     PACKAGE + "StepFunctions",
+                    PACKAGE + "BankFunctions",
+                    PACKAGE + "BankFunctions$Effect",
                     PACKAGE + "StepsVersion",
                     PACKAGE + "SagaLog",
                     "io.mpreg.history.SagaEntry",

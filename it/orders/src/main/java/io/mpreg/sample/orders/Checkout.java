@@ -2,12 +2,14 @@ package io.mpreg.sample.orders;
 
 import io.mpreg.api.MpregClient;
 import io.mpreg.api.queue.MpregConsumer;
-import io.mpreg.api.rpc.Command;
-import io.mpreg.api.rpc.Ref;
-import io.mpreg.api.rpc.RpcRequest;
+import io.mpreg.api.rpc.MpregService;
 import io.mpreg.api.rpc.RpcResult;
 import io.mpreg.api.workflow.EndTarget;
+import io.mpreg.api.workflow.Flow;
+import io.mpreg.api.workflow.Input;
 import io.mpreg.api.workflow.Retry;
+import io.mpreg.api.workflow.Signal;
+import io.mpreg.api.workflow.Step;
 import io.mpreg.api.workflow.WorkflowStatus;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -21,8 +23,10 @@ import java.util.Optional;
 public class Checkout {
 
     private static final String ENDED = "order-desk-checkouts";
+    private static final Signal<String> PAID = Signal.of("paid", String.class);
 
     @Inject MpregClient mpreg;
+    @Inject @MpregService Fulfilment steps;
     @Inject OrderDesk desk;
     @Inject Bookings bookings;
 
@@ -31,26 +35,16 @@ public class Checkout {
     public PlacedOrder start(CheckoutForm form) {
         PlacedOrder order = desk.place(form.order());
 
-        Command reserve =
-                Command.of("reserve", "order-desk.reserve", order)
-                        .compensate("order-desk.release", order);
-        Command charge =
-                Command.of("charge", "order-desk.charge", order, form.card())
-                        .retry(Retry.attempts(5))
-                        .compensate("order-desk.refund", order, Ref.to("charge"));
-        Command ship =
-                Command.of("ship", "order-desk.ship", order, form.address())
-                        .delay(Duration.ofSeconds(1))
-                        .retry(
-                                Retry.attempts(3)
-                                        .backoff(Duration.ofMillis(400))
-                                        .on(IOException.class));
-
-        mpreg.rpc()
-                .submit(
-                        RpcRequest.inOrder(reserve, charge, ship)
-                                .requestId(order.id())
-                                .onEnd(EndTarget.queue(ENDED)));
+        Flow flow = mpreg.workflows().define("checkout", order.id());
+        flow.run(steps::reserve, order).undo(steps::release, order);
+        Step<Payment> payment =
+                flow.call(steps::charge, order, form.card()).retry(Retry.attempts(5));
+        payment.undo(steps::refund, Input.of(order), payment.field(Payment::id));
+        flow.await(PAID, Duration.ofDays(3)).when(payment.field(Payment::pending), true);
+        flow.run(steps::ship, order, form.address())
+                .delay(Duration.ofSeconds(1))
+                .retry(Retry.attempts(3).backoff(Duration.ofMillis(400)).on(IOException.class));
+        flow.onEnd(EndTarget.queue(ENDED)).start();
         return order;
     }
 
@@ -66,6 +60,13 @@ public class Checkout {
         if (!result.succeeded()) {
             bookings.book("credit note for " + order, order, "credited");
         }
+    }
+
+    /** Books the money of a bank transfer, and lets its checkout go on with the same commit. */
+    @Transactional
+    public void paid(String order) {
+        bookings.book("transfer for " + order, order, "paid");
+        mpreg.workflows().signal(order, PAID, "bank transfer");
     }
 
     /** Returns the state of an order's saga and of its steps. */

@@ -33,12 +33,12 @@ public class CheckoutSteps {
 
     /** Returns the id of the payment. A refusal is an answer, so it is not tried again. */
     @MpregFunction("order-desk.charge")
-    public String charge(PlacedOrder order, String card, RpcContext call) {
+    public Payment charge(PlacedOrder order, String card, RpcContext call) {
         if (card.equals("expired")) {
             throw new MpregRefusalException("CardDeclined", "The card has expired.");
         }
         bookings.book(call.idempotencyKey(), order.id(), "charged");
-        return call.idempotencyKey();
+        return new Payment(call.idempotencyKey(), card.equals("transfer"));
     }
 
     /** Books under the payment's id, so that no payment is refunded twice. */

@@ -46,6 +46,12 @@ public class OrdersResource {
         return checkout.start(form);
     }
 
+    @POST
+    @Path("checkouts/{order}/paid")
+    public void paid(@PathParam("order") String order) {
+        checkout.paid(checkoutOf(order).info().requestId());
+    }
+
     @GET
     @Path("checkouts/{order}")
     public WorkflowStatus checkoutOf(@PathParam("order") String order) {

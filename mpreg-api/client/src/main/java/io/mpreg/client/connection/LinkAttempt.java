@@ -153,6 +153,8 @@ final class LinkAttempt implements Link.Inbound {
                                         ? Feature.ALL
                                         : List.of(
                                                 Feature.WORKFLOWS,
+                                                Feature.SIGNALS,
+                                                Feature.LATE,
                                                 Feature.COPIES,
                                                 Feature.REDELIVERED));
         Duration timeout = settings.timeout();

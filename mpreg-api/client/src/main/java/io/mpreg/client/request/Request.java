@@ -10,6 +10,7 @@ import io.mpreg.api.queue.QueueMessage;
 import io.mpreg.api.rpc.RpcRequest;
 import io.mpreg.api.topic.CopyOptions;
 import io.mpreg.api.topic.Publication;
+import io.mpreg.wire.Fields;
 import io.mpreg.wire.Millis;
 import io.mpreg.wire.Payloads;
 import io.mpreg.wire.bin.BinaryWriter;
@@ -20,6 +21,7 @@ import io.mpreg.wire.bin.PublishCodec;
 import io.mpreg.wire.form.Operation;
 import io.mpreg.wire.json.Json;
 import io.mpreg.wire.rpc.CallScope;
+import io.mpreg.wire.rpc.NewerFields;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -154,22 +156,42 @@ public final class Request {
      * Keeps a request without a binary form from a node that would ignore its workflow fields. The
      * check is made for the link that takes the request, which may not exist yet.
      *
-     * @param field finds the first of these fields, if any; it runs only for such a node
+     * @param calls gives the fields of its calls; it runs only for such a node
      */
-    public Request withWorkflowField(Supplier<Optional<String>> field) {
+    public Request withWorkflowField(Supplier<List<Fields>> calls) {
         jsonFields =
                 () -> {
                     if (!terms.features().contains(Feature.WORKFLOWS)) {
-                        field.get().ifPresent(Request::refuseWorkflowField);
+                        calls.get()
+                                .forEach(
+                                        call ->
+                                                NewerFields.first(call)
+                                                        .ifPresent(
+                                                                field ->
+                                                                        refuse(
+                                                                                field,
+                                                                                "workflows")));
+                    } else if (!terms.features().contains(Feature.SIGNALS)) {
+                        calls.get()
+                                .forEach(
+                                        call ->
+                                                NewerFields.ofSignals(call)
+                                                        .ifPresent(
+                                                                field ->
+                                                                        refuse(
+                                                                                field,
+                                                                                "signals, kinds and conditions")));
                     }
                 };
         return this;
     }
 
-    private static void refuseWorkflowField(String field) {
+    private static void refuse(String field, String what) {
         throw MpregRequestException.field(
                 field,
-                "the node is too old for workflows, so the request was not sent; upgrade the node");
+                "the node is too old for "
+                        + what
+                        + ", so the request was not sent; upgrade the node");
     }
 
     /** Binds the request to the link of an epoch, because its ids are valid only on that link. */

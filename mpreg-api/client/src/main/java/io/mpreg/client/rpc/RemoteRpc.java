@@ -1,5 +1,6 @@
 package io.mpreg.client.rpc;
 
+import io.mpreg.api.MpregRequestException;
 import io.mpreg.api.Registration;
 import io.mpreg.api.Value;
 import io.mpreg.api.codec.ValueCodec;
@@ -13,6 +14,7 @@ import io.mpreg.api.rpc.RpcClient;
 import io.mpreg.api.rpc.RpcPlan;
 import io.mpreg.api.rpc.RpcRequest;
 import io.mpreg.api.rpc.RpcResult;
+import io.mpreg.api.spi.Literal;
 import io.mpreg.api.workflow.WorkflowPage;
 import io.mpreg.api.workflow.WorkflowQuery;
 import io.mpreg.api.workflow.WorkflowStatus;
@@ -26,7 +28,6 @@ import io.mpreg.wire.bin.CallCodec;
 import io.mpreg.wire.bin.Feature;
 import io.mpreg.wire.form.Nothing;
 import io.mpreg.wire.rpc.CallWriter;
-import io.mpreg.wire.rpc.NewerFields;
 import io.mpreg.wire.rpc.ResultForm;
 import io.mpreg.wire.rpc.RpcForms;
 import io.mpreg.wire.rpc.WorkflowForms;
@@ -122,9 +123,7 @@ public final class RemoteRpc implements RpcClient {
 
     private Request spelled(String op, RpcRequest request) {
         Map<String, @Nullable Object> fields = requests.of(request);
-        return Request.op(op)
-                .all(fields)
-                .withWorkflowField(() -> NewerFields.first(new Fields(fields)));
+        return Request.op(op).all(fields).withWorkflowField(() -> List.of(new Fields(fields)));
     }
 
     @Override
@@ -140,12 +139,24 @@ public final class RemoteRpc implements RpcClient {
 
     @Override
     public WorkflowPage workflows(WorkflowQuery query) {
-        return connection.call(WorkflowForms.LIST, query);
+        WorkflowPage page = connection.call(WorkflowForms.LIST, query);
+        if (query.isSearch() && !connection.supports(Feature.SIGNALS)) {
+            throw MpregRequestException.field(
+                    "kind", "the node is too old to select by kind or time; upgrade the node");
+        }
+        return page;
     }
 
     @Override
     public boolean retry(String requestId) {
         return connection.call(WorkflowForms.RETRY, requestId);
+    }
+
+    @Override
+    public boolean signal(String requestId, String signal, @Nullable Object payload) {
+        return connection.call(
+                WorkflowForms.SIGNAL,
+                new WorkflowForms.Signalled(requestId, signal, new Literal(payload).encode(codec)));
     }
 
     @Override

@@ -149,9 +149,9 @@ public final class RemoteTransactions implements TransactionClient {
         request.withWorkflowField(
                 () ->
                         operations.stream()
-                                .map(DeferredCall::newerField)
+                                .map(DeferredCall::fields)
                                 .flatMap(Optional::stream)
-                                .findFirst());
+                                .toList());
         if (operations.stream().anyMatch(RemoteTransactions::hasCopyOptions)) {
             request.withCopiesField(CopyOptions.HEADER);
         }

@@ -1,5 +1,7 @@
 package io.mpreg.api.rpc;
 
+import io.mpreg.api.MpregRequestException;
+import io.mpreg.api.spi.WorkflowFunctions;
 import io.mpreg.api.workflow.Compensation;
 import io.mpreg.api.workflow.Retry;
 import java.time.Duration;
@@ -42,6 +44,7 @@ import org.jspecify.annotations.Nullable;
  * @param retry the rule by which it is tried again after a failure
  * @param compensation the call that undoes it if its request fails or is cancelled; only in a
  *     submitted request
+ * @param conditions those under which a workflow calls it; each field is the path of a {@link Ref}
  * @since 0.1
  */
 public record Command(
@@ -59,9 +62,47 @@ public record Command(
         Duration delay,
         Optional<Instant> notBefore,
         Optional<Retry> retry,
-        Optional<Compensation> compensation) {
+        Optional<Compensation> compensation,
+        List<EventDependency.Condition> conditions) {
+
+    /** Creates a command without conditions. */
+    public Command(
+            String name,
+            String function,
+            List<@Nullable Object> args,
+            Map<String, @Nullable Object> kwargs,
+            Set<String> resources,
+            String version,
+            Optional<String> functionId,
+            Optional<String> targetCluster,
+            Optional<Duration> timeout,
+            List<EventDependency> after,
+            List<String> follows,
+            Duration delay,
+            Optional<Instant> notBefore,
+            Optional<Retry> retry,
+            Optional<Compensation> compensation) {
+        this(
+                name,
+                function,
+                args,
+                kwargs,
+                resources,
+                version,
+                functionId,
+                targetCluster,
+                timeout,
+                after,
+                follows,
+                delay,
+                notBefore,
+                retry,
+                compensation,
+                List.of());
+    }
 
     public Command {
+        conditions = List.copyOf(conditions);
         Objects.requireNonNull(name, "name");
         Objects.requireNonNull(function, "function");
         args = Collections.unmodifiableList(new ArrayList<>(args));
@@ -122,6 +163,16 @@ public record Command(
                 Optional.empty(),
                 Optional.empty(),
                 List.of());
+    }
+
+    /**
+     * Creates a step that waits for the end of another workflow. Its value is the name of that
+     * one's final state.
+     *
+     * @since 0.4
+     */
+    public static Command awaiting(String name, String requestId) {
+        return of(name, WorkflowFunctions.AWAIT, requestId);
     }
 
     /** Returns a copy with one more named argument. */
@@ -206,6 +257,22 @@ public record Command(
     }
 
     /**
+     * Lets a workflow call this step only if an earlier result meets a condition. Otherwise the
+     * step is skipped with the value null, as are the steps whose arguments refer to it. Steps that
+     * only follow it go on.
+     *
+     * @since 0.4
+     */
+    public Command when(Ref result, EventDependency.Operator operator, @Nullable Object operand) {
+        if (result.event().isPresent()) {
+            throw MpregRequestException.field("when", "it must refer to the result of a step");
+        }
+        List<EventDependency.Condition> all = new ArrayList<>(conditions);
+        all.add(new EventDependency.Condition(result.path(), operator, operand));
+        return with(next -> next.conditions = all);
+    }
+
+    /**
      * Returns whether it waits for nothing but its references, is tried once and is never undone.
      */
     public boolean isPlain() {
@@ -214,7 +281,8 @@ public record Command(
                 && delay.isZero()
                 && notBefore.isEmpty()
                 && retry.isEmpty()
-                && compensation.isEmpty();
+                && compensation.isEmpty()
+                && conditions.isEmpty();
     }
 
     private Command with(Consumer<Draft> change) {
@@ -235,7 +303,8 @@ public record Command(
                 next.delay,
                 next.notBefore,
                 next.retry,
-                next.compensation);
+                next.compensation,
+                next.conditions);
     }
 
     /** A mutable copy of the components that the copy methods change. */
@@ -252,5 +321,6 @@ public record Command(
         Optional<Instant> notBefore = notBefore();
         Optional<Retry> retry = retry();
         Optional<Compensation> compensation = compensation();
+        List<EventDependency.Condition> conditions = conditions();
     }
 }

@@ -61,7 +61,13 @@ public record EventDependency(
         PUBSUB_MESSAGE,
         CACHE_UPDATE,
         FEDERATION_SYNC,
-        EXTERNAL_EVENT
+        EXTERNAL_EVENT,
+        /**
+         * A signal to this workflow, whose name is the pattern.
+         *
+         * @since 0.4
+         */
+        SIGNAL
     }
 
     /** The rule that decides when a dependency is satisfied. */

@@ -9,6 +9,7 @@ import java.lang.reflect.Proxy;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -80,6 +81,24 @@ public final class MpregServices {
                         api.getClassLoader(),
                         new Class<?>[] {api},
                         new Handler(client, api, settings.prefix(), Map.copyOf(methods))));
+    }
+
+    /**
+     * Returns the command that a method of a service would run; empty if the object is no proxy of
+     * this class, or the method calls no function.
+     *
+     * @param chosen selects the method
+     * @since 0.4
+     */
+    public static Optional<Command> command(
+            Object service, Predicate<Method> chosen, String name, @Nullable Object... arguments) {
+        return Proxy.isProxyClass(service.getClass())
+                        && Proxy.getInvocationHandler(service) instanceof Handler handler
+                ? handler.methods.entrySet().stream()
+                        .filter(method -> chosen.test(method.getKey()))
+                        .findAny()
+                        .map(method -> method.getValue().command(name, arguments))
+                : Optional.empty();
     }
 
     private record Handler(

@@ -121,6 +121,16 @@ public record Ref(
     }
 
     /**
+     * Refers to the payload of a {@linkplain RpcClient#signal signal} to this workflow. {@link
+     * #within} counts from the end of the step's predecessors; without it the wait has no end.
+     *
+     * @since 0.4
+     */
+    public static Ref signal(String name) {
+        return event(EventDependency.Type.SIGNAL, name);
+    }
+
+    /**
      * Returns a copy that waits for its event for this time instead of the node's default. All
      * references of a command to one event must have the same timeout.
      *

@@ -126,6 +126,22 @@ public interface RpcClient {
         throw withoutWorkflows();
     }
 
+    /**
+     * Ends one wait of a workflow for a {@linkplain Ref#signal signal}, and returns when that is
+     * stored. A signal that precedes its workflow is kept for {@code mpreg.rpc.durable-time}, and
+     * then becomes a dead letter of the queue {@code unroutable}. In a transaction it takes effect
+     * with the commit, and a refusal makes it such a dead letter.
+     *
+     * @return true if a wait has taken it; false if it is kept
+     * @throws MpregException {@link ErrorCode#CONFLICT} if the workflow has ended or has no open
+     *     wait for it
+     * @since 0.4
+     */
+    default boolean signal(String requestId, String signal, @Nullable Object payload) {
+        throw MpregException.of(
+                ErrorCode.BAD_REQUEST, "this client's node has no signals; upgrade the node");
+    }
+
     private static MpregException withoutWorkflows() {
         return MpregException.of(
                 ErrorCode.BAD_REQUEST, "this client's node has no workflows; upgrade the node");

@@ -49,6 +49,7 @@ import java.util.Optional;
  *     on
  * @param headers the context for its functions, such as {@link Headers#TRACE_PARENT}
  * @param onEnd the receiver of its result; only for a submitted request
+ * @param kind the name by which tools list and count a workflow
  * @since 0.1
  */
 public record RpcRequest(
@@ -66,7 +67,44 @@ public record RpcRequest(
         Optional<TransactionMode> transactions,
         ProgressOptions progressOptions,
         Headers headers,
-        Optional<EndTarget> onEnd) {
+        Optional<EndTarget> onEnd,
+        Optional<String> kind) {
+
+    /** Creates a request without a kind. */
+    public RpcRequest(
+            List<Command> commands,
+            Optional<String> requestId,
+            Optional<String> correlationId,
+            Optional<Duration> timeout,
+            boolean intermediate,
+            boolean summary,
+            boolean progress,
+            Guarantee delivery,
+            boolean cacheable,
+            Priority priority,
+            Optional<Instant> deadline,
+            Optional<TransactionMode> transactions,
+            ProgressOptions progressOptions,
+            Headers headers,
+            Optional<EndTarget> onEnd) {
+        this(
+                commands,
+                requestId,
+                correlationId,
+                timeout,
+                intermediate,
+                summary,
+                progress,
+                delivery,
+                cacheable,
+                priority,
+                deadline,
+                transactions,
+                progressOptions,
+                headers,
+                onEnd,
+                Optional.empty());
+    }
 
     /** Creates a request whose end is not announced. */
     public RpcRequest(
@@ -255,6 +293,31 @@ public record RpcRequest(
         return withContent(commands, requestId, correlationId, headers, Optional.of(target));
     }
 
+    /**
+     * Sets the kind of a workflow, such as {@code shipping}.
+     *
+     * @since 0.4
+     */
+    public RpcRequest kind(String name) {
+        return new RpcRequest(
+                commands,
+                requestId,
+                correlationId,
+                timeout,
+                intermediate,
+                summary,
+                progress,
+                delivery,
+                cacheable,
+                priority,
+                deadline,
+                transactions,
+                progressOptions,
+                headers,
+                onEnd,
+                Optional.of(name));
+    }
+
     /** Returns a copy with one more command. */
     public RpcRequest command(Command more) {
         List<Command> all = new ArrayList<>(commands);
@@ -363,7 +426,8 @@ public record RpcRequest(
                 transactions,
                 progressOptions,
                 headers,
-                onEnd);
+                onEnd,
+                kind);
     }
 
     private RpcRequest withReports(
@@ -386,7 +450,8 @@ public record RpcRequest(
                 transactions,
                 progressOptions,
                 headers,
-                onEnd);
+                onEnd,
+                kind);
     }
 
     private RpcRequest withTerms(
@@ -411,6 +476,7 @@ public record RpcRequest(
                 transactions,
                 progressOptions,
                 headers,
-                onEnd);
+                onEnd,
+                kind);
     }
 }

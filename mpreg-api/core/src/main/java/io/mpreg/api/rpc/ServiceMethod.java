@@ -82,22 +82,24 @@ record ServiceMethod(
                 : converted(rpc.execute(request).result(COMMAND));
     }
 
+    Command command(String name, @Nullable Object[] arguments) {
+        return new Command(
+                name,
+                function,
+                parameters.isPresent()
+                        ? List.of()
+                        : Collections.unmodifiableList(Arrays.asList(arguments)),
+                parameters.map(names -> named(names, arguments)).orElse(Map.of()),
+                java.util.Set.copyOf(settings.resources()),
+                settings.version(),
+                Optional.empty(),
+                Optional.empty(),
+                settings.timeout(),
+                List.of());
+    }
+
     private RpcRequest request(@Nullable Object[] arguments) {
-        Command plain =
-                new Command(
-                        COMMAND,
-                        function,
-                        parameters.isPresent()
-                                ? List.of()
-                                : Collections.unmodifiableList(Arrays.asList(arguments)),
-                        parameters.map(names -> named(names, arguments)).orElse(Map.of()),
-                        java.util.Set.copyOf(settings.resources()),
-                        settings.version(),
-                        Optional.empty(),
-                        Optional.empty(),
-                        settings.timeout(),
-                        List.of());
-        RpcRequest request = RpcRequest.of(plain);
+        RpcRequest request = RpcRequest.of(command(COMMAND, arguments));
         Optional<Duration> timeout = settings.timeout();
         return timeout.isPresent() ? request.timeout(timeout.get()) : request;
     }

@@ -19,6 +19,7 @@ import java.util.Optional;
  * @param node the node that runs it or keeps its result
  * @param submittedAt the time of its submission
  * @param endedAt the time of its end
+ * @param kind the name by which tools list it
  * @since 0.3
  */
 public record WorkflowInfo(
@@ -29,7 +30,30 @@ public record WorkflowInfo(
         String owner,
         String node,
         Instant submittedAt,
-        Optional<Instant> endedAt) {
+        Optional<Instant> endedAt,
+        Optional<String> kind) {
+
+    /** Describes a workflow without a kind. */
+    public WorkflowInfo(
+            String requestId,
+            WorkflowState state,
+            boolean stuck,
+            List<String> functions,
+            String owner,
+            String node,
+            Instant submittedAt,
+            Optional<Instant> endedAt) {
+        this(
+                requestId,
+                state,
+                stuck,
+                functions,
+                owner,
+                node,
+                submittedAt,
+                endedAt,
+                Optional.empty());
+    }
 
     public WorkflowInfo {
         functions = List.copyOf(functions);

@@ -17,6 +17,7 @@ import java.util.TreeMap;
  * @param stuck the number of those that need an operator
  * @param missing the nodes and replicated queues that have not answered, so that their requests are
  *     left out
+ * @param kinds the numbers of workflows by kind, for the first hundred kinds of each node
  * @since 0.3
  */
 public record WorkflowPage(
@@ -24,11 +25,23 @@ public record WorkflowPage(
         Optional<String> next,
         Map<WorkflowState, Long> counts,
         long stuck,
-        List<String> missing) {
+        List<String> missing,
+        Map<String, Long> kinds) {
+
+    /** Creates a page without kinds. */
+    public WorkflowPage(
+            List<WorkflowInfo> workflows,
+            Optional<String> next,
+            Map<WorkflowState, Long> counts,
+            long stuck,
+            List<String> missing) {
+        this(workflows, next, counts, stuck, missing, Map.of());
+    }
 
     public WorkflowPage {
         workflows = List.copyOf(workflows);
         counts = Collections.unmodifiableMap(new TreeMap<>(counts));
         missing = List.copyOf(missing);
+        kinds = Collections.unmodifiableMap(new TreeMap<>(kinds));
     }
 }

@@ -4,6 +4,7 @@ import io.mpreg.api.MpregRequestException;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 
 /**
  * A submitted request and its graph at one moment, without arguments and values.
@@ -30,6 +31,25 @@ public record WorkflowStatus(
     }
 
     /**
+     * Returns this status with a change to each call and compensation.
+     *
+     * @since 0.4
+     */
+    public WorkflowStatus withCalls(UnaryOperator<Call> change) {
+        return new WorkflowStatus(
+                info,
+                correlationId,
+                reason,
+                steps.stream()
+                        .map(
+                                step ->
+                                        step.withCalls(
+                                                change.apply(step.call),
+                                                step.compensation.map(change)))
+                        .toList());
+    }
+
+    /**
      * Returns the step of a command.
      *
      * @throws MpregRequestException if the request has no such command
@@ -50,6 +70,7 @@ public record WorkflowStatus(
      * @param awaits the topic patterns of the events that it still waits for
      * @param call the call of its function
      * @param compensation the call that undoes it, if it has one
+     * @param waits its waits for events and signals, open or not
      */
     public record Step(
             String name,
@@ -57,11 +78,33 @@ public record WorkflowStatus(
             List<String> dependsOn,
             List<String> awaits,
             Call call,
-            Optional<Call> compensation) {
+            Optional<Call> compensation,
+            List<Wait> waits) {
+
+        /** Describes a step without the details of its waits. */
+        public Step(
+                String name,
+                int level,
+                List<String> dependsOn,
+                List<String> awaits,
+                Call call,
+                Optional<Call> compensation) {
+            this(name, level, dependsOn, awaits, call, compensation, List.of());
+        }
 
         public Step {
             dependsOn = List.copyOf(dependsOn);
             awaits = List.copyOf(awaits);
+            waits = List.copyOf(waits);
+        }
+
+        /**
+         * Returns this step with other calls.
+         *
+         * @since 0.4
+         */
+        public Step withCalls(Call own, Optional<Call> undo) {
+            return new Step(name, level, dependsOn, awaits, own, undo, waits);
         }
     }
 
@@ -74,6 +117,10 @@ public record WorkflowStatus(
      * @param stuck whether it needs an operator
      * @param error the code and the message of its latest failure
      * @param dueAt the time of its next try, or the end of its delay
+     * @param inDoubt whether it may have had its effect, and has not answered
+     * @param tries its first try and the latest ones
+     * @param arguments the start of their JSON, for a reader who may see payloads
+     * @param result the start of the JSON of its value
      */
     public record Call(
             String function,
@@ -81,7 +128,74 @@ public record WorkflowStatus(
             int failures,
             boolean stuck,
             Optional<String> error,
-            Optional<Instant> dueAt) {}
+            Optional<Instant> dueAt,
+            boolean inDoubt,
+            List<Try> tries,
+            Optional<String> arguments,
+            Optional<String> result) {
+
+        /** Describes a call without its details. */
+        public Call(
+                String function,
+                CallState state,
+                int failures,
+                boolean stuck,
+                Optional<String> error,
+                Optional<Instant> dueAt) {
+            this(
+                    function,
+                    state,
+                    failures,
+                    stuck,
+                    error,
+                    dueAt,
+                    false,
+                    List.of(),
+                    Optional.empty(),
+                    Optional.empty());
+        }
+
+        /**
+         * Returns this call with other tries and payloads.
+         *
+         * @since 0.4
+         */
+        public Call withDetails(
+                List<Try> tried, Optional<String> given, Optional<String> returned) {
+            return new Call(
+                    function, state, failures, stuck, error, dueAt, inDoubt, tried, given,
+                    returned);
+        }
+    }
+
+    /**
+     * One try of a call.
+     *
+     * @param endedAt empty while it runs
+     * @param node empty if it has reached no provider, or still runs
+     * @since 0.4
+     */
+    public record Try(
+            Instant startedAt, Optional<Instant> endedAt, String node, Optional<String> error) {}
+
+    /**
+     * A wait for an event or a signal.
+     *
+     * @param name the pattern of the event, or the name of the signal
+     * @param open whether it still takes one
+     * @param until the time at which it ends without one; empty if there is none yet
+     * @param messageId that of the last one that it has taken
+     * @param fields those that the payload of a signal should have
+     * @since 0.4
+     */
+    public record Wait(
+            String name,
+            boolean signal,
+            boolean open,
+            Optional<Instant> until,
+            Optional<Instant> endedAt,
+            Optional<String> messageId,
+            List<String> fields) {}
 
     /** The state of a call. */
     public enum CallState {

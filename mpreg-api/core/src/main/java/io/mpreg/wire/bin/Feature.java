@@ -68,6 +68,12 @@ public final class Feature {
     /** The time after which a queue without consumers is deleted. */
     public static final String UNUSED = "unused";
 
+    /** The signals, kinds and conditions of workflows. */
+    public static final String SIGNALS = "signals";
+
+    /** A provider that answers a cancelled invocation too, when its function has ended. */
+    public static final String LATE = "late";
+
     /** All features of this version. */
     public static final List<String> ALL =
             List.of(
@@ -90,7 +96,9 @@ public final class Feature {
                     WORKFLOWS,
                     SELECTORS,
                     COPIES,
-                    UNUSED);
+                    UNUSED,
+                    SIGNALS,
+                    LATE);
 
     private Feature() {}
 }

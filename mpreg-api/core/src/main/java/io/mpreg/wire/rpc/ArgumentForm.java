@@ -5,6 +5,7 @@ import io.mpreg.api.Payload;
 import io.mpreg.api.Value;
 import io.mpreg.api.codec.ValueCodec;
 import io.mpreg.api.rpc.Ref;
+import io.mpreg.api.spi.Literal;
 import io.mpreg.wire.Payloads;
 import io.mpreg.wire.json.Json;
 import java.nio.file.Path;
@@ -49,7 +50,7 @@ final class ArgumentForm {
     }
 
     private static boolean refers(@Nullable Object value, int depth) {
-        if (value instanceof Ref || depth > Json.MAX_DEPTH) {
+        if (value instanceof Ref || value instanceof Literal || depth > Json.MAX_DEPTH) {
             return true;
         }
         if (value instanceof Map<?, ?> map) {
@@ -134,6 +135,9 @@ final class ArgumentForm {
         if (value == null || value instanceof String || value instanceof Boolean) {
             return value;
         }
+        if (value instanceof Literal literal) {
+            return ready(literal.encode(codec));
+        }
         if (value instanceof Ref ref) {
             return RefForm.of(ref);
         }
@@ -176,6 +180,7 @@ final class ArgumentForm {
         map.forEach((name, item) -> object.put((String) name, one(item, depth + 1)));
         boolean needsQuoting =
                 map.containsKey(RefForm.EVENT)
+                        || map.containsKey(RefForm.SIGNAL)
                         || (map.size() == 1
                                 && (map.containsKey(RefForm.REF) || map.containsKey(LITERAL)));
         return needsQuoting ? Map.of(LITERAL, Payloads.toFrame(codec.encode(map))) : object;

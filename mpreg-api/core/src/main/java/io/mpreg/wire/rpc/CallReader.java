@@ -59,7 +59,8 @@ public final class CallReader {
                 Optional.empty(),
                 progress.orElse(ProgressOptions.DEFAULTS),
                 fields.headers(),
-                fields.optionalObject("onEnd").map(CallReader::target));
+                fields.optionalObject("onEnd").map(CallReader::target),
+                fields.optionalText("kind"));
     }
 
     private static EndTarget target(Fields fields) {
@@ -140,7 +141,8 @@ public final class CallReader {
                 fields.millis("delayMs"),
                 fields.optionalInstant("notBefore"),
                 fields.optionalObject("retry").map(CallReader::retry),
-                fields.optionalObject("compensate").map(CallReader::compensation));
+                fields.optionalObject("compensate").map(CallReader::compensation),
+                ConditionForm.read(fields.place() + "when", fields.fields().get("when")));
     }
 
     private static Compensation compensation(Fields fields) {

@@ -22,6 +22,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -71,6 +72,7 @@ public final class CallWriter {
             object.put("priority", request.priority().name());
         }
         request.deadline().ifPresent(end -> object.put("deadline", end.toString()));
+        request.kind().ifPresent(kind -> object.put("kind", kind));
         request.onEnd().ifPresent(target -> object.put("onEnd", target(target)));
         return object;
     }
@@ -91,7 +93,8 @@ public final class CallWriter {
                         && request.delivery() == Guarantee.FIRE_AND_FORGET
                         && request.priority() == Priority.NORMAL
                         && request.deadline().isEmpty()
-                        && request.onEnd().isEmpty();
+                        && request.onEnd().isEmpty()
+                        && request.kind().isEmpty();
         if (!plain) {
             return Optional.empty();
         }
@@ -186,6 +189,9 @@ public final class CallWriter {
             object.put("delayMs", Millis.of(command.delay()));
         }
         command.notBefore().ifPresent(start -> object.put("notBefore", start.toString()));
+        if (!command.conditions().isEmpty()) {
+            object.put("when", ConditionForm.of(command.conditions(), this::value));
+        }
         command.retry().ifPresent(rule -> object.put("retry", retry(rule)));
         command.compensation().ifPresent(call -> object.put("compensate", compensation(call)));
         return object;
@@ -232,7 +238,8 @@ public final class CallWriter {
         object.put("type", event.type().name());
         object.put("pattern", event.pattern());
         if (!event.filter().isEmpty()) {
-            object.put("filter", event.filter());
+            // The digest of a repeated workflow must be the same in each process.
+            object.put("filter", new TreeMap<>(event.filter()));
         }
         if (!event.field().isEmpty()) {
             object.put("field", event.field());

@@ -1,5 +1,7 @@
 package io.mpreg.wire.rpc;
 
+import io.mpreg.api.rpc.EventDependency;
+import io.mpreg.api.spi.WorkflowFunctions;
 import io.mpreg.wire.Fields;
 import io.mpreg.wire.Payloads;
 import io.mpreg.wire.json.Json;
@@ -7,6 +9,7 @@ import io.mpreg.wire.json.RawJson;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,6 +28,44 @@ public final class NewerFields {
 
     /** Returns the first such field of a request. */
     public static Optional<String> first(Fields request) {
+        return ofSignals(request).or(() -> ofWorkflows(request));
+    }
+
+    /** Returns the first field that a node of 0.3.0 would ignore or misread. */
+    public static Optional<String> ofSignals(Fields request) {
+        List<Fields> commands = request.objects("commands");
+        for (int i = 0; i < commands.size(); i++) {
+            Fields command = commands.get(i);
+            if (command.has("when")
+                    || WorkflowFunctions.includes(command.text("function", ""))
+                    || waits(command, true)) {
+                return Optional.of("commands[" + i + "]");
+            }
+        }
+        return Optional.of("kind").filter(request::has);
+    }
+
+    /** Returns whether a command waits for a signal, or else for an event. */
+    public static boolean waits(Fields command, boolean signal) {
+        return command.objects("after").stream()
+                        .anyMatch(
+                                event ->
+                                        event.text("type")
+                                                        .equals(EventDependency.Type.SIGNAL.name())
+                                                == signal)
+                || ARGUMENTS.stream()
+                        .anyMatch(
+                                name ->
+                                        has(
+                                                command.fields().get(name),
+                                                object ->
+                                                        object.containsKey(
+                                                                signal
+                                                                        ? RefForm.SIGNAL
+                                                                        : RefForm.EVENT)));
+    }
+
+    private static Optional<String> ofWorkflows(Fields request) {
         List<Fields> commands = request.objects("commands");
         for (int i = 0; i < commands.size(); i++) {
             Optional<String> field = ofCommand(commands.get(i));
@@ -49,19 +90,26 @@ public final class NewerFields {
     /* An older node passes an event with a type or a timeout to the function as a plain object. */
     private static boolean hasNewerEvent(@Nullable Object value) {
 
+        return has(
+                value,
+                object ->
+                        object.containsKey(RefForm.EVENT)
+                                && (object.containsKey(RefForm.TYPE)
+                                        || object.containsKey(RefForm.TIMEOUT)));
+    }
+
+    private static boolean has(@Nullable Object value, Predicate<Map<?, ?>> wanted) {
         if (value instanceof RawJson raw) {
             return Payloads.mayHaveSpecialField(raw.utf8())
-                    && hasNewerEvent(Json.message(raw.utf8()));
+                    && has(Json.message(raw.utf8()), wanted);
         }
         if (value instanceof List<?> items) {
-            return items.stream().anyMatch(NewerFields::hasNewerEvent);
+            return items.stream().anyMatch(item -> has(item, wanted));
         }
         if (!(value instanceof Map<?, ?> object)
                 || (object.size() == 1 && object.containsKey("$lit"))) {
             return false;
         }
-        return (object.containsKey("$event")
-                        && (object.containsKey("type") || object.containsKey("timeoutMs")))
-                || object.values().stream().anyMatch(NewerFields::hasNewerEvent);
+        return wanted.test(object) || object.values().stream().anyMatch(item -> has(item, wanted));
     }
 }

@@ -7,7 +7,9 @@ import io.mpreg.wire.rpc.FunctionFailure.Kind;
 import java.lang.annotation.Annotation;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * The rules that turn the exception of a Java function into its failure. Jakarta's types are
@@ -37,6 +39,12 @@ public final class ThrownFailures {
                     "java.util.concurrent.CompletionException",
                     "java.util.concurrent.ExecutionException");
 
+    /**
+     * The type of a failure that a timeout has caused, so that the function may have had its
+     * effect.
+     */
+    public static final String UNCERTAIN = "UNCERTAIN";
+
     private ThrownFailures() {}
 
     /**
@@ -56,6 +64,11 @@ public final class ThrownFailures {
                 types.add(UnreadableArguments.TYPE);
             }
         }
+        if (Stream.iterate(thrown, Objects::nonNull, Throwable::getCause)
+                .limit(MAX_WRAPPERS)
+                .anyMatch(ThrownFailures::isTimeout)) {
+            types.add(UNCERTAIN);
+        }
         if (Outage.of(thrown) == Outage.CALL_REFUSED) {
             types.add(CALL_REFUSED);
         }
@@ -74,6 +87,14 @@ public final class ThrownFailures {
     public static String message(Throwable thrown) {
         String message = thrown.getMessage();
         return message == null || message.isEmpty() ? thrown.getClass().getName() : message;
+    }
+
+    /* By the name, which the JDK, JDBC, Fault Tolerance and the HTTP clients have in common. */
+    private static boolean isTimeout(Throwable one) {
+        String name = one.getClass().getName();
+        return (name.endsWith("TimeoutException") && !name.endsWith("ConnectTimeoutException"))
+                || (one instanceof MpregException typed
+                        && Boolean.TRUE.equals(typed.details().get("uncertain")));
     }
 
     private static Throwable unwrap(Throwable thrown) {

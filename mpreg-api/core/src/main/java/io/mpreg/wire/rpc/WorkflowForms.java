@@ -3,10 +3,12 @@ package io.mpreg.wire.rpc;
 import static io.mpreg.wire.form.FieldTypes.FLAG;
 import static io.mpreg.wire.form.FieldTypes.TEXT;
 
+import io.mpreg.api.Payload;
 import io.mpreg.api.workflow.WorkflowInfo;
 import io.mpreg.api.workflow.WorkflowPage;
 import io.mpreg.api.workflow.WorkflowQuery;
 import io.mpreg.api.workflow.WorkflowStatus;
+import io.mpreg.wire.Payloads;
 import io.mpreg.wire.form.Form;
 import io.mpreg.wire.form.Operation;
 import java.util.List;
@@ -53,6 +55,27 @@ public final class WorkflowForms {
 
     public static final Operation<Skip, Boolean> SKIP =
             Operation.of("rpc.skip", Form.of(Skip.class), FLAG.in("skipped"));
+
+    /** The request of {@link #SIGNAL}. */
+    public record Signalled(String requestId, String signal, Payload payload) {}
+
+    /** The reply says whether a wait has taken the signal. */
+    public static final Operation<Signalled, Boolean> SIGNAL =
+            Operation.of(
+                    "rpc.signal",
+                    Form.byHand(
+                            List.of("requestId", "signal", "payload"),
+                            in ->
+                                    new Signalled(
+                                            in.text("requestId"),
+                                            in.text("signal"),
+                                            in.payload("payload")),
+                            (one, out) -> {
+                                out.put("requestId", one.requestId);
+                                out.put("signal", one.signal);
+                                out.put("payload", Payloads.toFrame(one.payload));
+                            }),
+                    FLAG.in("delivered"));
 
     private WorkflowForms() {}
 }

@@ -2,6 +2,7 @@ package io.mpreg.wire.transaction;
 
 import io.mpreg.api.rpc.RpcRequest;
 import io.mpreg.api.transaction.DeferredOperation;
+import io.mpreg.wire.Fields;
 import io.mpreg.wire.rpc.CallReader;
 import io.mpreg.wire.rpc.NewerFields;
 import java.util.Optional;
@@ -20,10 +21,16 @@ public final class DeferredCall {
                 .requestId(call.requestId());
     }
 
-    /** Returns the first field of an operation that a node without workflows would ignore. */
-    public static Optional<String> newerField(DeferredOperation operation) {
+    /** Returns the fields of the request of an operation; empty unless it is a call. */
+    public static Optional<Fields> fields(DeferredOperation operation) {
         return operation instanceof DeferredOperation.Call call
-                ? NewerFields.first(DeferredFormat.object(call.request().bytes()))
+                ? Optional.of(DeferredFormat.object(call.request().bytes()))
                 : Optional.empty();
+    }
+
+    /** Returns whether the workflow of a call waits for a publication. */
+    public static boolean awaitsEvents(DeferredOperation.Call call) {
+        return fields(call).orElseThrow().objects("commands").stream()
+                .anyMatch(command -> NewerFields.waits(command, false));
     }
 }

@@ -34,7 +34,9 @@ public final class MonitorCommands extends BaseCommand {
                     .texts("topic")
                     .text("queue", row -> row.row("details").text("queue"))
                     .number("took", "latencyNs", nanos -> Formats.duration(nanos / 1e6))
-                    .text("id", row -> row.text("trackingId"));
+                    .text("id", row -> row.text("trackingId"))
+                    .text("step", row -> row.row("details").text("command"))
+                    .text("function", row -> row.row("details").text("function"));
 
     /** The states of a monitoring plugin, in the order of their exit codes. */
     private enum CheckState {

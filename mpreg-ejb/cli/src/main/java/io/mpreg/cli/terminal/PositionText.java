@@ -40,10 +40,15 @@ public final class PositionText {
         if (plain.matches("\\d{1,18}")) {
             return Optional.of(StreamPosition.offset(Long.parseLong(plain)));
         }
+        return instant(text, clock).map(StreamPosition::time);
+    }
+
+    /** Reads an age or a time. */
+    public static Optional<Instant> instant(String text, Clock clock) {
+        String plain = text.strip().toUpperCase(Locale.ROOT);
         Optional<Duration> age = DurationText.parse(plain.replaceFirst(" AGO$", ""));
         return age.map(past -> Instant.ofEpochMilli(Math.max(0, clock.millis() - past.toMillis())))
-                .or(() -> time(plain, clock))
-                .map(StreamPosition::time);
+                .or(() -> time(plain, clock));
     }
 
     private static Optional<Instant> time(String text, Clock clock) {

@@ -8,10 +8,14 @@ import io.mpreg.cli.command.Confirmation;
 import io.mpreg.cli.command.PayloadSource;
 import io.mpreg.cli.connection.Connector;
 import io.mpreg.cli.terminal.CommandFailure;
+import io.mpreg.cli.terminal.PositionText;
 import io.mpreg.cli.terminal.Row;
 import io.mpreg.wire.json.Json;
 import io.mpreg.wire.json.RawJson;
 import io.mpreg.wire.rpc.ResultForm;
+import java.time.Clock;
+import java.time.Instant;
+import java.time.ZoneId;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -32,13 +36,40 @@ public final class WorkflowCommands extends BaseCommand {
                     @Nullable WorkflowState state,
             @Option(names = "--stuck", description = "Only those that need an operator.")
                     @Nullable Boolean stuck,
+            @Option(names = "--kind", description = "Only those of this kind.")
+                    @Nullable String kind,
+            @Option(
+                            names = "--from",
+                            paramLabel = "TIME",
+                            description =
+                                    "Only those submitted since an age such as 15m, or a time.")
+                    @Nullable String from,
+            @Option(
+                            names = "--until",
+                            paramLabel = "TIME",
+                            description = "Only those submitted before an age or a time.")
+                    @Nullable String until,
             @Option(
                             names = "--limit",
                             defaultValue = "100",
                             description = "The greatest number of rows. Default: 100.")
                     int limit) {
         positive("--limit", limit);
-        Row page = rest().list("workflows", Row.of("state", state, "stuck", stuck), limit);
+        Row page =
+                rest().list(
+                                "workflows",
+                                Row.of(
+                                        "state",
+                                        state,
+                                        "stuck",
+                                        stuck,
+                                        "kind",
+                                        kind,
+                                        "from",
+                                        time(from),
+                                        "until",
+                                        time(until)),
+                                limit);
         terminal.table(page, WorkflowText.LIST);
         if (!terminal.isJson()) {
             terminal.note(WorkflowText.counts(page));
@@ -79,6 +110,39 @@ public final class WorkflowCommands extends BaseCommand {
         terminal.result(reply, reply.text("requestId"));
     }
 
+    @Command(
+            description =
+                    "Ends one wait for a signal, or keeps the signal until the workflow exists.")
+    void signal(
+            @Parameters(index = "0", paramLabel = "ID") String id,
+            @Parameters(index = "1", paramLabel = "SIGNAL") String signal,
+            @Parameters(
+                            index = "2",
+                            arity = "0..1",
+                            paramLabel = "PAYLOAD",
+                            description = "JSON, or - for the standard input.")
+                    @Nullable String payload,
+            @Mixin PayloadSource source) {
+        Row reply =
+                post(
+                        id,
+                        "signal",
+                        Row.of(
+                                "signal",
+                                signal,
+                                "payload",
+                                source.jsonIfGiven(terminal, payload).orElse(null)));
+        terminal.result(
+                reply,
+                reply.text("delivered").equals("true")
+                        ? "Sent " + signal + " to " + id + "."
+                        : "Kept "
+                                + signal
+                                + " for "
+                                + id
+                                + ", which does not exist yet or cannot take it now.");
+    }
+
     @Command(description = "Runs pending retries now.")
     void retry(@Parameters(paramLabel = "ID") String id) {
         terminal.result(post(id, "retry", Row.of()), "Retrying " + id + ".");
@@ -116,6 +180,18 @@ public final class WorkflowCommands extends BaseCommand {
                         + id
                         + " will start. Steps that have succeeded are undone if they have a compensation.");
         terminal.result(post(id, "cancel", Row.of()), "Cancelled " + id + ".");
+    }
+
+    private static @Nullable Instant time(@Nullable String text) {
+        return text == null
+                ? null
+                : PositionText.instant(text, Clock.system(ZoneId.systemDefault()))
+                        .orElseThrow(
+                                () ->
+                                        CommandFailure.wrongUse(
+                                                "'"
+                                                        + text
+                                                        + "' is neither an age such as 15m nor a time such as 2026-01-31T14:00"));
     }
 
     private Row post(String id, String verb, Row body) {

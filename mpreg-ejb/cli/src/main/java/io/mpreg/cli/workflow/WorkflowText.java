@@ -22,7 +22,7 @@ final class WorkflowText {
                     .time("submitted", "submittedAt")
                     .time("ended", "endedAt")
                     .text("user", row -> row.text("owner"))
-                    .texts("node", "functions");
+                    .texts("node", "functions", "kind");
 
     private static final Table STEPS =
             new Table()
@@ -107,10 +107,23 @@ final class WorkflowText {
         }
     }
 
+    private static String awaited(Row step, String name) {
+        Row wait =
+                step.rows("waits").stream()
+                        .filter(one -> one.text("name").equals(name))
+                        .findFirst()
+                        .orElse(Row.of());
+        return (wait.text("signal").equals("true") ? "signal " : "event ")
+                + name
+                + (wait.text("until").isEmpty()
+                        ? ""
+                        : " until " + Formats.time(Instant.parse(wait.text("until"))));
+    }
+
     private static String after(Row step) {
         List<String> all =
                 Stream.concat(
-                                step.texts("awaits").stream().map(pattern -> "event " + pattern),
+                                step.texts("awaits").stream().map(name -> awaited(step, name)),
                                 step.texts("dependsOn").stream())
                         .toList();
         return all.size() <= NAMES_SHOWN
@@ -153,7 +166,9 @@ final class WorkflowText {
     }
 
     private static String state(Row row) {
-        return words(row.text("state")) + (row.text("stuck").equals("true") ? ", stuck" : "");
+        return words(row.text("state"))
+                + (row.text("inDoubt").equals("true") ? ", in doubt" : "")
+                + (row.text("stuck").equals("true") ? ", stuck" : "");
     }
 
     private static String words(String constant) {

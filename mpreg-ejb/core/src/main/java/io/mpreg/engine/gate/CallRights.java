@@ -2,6 +2,7 @@ package io.mpreg.engine.gate;
 
 import io.mpreg.api.rpc.Command;
 import io.mpreg.api.rpc.RpcRequest;
+import io.mpreg.api.spi.WorkflowFunctions;
 import java.util.List;
 
 /** The permissions that a whole request needs: those for the function of each of its commands. */
@@ -20,7 +21,10 @@ public final class CallRights {
         List<Command> commands = request.commands();
         for (int i = 0; i < commands.size(); i++) {
             String function = commands.get(i).function();
-            caller.authorize(Action.CALL, function);
+            if (!WorkflowFunctions.includes(function)
+                    || !(caller.allowsAny(Action.CALL) || caller.allowsAny(Action.CANCEL))) {
+                caller.authorize(Action.CALL, function);
+            }
             commands.get(i)
                     .compensation()
                     .ifPresent(undo -> caller.authorize(Action.CALL, undo.function()));
@@ -34,8 +38,14 @@ public final class CallRights {
 
     /** Checks the cancellation of a request. */
     public static void authorizeCancel(Permissions caller, Caller maker, RpcRequest request) {
+        boolean calls =
+                request.commands().stream()
+                        .anyMatch(one -> !WorkflowFunctions.includes(one.function()));
         for (Command command : request.commands()) {
             String function = command.function();
+            if (calls && WorkflowFunctions.includes(function)) {
+                continue;
+            }
             if (maker.equals(caller.caller())) {
                 caller.authorizeUnlessDenied(Action.CANCEL, function);
             } else {

@@ -37,7 +37,10 @@ final class RequestReader {
 
     private static final RawPaths VALUES =
             CallWriter.ARGUMENTS.and(
-                    "payload", "commands.after.default", "commands.after.condition");
+                    "payload",
+                    "commands.after.default",
+                    "commands.after.condition",
+                    "commands.when");
 
     private final OpenApi api;
     private final int maxBody;

@@ -2,6 +2,7 @@ package io.mpreg.engine.node;
 
 import io.mpreg.api.Headers;
 import io.mpreg.api.MpregRequestException;
+import io.mpreg.api.Ulid;
 import io.mpreg.api.cache.CacheClient;
 import io.mpreg.api.queue.QueueMessage;
 import io.mpreg.api.rpc.RpcRequest;
@@ -95,8 +96,8 @@ record SystemTargets(DeferredPublications topics, CacheEngine cache, RpcEngine r
     }
 
     @Override
-    public void submit(ClientContext context, RpcRequest request) {
-        rpc.client(context).submit(request);
+    public void submit(ClientContext context, RpcRequest request, Ulid operation) {
+        rpc.client(context).submit(request, operation);
     }
 
     @Override

@@ -24,7 +24,7 @@ final class SessionOperations {
 
     /** The features of a client that a session heeds in JSON too. */
     private static final Set<String> IN_JSON =
-            Set.of(Feature.LEAVING, Feature.RECEIPTS, Feature.REDELIVERED);
+            Set.of(Feature.LEAVING, Feature.RECEIPTS, Feature.REDELIVERED, Feature.LATE);
 
     private SessionOperations() {}
 

@@ -1,7 +1,9 @@
 package io.mpreg.engine.queue;
 
+import io.mpreg.api.Headers;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.MpregRequestException;
+import io.mpreg.api.Payload;
 import io.mpreg.api.Ulid;
 import io.mpreg.api.queue.Consumer;
 import io.mpreg.api.queue.ConsumerSpec;
@@ -30,6 +32,7 @@ import io.mpreg.engine.gate.Action;
 import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.gate.Permissions;
+import io.mpreg.engine.queue.cluster.send.SendOptions;
 import io.mpreg.engine.queue.consumer.ClientConsumers;
 import io.mpreg.engine.queue.host.QueueEditor;
 import io.mpreg.engine.queue.host.ServedQueues;
@@ -37,7 +40,10 @@ import io.mpreg.engine.queue.host.TemporaryQueues;
 import io.mpreg.engine.queue.live.LiveQueue;
 import io.mpreg.engine.queue.live.QueueArguments;
 import io.mpreg.engine.queue.live.QueueContext;
+import io.mpreg.engine.queue.live.QueueSend;
 import io.mpreg.engine.queue.record.RecordTable;
+import io.mpreg.engine.queue.spi.MessageContent;
+import io.mpreg.engine.queue.spi.QueueEngineSettings;
 import io.mpreg.engine.queue.spi.client.DeliverySink;
 import io.mpreg.engine.queue.spi.client.NodeConsumer;
 import io.mpreg.engine.queue.spi.client.NodeDelivery;
@@ -255,6 +261,18 @@ final class LocalQueues implements NodeQueueClient {
             announce();
             shared.events.bound(binding, context.caller());
         }
+    }
+
+    @Override
+    public CompletableFuture<SendReceipt> bury(Headers headers, Payload payload, String reason) {
+        return placement.send(
+                QueueEngineSettings.UNROUTABLE,
+                QueueSend.dead(
+                        shared.ulids.next(),
+                        new MessageContent(Optional.empty(), headers, payload),
+                        reason),
+                new SendOptions(true, null, false),
+                false);
     }
 
     @Override

@@ -295,7 +295,7 @@ final class OperationRunner {
             if (operation instanceof DeferredOperation.Publish publish) {
                 targets.publish(contexts.apply(sender), publish.publication());
             } else if (operation instanceof DeferredOperation.Call call) {
-                targets.submit(contexts.apply(sender), DeferredCall.request(call));
+                targets.submit(contexts.apply(sender), DeferredCall.request(call), call.id());
             }
         } finally {
             Correlation.leave(before);

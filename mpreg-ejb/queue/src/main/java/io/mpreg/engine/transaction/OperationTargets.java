@@ -1,5 +1,6 @@
 package io.mpreg.engine.transaction;
 
+import io.mpreg.api.Ulid;
 import io.mpreg.api.queue.QueueMessage;
 import io.mpreg.api.rpc.RpcRequest;
 import io.mpreg.api.topic.Publication;
@@ -35,7 +36,7 @@ public interface OperationTargets {
     void invalidate(ClientContext context, DeferredOperation.Invalidate invalidation);
 
     /** Stores a durable request. */
-    void submit(ClientContext context, RpcRequest request);
+    void submit(ClientContext context, RpcRequest request, Ulid operation);
 
     /** Creates a persistent name without a subscriber, unless it exists. */
     void declare(ClientContext context, SubscriptionSpec name);

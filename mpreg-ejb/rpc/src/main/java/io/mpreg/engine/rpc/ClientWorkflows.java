@@ -1,18 +1,31 @@
 package io.mpreg.engine.rpc;
 
 import io.mpreg.api.MpregRequestException;
+import io.mpreg.api.Payload;
+import io.mpreg.api.rpc.RpcRequest;
+import io.mpreg.api.spi.Literal;
+import io.mpreg.api.spi.WorkflowFunctions;
+import io.mpreg.api.workflow.Signal;
 import io.mpreg.api.workflow.WorkflowPage;
 import io.mpreg.api.workflow.WorkflowQuery;
+import io.mpreg.api.workflow.WorkflowState;
 import io.mpreg.api.workflow.WorkflowStatus;
 import io.mpreg.engine.gate.Action;
+import io.mpreg.engine.gate.CallRights;
 import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.gate.Permissions;
 import io.mpreg.engine.rpc.cluster.ClusterRpc;
 import io.mpreg.engine.rpc.cluster.RemoteRequests;
+import io.mpreg.engine.rpc.durable.CallDraft;
+import io.mpreg.engine.rpc.durable.KeptCalls;
 import io.mpreg.engine.rpc.durable.QueuedCalls;
 import io.mpreg.engine.rpc.history.WorkflowCursor;
+import io.mpreg.engine.rpc.run.OpenRequest;
 import io.mpreg.engine.rpc.spi.KnownRequest;
+import io.mpreg.engine.rpc.spi.RpcHost;
+import io.mpreg.engine.rpc.workflow.SentSignal;
 import io.mpreg.wire.Fields;
+import io.mpreg.wire.transaction.RefusalKind;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
@@ -23,10 +36,14 @@ import org.jspecify.annotations.Nullable;
  * One client's questions about submitted requests. This node's store answers for those that it has,
  * and the cluster for all others.
  */
-record ClientWorkflows(QueuedCalls own, @Nullable ClusterRpc cluster, ClientContext caller) {
+record ClientWorkflows(KeptCalls durable, @Nullable ClusterRpc cluster, ClientContext caller) {
+
+    private QueuedCalls own() {
+        return durable.own();
+    }
 
     Optional<KnownRequest> find(String id) {
-        Optional<KnownRequest> here = own.find(id, caller);
+        Optional<KnownRequest> here = own().find(id, caller);
         return here.isPresent() || cluster == null ? here : cluster.requests().find(id, caller);
     }
 
@@ -34,7 +51,7 @@ record ClientWorkflows(QueuedCalls own, @Nullable ClusterRpc cluster, ClientCont
         return ask(
                 id,
                 Optional.empty(),
-                () -> own.status(id, caller.permissions()),
+                () -> own().status(id, caller.permissions()),
                 others -> others.status(id, caller));
     }
 
@@ -42,7 +59,7 @@ record ClientWorkflows(QueuedCalls own, @Nullable ClusterRpc cluster, ClientCont
         return ask(
                 id,
                 false,
-                () -> own.cancel(id, caller.permissions()),
+                () -> own().cancel(id, caller.permissions()),
                 others -> others.cancel(id, caller));
     }
 
@@ -50,7 +67,7 @@ record ClientWorkflows(QueuedCalls own, @Nullable ClusterRpc cluster, ClientCont
         return ask(
                 id,
                 false,
-                () -> own.retry(id, caller.permissions()),
+                () -> own().retry(id, caller.permissions()),
                 others -> others.retry(id, caller));
     }
 
@@ -59,8 +76,90 @@ record ClientWorkflows(QueuedCalls own, @Nullable ClusterRpc cluster, ClientCont
         return ask(
                 id,
                 false,
-                () -> own.skip(id, command, caller.permissions()),
+                () -> own().skip(id, command, caller.permissions()),
                 others -> others.skip(id, command, caller));
+    }
+
+    /** Yields true once a wait has a signal, and false once it is stored for later. */
+    CompletableFuture<Boolean> signal(String id, String name, @Nullable Object value) {
+        if (requireShort("requestId", id).isBlank()) {
+            throw MpregRequestException.field("requestId", "it is empty");
+        }
+        Signal.checkName("signal", name);
+        Payload payload = new Literal(value).encode(caller.codec());
+        caller.gate().admitPayload(payload);
+        checkAllKnow("signal");
+        RpcHost host = durable.services().host();
+        SentSignal signal = new SentSignal("signal-" + host.ulids().next(), id, name, payload);
+        RpcRequest carrier = WorkflowFunctions.carrier(id, name, payload).requestId(signal.id());
+        CallRights.authorizeCall(caller.permissions(), carrier, true);
+        return deliver(signal)
+                .exceptionally(
+                        failure -> {
+                            if (RefusalKind.isTransient(OpenRequest.failure(failure))) {
+                                return false;
+                            }
+                            throw OpenRequest.failure(failure);
+                        })
+                .thenComposeAsync(
+                        delivered ->
+                                delivered
+                                        ? CompletableFuture.completedFuture(true)
+                                        : durable.submit(carrier, caller, Optional.empty())
+                                                .thenApply(stored -> false),
+                        host.platform().workers());
+    }
+
+    CompletableFuture<Boolean> deliver(SentSignal signal) {
+        return ask(
+                signal.requestId(),
+                false,
+                () -> own().signal(signal, caller.permissions()),
+                others -> others.signal(signal, caller));
+    }
+
+    CompletableFuture<Optional<WorkflowState>> watch(String id) {
+        return ask(
+                id,
+                Optional.empty(),
+                () -> CompletableFuture.completedFuture(own().watch(id, caller.permissions())),
+                others -> others.watch(id, caller));
+    }
+
+    /** Stores a request, with the events of its listener if it has one, which then ends. */
+    CompletableFuture<String> submit(RpcRequest request, Optional<String> listener) {
+        CallDraft plain = durable.draft(request, caller, Optional.empty());
+        Optional<String> listening =
+                listener.filter(
+                        any ->
+                                plain.call().moment().isPresent()
+                                        && (cluster == null
+                                                || cluster.members().older().isEmpty()));
+        CallDraft draft =
+                listening
+                        .map(
+                                id ->
+                                        new CallDraft(
+                                                plain.call().withListener(id),
+                                                caller,
+                                                plain.timeout()))
+                        .orElse(plain);
+        CompletableFuture<String> stored =
+                cluster == null || request.requestId().isEmpty()
+                        ? durable.storeOf(draft).submit(draft)
+                        : cluster.submissions().submit(draft);
+        // One that this misses ends at its deadline.
+        listening.ifPresent(
+                id -> {
+                    var unused = stored.thenCompose(any -> cancel(id));
+                });
+        return stored;
+    }
+
+    private void checkAllKnow(String field) {
+        if (cluster != null) {
+            cluster.members().checkAllKnow(field);
+        }
     }
 
     private <T> CompletableFuture<T> ask(
@@ -72,11 +171,11 @@ record ClientWorkflows(QueuedCalls own, @Nullable ClusterRpc cluster, ClientCont
             return here.get();
         }
         RemoteRequests others = cluster.requests();
-        return own.has(id)
+        return own().has(id)
                 ? here.get()
                         .thenCompose(
                                 answer ->
-                                        answer.equals(ifUnknown) && !own.has(id)
+                                        answer.equals(ifUnknown) && !own().has(id)
                                                 ? elsewhere.apply(others)
                                                 : CompletableFuture.completedFuture(answer))
                 : elsewhere.apply(others);
@@ -90,7 +189,10 @@ record ClientWorkflows(QueuedCalls own, @Nullable ClusterRpc cluster, ClientCont
         // Another node's refusal of the cursor would count as silence.
         var unused =
                 query.after().map(cursor -> WorkflowCursor.parse(requireShort("cursor", cursor)));
-        WorkflowPage here = own.list(query, by);
+        if (query.isSearch()) {
+            checkAllKnow("kind");
+        }
+        WorkflowPage here = own().list(query, by);
         return cluster == null
                 ? CompletableFuture.completedFuture(here)
                 : cluster.listing().complete(here, query, caller);

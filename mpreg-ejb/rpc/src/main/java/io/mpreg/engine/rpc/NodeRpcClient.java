@@ -5,6 +5,7 @@ import io.mpreg.api.Guarantee;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.MpregRequestException;
 import io.mpreg.api.Registration;
+import io.mpreg.api.Ulid;
 import io.mpreg.api.Value;
 import io.mpreg.api.rpc.Command;
 import io.mpreg.api.rpc.CommandProgress;
@@ -15,6 +16,7 @@ import io.mpreg.api.rpc.FunctionSpec;
 import io.mpreg.api.rpc.RpcPlan;
 import io.mpreg.api.rpc.RpcRequest;
 import io.mpreg.api.rpc.RpcResult;
+import io.mpreg.api.spi.WorkflowFunctions;
 import io.mpreg.api.workflow.WorkflowPage;
 import io.mpreg.api.workflow.WorkflowQuery;
 import io.mpreg.api.workflow.WorkflowStatus;
@@ -149,12 +151,17 @@ final class NodeRpcClient implements SessionRpc {
 
     @Override
     public String submit(RpcRequest request) {
-        return await(submitDurable(request), () -> {});
+        return await(submitDurable(request, Optional.empty()), () -> {});
+    }
+
+    @Override
+    public void submit(RpcRequest request, Ulid operation) {
+        answer(submitDurable(request, Optional.of(WorkflowFunctions.listenerId(operation))));
     }
 
     @Override
     public CompletionStage<String> submitAsync(RpcRequest request) {
-        return startDurable(() -> submitDurable(request), id -> id);
+        return startDurable(() -> submitDurable(request, Optional.empty()), id -> id);
     }
 
     @Override
@@ -202,8 +209,19 @@ final class NodeRpcClient implements SessionRpc {
         return submitted().skip(requestId, command);
     }
 
+    @Override
+    public boolean signal(String requestId, String signal, @Nullable Object payload) {
+        return answer(signalAsync(requestId, signal, payload));
+    }
+
+    @Override
+    public CompletableFuture<Boolean> signalAsync(
+            String requestId, String signal, @Nullable Object payload) {
+        return submitted().signal(requestId, signal, payload);
+    }
+
     private ClientWorkflows submitted() {
-        return new ClientWorkflows(durable().own(), cluster, context);
+        return new ClientWorkflows(durable(), cluster, context);
     }
 
     private <T> T answer(CompletableFuture<T> future) {
@@ -335,14 +353,9 @@ final class NodeRpcClient implements SessionRpc {
         return CallScope.traced(request);
     }
 
-    private CompletableFuture<String> submitDurable(RpcRequest request) {
-        return context.traffic().watch(counted(request, true, this::store));
-    }
-
-    private CompletableFuture<String> store(RpcRequest request) {
-        return cluster == null || request.requestId().isEmpty()
-                ? durable().submit(request, context, Optional.empty())
-                : cluster.requests().submit(request, context);
+    private CompletableFuture<String> submitDurable(RpcRequest request, Optional<String> listener) {
+        return context.traffic()
+                .watch(counted(request, true, one -> submitted().submit(one, listener)));
     }
 
     private CompletableFuture<RpcResult> executeDurable(RpcRequest request) {
@@ -352,7 +365,8 @@ final class NodeRpcClient implements SessionRpc {
     private CompletableFuture<RpcResult> storeAndRun(RpcRequest request) {
         return cluster == null || request.requestId().isEmpty()
                 ? durable().execute(request, context)
-                : cluster.requests().execute(request, context);
+                : cluster.submissions()
+                        .execute(durable().draft(request, context, Optional.empty()));
     }
 
     private KeptCalls durable() {

@@ -39,6 +39,7 @@ import io.mpreg.engine.rpc.spi.RpcSettings;
 import io.mpreg.engine.rpc.spi.SessionRpc;
 import io.mpreg.engine.rpc.trigger.TopicTriggers;
 import io.mpreg.engine.rpc.workflow.EndSender;
+import io.mpreg.engine.rpc.workflow.Expectations;
 import io.mpreg.engine.rpc.workflow.WaitingResults;
 import io.mpreg.engine.rpc.workflow.WorkflowCounts;
 import io.mpreg.engine.rpc.workflow.WorkflowServices;
@@ -48,6 +49,7 @@ import io.mpreg.engine.time.UlidSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -155,6 +157,12 @@ public final class RpcEngine implements AutoCloseable {
                         .members()
                         .map(members -> join(members, durable.orElseThrow()))
                         .orElse(null);
+        durable.ifPresent(
+                kept ->
+                        kept.services()
+                                .workflows()
+                                .peers()
+                                .complete(new NodePeers(kept, providers.steps(), cluster)));
     }
 
     private KeptCalls durable() {
@@ -178,7 +186,9 @@ public final class RpcEngine implements AutoCloseable {
                         own,
                         host.memory().account("rpc results"),
                         waitingResults,
-                        workflows);
+                        workflows,
+                        new Expectations(),
+                        new CompletableFuture<>());
         NodeQueueClient client = queues.apply(own);
         TopicCollector.Source collectors =
                 neighbours
@@ -209,6 +219,9 @@ public final class RpcEngine implements AutoCloseable {
 
     /** Keeps the topic triggers in a registry, before the cluster starts. */
     public StandIns storeTriggers(Registry registry, Optional<Standing> standing) {
+        if (cluster != null) {
+            cluster.markIn(registry);
+        }
         return topics.storeIn(registry, standing);
     }
 

@@ -1,5 +1,6 @@
 package io.mpreg.bench.saga.steps;
 
+import io.mpreg.api.MpregRefusalException;
 import io.mpreg.api.rpc.MpregFunction;
 import io.mpreg.api.rpc.RpcContext;
 import io.mpreg.history.SagaEntry;
@@ -41,9 +42,12 @@ public class StepFunctions {
         log.append(new SagaEntry(Kind.STARTED, saga, call, context.idempotencyKey()));
         inputs.forEach((step, value) -> log.append(new SagaEntry(Kind.PASSED, saga, step, value)));
         TimeUnit.MILLISECONDS.sleep(millis);
-        if (failures == BROKEN) {
+        // After a crash only a refusal settles a step that keeps failing.
+        if (failures == BROKEN
+                || (failures == Integer.MAX_VALUE
+                        && !log.isAmongFirst(saga + "." + call + ".asked", 4))) {
             log.append(new SagaEntry(Kind.FAILED, saga, call, ""));
-            throw new IllegalStateException(call + " fails for good, as scripted");
+            throw new MpregRefusalException("BROKEN", call + " fails for good, as scripted");
         }
         if (log.isAmongFirst(saga + "." + call, failures)) {
             log.append(new SagaEntry(Kind.FAILED, saga, call, ""));

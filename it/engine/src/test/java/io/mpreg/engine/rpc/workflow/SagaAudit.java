@@ -2,6 +2,7 @@ package io.mpreg.engine.rpc.workflow;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.mpreg.api.MpregRefusalException;
 import io.mpreg.api.queue.Delivery;
 import io.mpreg.api.rpc.RpcContext;
 import io.mpreg.api.rpc.RpcResult;
@@ -95,7 +96,11 @@ final class SagaAudit {
         Runnable end =
                 () -> {
                     if (fails) {
-                        answer.completeExceptionally(new IllegalStateException("out of order"));
+                        answer.completeExceptionally(
+                                // After a crash only a refusal settles a step.
+                                step.failsForGood && step.runs > 3
+                                        ? new MpregRefusalException("BROKEN", "out of order")
+                                        : new IllegalStateException("out of order"));
                     } else {
                         done.run();
                         answer.complete(value);

@@ -92,7 +92,7 @@ class WorkflowDrainTest extends WorkflowMoveCases {
     @Test
     void anOperatorTakesBackWhatALostNodeMayHaveGot() {
         beginToMove(96);
-        lab.pass(65);
+        lab.pass(60);
         lab.crash("b");
         lab.pass(30_000);
         List<String> doubtful =

@@ -1,5 +1,7 @@
 package io.mpreg.api.cdi.client;
 
+import io.mpreg.api.MpregRequestException;
+import io.mpreg.api.MpregUnavailableException;
 import io.mpreg.api.Registration;
 import io.mpreg.api.Value;
 import io.mpreg.api.cdi.node.NodeTracker;
@@ -13,9 +15,15 @@ import io.mpreg.api.rpc.RpcClient;
 import io.mpreg.api.rpc.RpcPlan;
 import io.mpreg.api.rpc.RpcRequest;
 import io.mpreg.api.rpc.RpcResult;
+import io.mpreg.api.spi.EarlyDeclarer;
+import io.mpreg.api.spi.WorkflowFunctions;
+import io.mpreg.api.transaction.DeferredOperation;
+import io.mpreg.api.workflow.Signal;
 import io.mpreg.api.workflow.WorkflowPage;
 import io.mpreg.api.workflow.WorkflowQuery;
 import io.mpreg.api.workflow.WorkflowStatus;
+import io.mpreg.wire.text.LogText;
+import io.mpreg.wire.transaction.DeferredCall;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
@@ -23,6 +31,8 @@ import org.jspecify.annotations.Nullable;
 
 /** The RPC system of the current node. Functions survive its replacement. */
 final class InjectedRpc implements RpcClient {
+
+    private static final System.Logger LOG = System.getLogger(InjectedRpc.class.getName());
 
     private final NodeTracker node;
     private final Joining joining;
@@ -60,16 +70,70 @@ final class InjectedRpc implements RpcClient {
 
     @Override
     public String submit(RpcRequest request) {
-        return joining.joins(request.transactions())
-                ? joining.defer(operations -> operations.call(request)).requestId()
-                : rpc().submit(request);
+        if (joining.joins(request.transactions())) {
+            return joining.defer(operations -> listening(operations.call(request), request))
+                    .requestId();
+        }
+        // Only a node that has joined can tell a repetition.
+        return request.requestId().isEmpty()
+                ? rpc().submit(request)
+                : node.early()
+                        .route(
+                                () -> rpc().submit(request),
+                                () ->
+                                        joining.early(
+                                                        operations ->
+                                                                listening(
+                                                                        operations.call(request),
+                                                                        request))
+                                                .map(DeferredOperation.Call::requestId));
+    }
+
+    /**
+     * Has the node collect the events of a workflow from now on, because it gets the workflow only
+     * later.
+     */
+    private DeferredOperation.Call listening(DeferredOperation.Call call, RpcRequest request) {
+        if (DeferredCall.awaitsEvents(call)) {
+            RpcClient rpc = rpc();
+            try {
+                String listener = rpc.submit(WorkflowFunctions.listener(request, call.id()));
+                joining.transactions().afterRollback(() -> rpc.cancel(listener));
+            } catch (MpregRequestException | MpregUnavailableException e) {
+                // An older node must not fail the transaction, nor a joining one the deployment.
+                if (e instanceof MpregUnavailableException
+                        && !joining.transactions().isBeforeJoin(EarlyDeclarer.TOPICS)) {
+                    throw e;
+                }
+
+                LOG.log(
+                        System.Logger.Level.WARNING,
+                        "workflow ''{0}'' misses the events from before it reaches the node: {1}",
+                        LogText.of(call.requestId()),
+                        LogText.of(e.getMessage()));
+            }
+        }
+        return call;
+    }
+
+    @Override
+    public boolean signal(String requestId, String signal, @Nullable Object payload) {
+        if (!joining.joins(Optional.empty())) {
+            return rpc().signal(requestId, signal, payload);
+        }
+        Signal.checkName("signal", signal);
+        submit(WorkflowFunctions.carrier(requestId, signal, payload));
+        return false;
     }
 
     @Override
     public CompletionStage<String> submitAsync(RpcRequest request) {
         return joining.joins(request.transactions())
                 ? joining.completed(() -> submit(request))
-                : rpc().submitAsync(request);
+                : joining.async(
+                        EarlyDeclarer.TOPICS,
+                        () -> submit(request),
+                        () -> rpc().submitAsync(request));
     }
 
     @Override

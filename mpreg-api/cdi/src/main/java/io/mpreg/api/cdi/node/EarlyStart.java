@@ -208,7 +208,11 @@ public final class EarlyStart {
 
     /** Stores a message on the node's disk; returns false if it cannot go that way. */
     public boolean store(DeferredOperation operation, Ulid transaction) {
-        Optional<DeferredOperation> early = marked(operation);
+        // A submission needs no mark: the node repeats it until it succeeds.
+        Optional<DeferredOperation> early =
+                operation instanceof DeferredOperation.Call
+                        ? Optional.of(operation)
+                        : marked(operation);
         early.ifPresent(one -> commit(node.client(), transaction, one));
         return early.isPresent();
     }

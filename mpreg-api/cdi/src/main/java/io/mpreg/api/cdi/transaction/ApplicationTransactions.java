@@ -304,6 +304,34 @@ public final class ApplicationTransactions {
         return committed;
     }
 
+    /** Runs a clean-up, which may fail, if the present transaction or try is rolled back. */
+    public void afterRollback(Runnable cleanUp) {
+        Runnable quietly =
+                () -> {
+                    try {
+                        cleanUp.run();
+                    } catch (MpregException e) {
+                        LOG.log(
+                                System.Logger.Level.DEBUG,
+                                "a clean-up after a rollback has failed",
+                                e);
+                    }
+                };
+        if (isInTransaction()) {
+            Objects.requireNonNull(jta)
+                    .work(
+                            quietly,
+                            TransactionEnd.class,
+                            () ->
+                                    outcome -> {
+                                        if (outcome == TransactionEnd.Outcome.ROLLED_BACK) {
+                                            quietly.run();
+                                        }
+                                    });
+            tries.note(quietly);
+        }
+    }
+
     private static void end(
             CompletableFuture<@Nullable Void> committed, TransactionEnd.Outcome outcome) {
         if (outcome == TransactionEnd.Outcome.COMMITTED) {

@@ -150,6 +150,11 @@ public enum FrameType {
     CALLS_SAVE(184),
     REPLICATED_CALLS_SAVE(185),
 
+    // Workflows.
+    STEP_RUNNING(186),
+    WORKFLOW_CHANGED(187),
+    WORKFLOW_HOLDERS(188),
+
     // Locks and counters.
     LOCK_ACQUIRE(150),
     LOCK_RENEW(151),

@@ -163,6 +163,7 @@ public final class Routes {
         table.add("GET /workflows/{workflow}", WorkflowResource::get);
         table.add("GET /workflows/{workflow}/result", WorkflowResource::result);
         table.add("POST /workflows/{workflow}/retry", WorkflowResource::retry);
+        table.add("POST /workflows/{workflow}/signal", WorkflowResource::signal);
         table.add("POST /workflows/{workflow}/skip", WorkflowResource::skip);
         table.add("POST /workflows/{workflow}/cancel", WorkflowResource::cancel);
 

@@ -5,6 +5,7 @@ import io.mpreg.api.MpregException;
 import io.mpreg.api.MpregRequestException;
 import io.mpreg.api.rpc.RpcClient;
 import io.mpreg.api.rpc.RpcRequest;
+import io.mpreg.api.spi.WorkflowFunctions;
 import io.mpreg.api.workflow.WorkflowPage;
 import io.mpreg.api.workflow.WorkflowState;
 import io.mpreg.api.workflow.WorkflowStatus;
@@ -21,6 +22,7 @@ import io.mpreg.wire.rpc.WorkflowForms;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 
 /** Submitted requests, with their steps and their results. */
 final class WorkflowResource {
@@ -41,6 +43,7 @@ final class WorkflowResource {
                 .with("items", page.workflows().stream().map(WorkflowForms.INFO::json).toList())
                 .with("cursor", page.next())
                 .with("counts", counts)
+                .with("kinds", page.kinds())
                 .with("stuck", page.stuck())
                 .with("unanswered", page.missing());
     }
@@ -54,10 +57,21 @@ final class WorkflowResource {
                 (!status.state().isFinal() || status.info().stuck())
                         && status.steps().stream()
                                 .map(step -> step.call().function())
+                                .filter(
+                                        function ->
+                                                status.info().functions().isEmpty()
+                                                        || !WorkflowFunctions.includes(function))
                                 .distinct()
                                 .allMatch(function -> CallResource.mayCancel(in, owner, function));
-        return Row.of(WorkflowForms.WORKFLOW.json(status))
+        return Row.of(
+                        WorkflowForms.WORKFLOW.json(
+                                in.given().flag("payload") ? status : withoutPayloads(status)))
                 .with("may", steerable ? List.of(Action.CANCEL.word()) : List.of());
+    }
+
+    private static WorkflowStatus withoutPayloads(WorkflowStatus status) {
+        return status.withCalls(
+                call -> call.withDetails(call.tries(), Optional.empty(), Optional.empty()));
     }
 
     static Row result(Inquiry in) {
@@ -78,6 +92,12 @@ final class WorkflowResource {
                             String id = in.await(rpc(in).submitAsync(call).toCompletableFuture());
                             return new Row().with("requestId", id);
                         });
+    }
+
+    static Row signal(Inquiry in) {
+        return byId(in).reply(
+                        WorkflowForms.SIGNAL,
+                        one -> rpc(in).signal(one.requestId(), one.signal(), one.payload()));
     }
 
     static Row retry(Inquiry in) {

@@ -55,6 +55,11 @@ public final class CallOperations {
                 CANCEL,
                 WORKER,
                 (rpc, skip) -> rpc.skipAsync(skip.requestId(), skip.command()));
+        rows.addAsync(
+                WorkflowForms.SIGNAL,
+                CANCEL,
+                WORKER,
+                (rpc, one) -> rpc.signalAsync(one.requestId(), one.signal(), one.payload()));
         rows.add(RpcForms.PROGRESS, CALL, WORKER, RpcClient::progress);
         rows.addByHand(RpcForms.LIST, MONITOR, WORKER, CallOperations::list);
         rows.add(RpcForms.ACTIVE, MONITOR, WORKER, (rpc, none) -> rpc.active());

@@ -10,6 +10,8 @@ import io.mpreg.api.MpregRequestException;
 import io.mpreg.api.Payload;
 import io.mpreg.api.Registration;
 import io.mpreg.api.rpc.FunctionSpec;
+import io.mpreg.engine.gate.Caller;
+import io.mpreg.engine.rpc.spi.RelayedCall;
 import io.mpreg.engine.rpc.spi.ReportedFailure;
 import io.mpreg.engine.rpc.spi.SessionRpc;
 import io.mpreg.engine.session.core.OperationRows;
@@ -18,12 +20,14 @@ import io.mpreg.engine.session.core.SessionCore;
 import io.mpreg.engine.transport.CorrelationTracker;
 import io.mpreg.engine.transport.CorrelationTracker.Outcome;
 import io.mpreg.wire.Fields;
+import io.mpreg.wire.bin.Feature;
 import io.mpreg.wire.bin.InvokeCodec;
 import io.mpreg.wire.json.Json;
 import io.mpreg.wire.json.JsonException;
 import io.mpreg.wire.rpc.FunctionFailure;
 import io.mpreg.wire.rpc.RpcForms;
 import io.mpreg.wire.text.LogText;
+import io.mpreg.wire.ws.CloseCode;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.util.Map;
@@ -36,7 +40,13 @@ public final class ProviderOperations {
 
     private static final Logger LOG = System.getLogger(ProviderOperations.class.getName());
 
+    private static final int MAX_OVERDUE = 10_000;
+
     private final SessionCore session;
+
+    /** The action for the end of each step that its client runs beyond its cancellation. */
+    private final Map<Long, Runnable> overdue = new ConcurrentHashMap<>();
+
     private final Map<String, RemoteFunction> providers = new ConcurrentHashMap<>();
     private final Map<Long, RemoteInvocation> running = new ConcurrentHashMap<>();
     private final Consumer<CorrelationTracker.Ended<Long>> recordHealth;
@@ -52,6 +62,30 @@ public final class ProviderOperations {
         finishing.addVoid(RpcForms.UNREGISTER, REGISTER, READER, ProviderOperations::unregister);
         finishing.addByHand("rpc.return", REGISTER, READER, ProviderOperations::returned);
         finishing.addByHand("rpc.progress", REGISTER, READER, ProviderOperations::progress);
+    }
+
+    /**
+     * Notes a cancelled step whose client will say when its function has ended, as all Java clients
+     * do.
+     */
+    void awaitLateAnswer(long number, RelayedCall call) {
+        if (session.supports(Feature.LATE)
+                || session.supports(Feature.CALLS)
+                || session.permissions().caller().origin() != Caller.Origin.REMOTE) {
+            call.goesOn().ifPresent(end -> overdue.put(number, end));
+            if (overdue.size() > MAX_OVERDUE) {
+                session.close(
+                        CloseCode.GOING_AWAY,
+                        "more than " + MAX_OVERDUE + " cancelled invocations have had no answer");
+            }
+        }
+    }
+
+    void answeredLate(long number) {
+        Runnable end = overdue.isEmpty() ? null : overdue.remove(number);
+        if (end != null) {
+            end.run();
+        }
     }
 
     SessionCore session() {
@@ -91,6 +125,14 @@ public final class ProviderOperations {
     }
 
     private void returned(Fields fields, PendingReply answer) {
+        try {
+            takeAnswer(fields, answer);
+        } finally {
+            answeredLate(number(fields.text("invocation", "")));
+        }
+    }
+
+    private void takeAnswer(Fields fields, PendingReply answer) {
         RemoteInvocation invocation = running(fields.text("invocation"));
         invocation.reported(fields);
         if (fields.has("error")) {
@@ -102,13 +144,17 @@ public final class ProviderOperations {
         answer.ok();
     }
 
-    private RemoteInvocation running(String id) {
-        RemoteInvocation invocation = null;
+    /** Returns -1, which no invocation has, for a malformed id. */
+    private static long number(String id) {
         try {
-            invocation = running.get(Long.parseLong(id, Character.MAX_RADIX));
+            return Long.parseLong(id, Character.MAX_RADIX);
         } catch (NumberFormatException e) {
-            LOG.log(Level.DEBUG, "malformed invocation id", LogText.of(e));
+            return -1;
         }
+    }
+
+    private RemoteInvocation running(String id) {
+        RemoteInvocation invocation = running.get(number(id));
         if (invocation == null) {
             throw MpregRequestException.notFound("invocation", id);
         }
@@ -117,6 +163,11 @@ public final class ProviderOperations {
 
     /** Handles a compact return, which gets no reply. */
     public void returned(InvokeCodec.Returned returned) {
+        takeAnswer(returned);
+        answeredLate(returned.number());
+    }
+
+    private void takeAnswer(InvokeCodec.Returned returned) {
         RemoteInvocation invocation = running.get(returned.number());
         if (invocation == null) {
             return;
@@ -215,5 +266,6 @@ public final class ProviderOperations {
                 invocation.lost();
             }
         }
+        overdue.keySet().forEach(this::answeredLate);
     }
 }

@@ -46,6 +46,10 @@ final class RemoteInvocation implements Outgoing {
     private final @Nullable RelayedCall relay;
     private volatile String provider = "";
 
+    // Guarded by this.
+    private boolean sent;
+    private boolean withdrawn;
+
     /** Creates an invocation whose number is unique within the node. */
     RemoteInvocation(ProviderOperations providers, long number, RpcContext context) {
         this.providers = providers;
@@ -116,7 +120,18 @@ final class RemoteInvocation implements Outgoing {
 
     /** Notifies the provider of a cancellation, unless it has already answered. */
     void cancelled() {
-        if (providers.ended(this, CorrelationTracker.Outcome.CANCELLED)) {
+        boolean atClient;
+        synchronized (this) {
+            atClient = sent;
+            withdrawn = true;
+        }
+        // Before it leaves the running ones, so that an answer finds it in one place or both.
+        if (atClient && relay != null) {
+            providers.awaitLateAnswer(number, relay);
+        }
+        if (!providers.ended(this, CorrelationTracker.Outcome.CANCELLED)) {
+            providers.answeredLate(number);
+        } else {
             providers.session().send(new CancelNotice(id()), true);
             fail(MpregException.of(ErrorCode.CANCELLED, "the caller gave up"));
         }
@@ -136,8 +151,9 @@ final class RemoteInvocation implements Outgoing {
     }
 
     @Override
-    public boolean isWanted() {
-        return !result.isDone();
+    public synchronized boolean isWanted() {
+        sent |= !withdrawn && !result.isDone();
+        return sent;
     }
 
     @Override

@@ -58,7 +58,7 @@ class OpenApiFormsTest {
                 arguments("QueueSettings", without(QueueForms.SPEC.names(), "queue")),
                 arguments("StreamGroup", Form.of(StreamInfo.Group.class).names()),
                 arguments("Seek", without(StreamForms.SEEK.request().names(), "queue")),
-                arguments("StreamStart", StreamForms.SEEK.reply().names()),
+                arguments("StreamStart", with(StreamForms.SEEK.reply(), "newGroup")),
                 arguments(
                         "GroupName", without(StreamForms.DELETE_GROUP.request().names(), "queue")),
                 arguments("Send", readBy(SendOperations::message)),

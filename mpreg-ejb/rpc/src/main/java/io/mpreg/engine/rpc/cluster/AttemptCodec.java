@@ -4,6 +4,7 @@ import io.mpreg.api.Headers;
 import io.mpreg.api.Priority;
 import io.mpreg.api.rpc.CommandOutcome;
 import io.mpreg.engine.rpc.graph.FailureType;
+import io.mpreg.engine.rpc.provider.Attempt;
 import io.mpreg.engine.rpc.provider.AttemptEnd;
 import io.mpreg.engine.rpc.provider.Invocation;
 import io.mpreg.engine.rpc.provider.Measurement;
@@ -27,6 +28,7 @@ final class AttemptCodec {
     private static final int ACCEPTS_CACHED = 2;
     private static final int MEASURED = 4;
     private static final int HAS_HEADERS = 8;
+    private static final int STEP = 16;
 
     /** The tag of the node in a result; that of its measurement is {@link #MEASURED}. */
     private static final int NODE = 16;
@@ -61,6 +63,7 @@ final class AttemptCodec {
                                     (invocation.repeatable() ? REPEATABLE : 0)
                                             | (invocation.acceptsCached() ? ACCEPTS_CACHED : 0)
                                             | (invocation.measured() ? MEASURED : 0)
+                                            | (invocation.step() ? STEP : 0)
                                             | (hasHeaders ? HAS_HEADERS : 0))
                             .octet(invocation.priority().ordinal())
                             .number(Math.max(0, invocation.deadline() - now))
@@ -101,7 +104,8 @@ final class AttemptCodec {
                             priority,
                             deadline,
                             (flags & HAS_HEADERS) != 0 ? in.headers() : Headers.NONE,
-                            (flags & MEASURED) != 0));
+                            (flags & MEASURED) != 0,
+                            (flags & STEP) != 0));
         }
 
         private static Set<String> roles(BinaryReader in) {
@@ -227,6 +231,22 @@ final class AttemptCodec {
 
     /** A function's report of its progress. */
     record Progress(long number, double percent, String step) {
+        /** No function reports it, and only the caller of a step gets it. */
+        private static final double RENEWAL = 101;
+
+        /** Returns the report that the time of a step begins anew. */
+        static Progress renewal(long number) {
+            return new Progress(number, RENEWAL, "");
+        }
+
+        void passTo(Attempt attempt) {
+            if (percent == RENEWAL) {
+                attempt.renew();
+            } else {
+                attempt.progress(percent, step);
+            }
+        }
+
         BinaryWriter write() {
             return begin(number)
                     .number(Double.doubleToLongBits(Math.abs(percent)))

@@ -18,6 +18,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -50,6 +51,8 @@ final class CallMoves implements RequestMoves {
     private static final int REMEMBERED_NODES = 256;
 
     private final Cluster cluster;
+    private volatile Supplier<CompletableFuture<?>> lastStep =
+            () -> CompletableFuture.completedFuture(true);
     private final OtherStores stores;
     private final QueuedCalls own;
     private final Clock clock;
@@ -172,7 +175,8 @@ final class CallMoves implements RequestMoves {
                 firstRound
                         .thenCompose(
                                 any -> cluster.workers().until(() -> !moves.isMoving(), CALL_WAIT))
-                        .thenCompose(any -> addRound());
+                        .thenCompose(any -> addRound())
+                        .thenCompose(any -> lastStep.get());
         return cluster.workers()
                 .until(done::isDone, limit)
                 .thenRun(
@@ -185,6 +189,10 @@ final class CallMoves implements RequestMoves {
                                         left);
                             }
                         });
+    }
+
+    void afterHandOver(Supplier<CompletableFuture<?>> step) {
+        lastStep = step;
     }
 
     private synchronized void tick() {

@@ -15,6 +15,7 @@ import io.mpreg.wire.rpc.WorkflowForms;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -90,11 +91,13 @@ public final class ClusterListing {
     private static WorkflowPage merged(List<WorkflowPage> pages, int limit, Set<String> missing) {
         List<WorkflowInfo> all = new ArrayList<>();
         Map<WorkflowState, Long> counts = new EnumMap<>(WorkflowState.class);
+        Map<String, Long> kinds = new HashMap<>();
         long stuck = 0;
         boolean more = false;
         for (WorkflowPage page : pages) {
             all.addAll(page.workflows());
             page.counts().forEach((state, count) -> counts.merge(state, count, Long::sum));
+            page.kinds().forEach((kind, count) -> kinds.merge(kind, count, Long::sum));
             stuck += page.stuck();
             more |= page.next().isPresent();
         }
@@ -109,6 +112,7 @@ public final class ClusterListing {
                         : Optional.empty(),
                 counts,
                 stuck,
-                List.copyOf(missing));
+                List.copyOf(missing),
+                kinds);
     }
 }

@@ -6,6 +6,7 @@ import io.mpreg.engine.cluster.spi.Lane;
 import io.mpreg.engine.cluster.spi.OutboxPolicy;
 import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.queue.QueueLeaders;
+import io.mpreg.engine.registry.spi.Registry;
 import io.mpreg.engine.rpc.durable.KeptCalls;
 import io.mpreg.engine.rpc.provider.Providers;
 import io.mpreg.engine.rpc.run.OpenRequests;
@@ -33,6 +34,8 @@ public final class ClusterRpc {
     private final ReplicatedCalls replicated;
     private final ClusterListing listing;
     private final CallMoves moves;
+    private final Submissions submissions;
+    private final WorkflowMembers members;
     private final ClusterStores stores;
 
     public ClusterRpc(
@@ -62,7 +65,13 @@ public final class ClusterRpc {
         replicated = new ReplicatedCalls(cluster, leaders, durable, answering);
         OtherStores stores = new OtherStores(cluster, replicated);
         moves = new CallMoves(stores, durable.own(), host.platform().clock());
-        requests = new RemoteRequests(host, cluster, durable, replicated, moves);
+        requests = new RemoteRequests(cluster, replicated, moves);
+        submissions = new Submissions(cluster, durable, requests);
+        moves.afterHandOver(submissions.ids()::handedOver);
+        members =
+                new WorkflowMembers(
+                        cluster, providers.steps(), durable.services().workflows().expectations());
+        durable.checkNewerFields(members::checkAllKnow);
         this.stores = new ClusterStores(cluster, durable.own(), replicated, moves);
         listing = new ClusterListing(cluster, replicated);
         triggers.yieldTo(functions::isProvidedElsewhere);
@@ -72,7 +81,8 @@ public final class ClusterRpc {
                 .answerLater(
                         RequestQuery.OWN,
                         (from, query) ->
-                                answers.answer(from, query)
+                                submissions
+                                        .answer(from, query, answers)
                                         .thenCompose(
                                                 answer ->
                                                         stores.following(
@@ -89,6 +99,19 @@ public final class ClusterRpc {
 
     public FunctionCatalog functions() {
         return functions;
+    }
+
+    public Submissions submissions() {
+        return submissions;
+    }
+
+    public WorkflowMembers members() {
+        return members;
+    }
+
+    /** Sets the registry that marks the nodes with workflows. */
+    public void markIn(Registry registry) {
+        submissions.ids().markIn(registry);
     }
 
     public ClusterListing listing() {

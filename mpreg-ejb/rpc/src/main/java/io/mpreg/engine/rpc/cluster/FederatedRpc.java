@@ -157,7 +157,8 @@ public final class FederatedRpc implements ForeignCalls {
                 sent.priority(),
                 sent.deadline(),
                 PrincipalHeader.of(caller, sent.headers()),
-                sent.measured());
+                sent.measured(),
+                sent.step());
     }
 
     /** One call of another cluster, with its failover among this cluster's providers. */
@@ -170,6 +171,9 @@ public final class FederatedRpc implements ForeignCalls {
         /** Cancelled when the call is over, which releases all that it holds. */
         private final Attempt whole;
 
+        private volatile Duration left = Duration.ZERO;
+        private volatile Timers.@Nullable Timer timer;
+
         private volatile ResultCache.@Nullable Place reservation;
 
         Served(CommandPlan.Requirements required, Invocation invocation, Outcome outcome) {
@@ -181,23 +185,13 @@ public final class FederatedRpc implements ForeignCalls {
         void start(int bytes) {
             memory.reserve(bytes, host.memory());
             serving.incrementAndGet();
-            Duration left =
+            left =
                     Duration.ofNanos(
                             whole.invocation().deadline() - host.platform().clock().nanos());
-            // The caller cancels at its deadline. This timer serves if that signal is lost.
-            Timers.Timer timer =
-                    host.platform()
-                            .timers()
-                            .schedule(
-                                    left.plusSeconds(1),
-                                    () ->
-                                            end(
-                                                    new AttemptEnd.Lost(
-                                                            "the call has outlived its deadline",
-                                                            true)));
+            restartTimer();
             whole.onCancel(
                     () -> {
-                        timer.cancel();
+                        Timers.cancel(timer);
                         memory.close();
                         serving.decrementAndGet();
                     });
@@ -209,6 +203,27 @@ public final class FederatedRpc implements ForeignCalls {
                                     + required.function()
                                     + "'",
                             false));
+        }
+
+        /* The caller cancels at its deadline. This timer serves if that signal is lost. */
+        private void restartTimer() {
+            Timers.cancel(timer);
+            timer =
+                    host.platform()
+                            .timers()
+                            .schedule(
+                                    left.plusSeconds(1),
+                                    () ->
+                                            end(
+                                                    new AttemptEnd.Lost(
+                                                            "the call has outlived its deadline",
+                                                            true)));
+        }
+
+        @Override
+        public void renewed() {
+            restartTimer();
+            outcome.progressed(AttemptCodec.Progress.renewal(0).write().toBytes());
         }
 
         private void attempt(AttemptEnd otherwise) {

@@ -93,7 +93,7 @@ final class ForeignProvider implements Provider {
         @Override
         public void progressed(byte[] progress) {
             AttemptCodec.Progress frame = AttemptCodec.Progress.read(BinaryReader.record(progress));
-            attempt.progress(frame.percent(), frame.step());
+            frame.passTo(attempt);
         }
 
         @Override

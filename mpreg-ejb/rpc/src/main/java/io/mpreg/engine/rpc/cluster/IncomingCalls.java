@@ -189,9 +189,7 @@ final class IncomingCalls {
         sweepLater();
         long now = host.platform().clock().nanos();
         List<Call> late =
-                open.values().stream()
-                        .filter(call -> call.attempt.invocation().deadline() - now < 0)
-                        .toList();
+                open.values().stream().filter(call -> call.attempt.deadline() - now < 0).toList();
         if (!late.isEmpty()) {
             host.platform().workers().execute(() -> late.forEach(Call::cancel));
         }
@@ -240,6 +238,14 @@ final class IncomingCalls {
                     Lane.CALLS,
                     FrameType.CALL_PROGRESS,
                     new AttemptCodec.Progress(key.number(), percent, step).write().toBytes());
+        }
+
+        @Override
+        public void renewed() {
+            outboxes.to(key.caller())
+                    .send(
+                            FrameType.CALL_PROGRESS,
+                            AttemptCodec.Progress.renewal(key.number()).write().toBytes());
         }
 
         @Override

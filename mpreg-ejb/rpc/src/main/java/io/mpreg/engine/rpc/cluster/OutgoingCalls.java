@@ -72,7 +72,7 @@ final class OutgoingCalls {
                 AttemptCodec.Progress.read(BinaryReader.record(bytes, offset, length));
         Call call = open.get(frame.number());
         if (call != null && call.isAt(from)) {
-            call.attempt.progress(frame.percent(), frame.step());
+            frame.passTo(call.attempt);
         }
     }
 

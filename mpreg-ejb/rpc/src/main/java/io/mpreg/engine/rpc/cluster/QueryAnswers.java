@@ -7,6 +7,7 @@ import io.mpreg.engine.gate.Permissions;
 import io.mpreg.engine.rpc.durable.QueuedCalls;
 import io.mpreg.engine.rpc.run.OpenRequests;
 import io.mpreg.engine.rpc.spi.KnownRequest;
+import io.mpreg.engine.rpc.workflow.SentSignal;
 import io.mpreg.wire.Fields;
 import io.mpreg.wire.rpc.ResultForm;
 import io.mpreg.wire.rpc.RpcForms;
@@ -82,6 +83,17 @@ final class QueryAnswers implements Questions.Handler<RequestQuery, Fields> {
                     durable.has(id)
                             ? decision(durable, id, durable.skip(id, query.detail(), by))
                             : now(NO);
+            case SIGNAL ->
+                    durable.has(id)
+                            ? decision(
+                                    durable, id, durable.signal(SentSignal.of(query.detail()), by))
+                            : now(NO);
+            case WATCH ->
+                    now(
+                            durable.watch(id, by)
+                                    .<Map<String, ?>>map(state -> Map.of("state", state.name()))
+                                    .orElse(NO));
+            case TAKE_OVER -> now(durable.has(id) ? YES : NO);
             case STORED ->
                     durable.repeat(id, query.detail(), caller)
                             .thenCompose(stored -> now(stored ? YES : NO));

@@ -3,8 +3,8 @@ package io.mpreg.engine.rpc.cluster;
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.rpc.CommandProgress;
-import io.mpreg.api.rpc.RpcRequest;
 import io.mpreg.api.rpc.RpcResult;
+import io.mpreg.api.workflow.WorkflowState;
 import io.mpreg.api.workflow.WorkflowStatus;
 import io.mpreg.concurrent.Futures;
 import io.mpreg.engine.cluster.Cluster;
@@ -14,11 +14,10 @@ import io.mpreg.engine.cluster.spi.Standing;
 import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.rpc.cluster.RequestQuery.Kind;
 import io.mpreg.engine.rpc.durable.CallDraft;
-import io.mpreg.engine.rpc.durable.KeptCalls;
 import io.mpreg.engine.rpc.run.OpenRequest;
 import io.mpreg.engine.rpc.run.RequestIdentity;
 import io.mpreg.engine.rpc.spi.KnownRequest;
-import io.mpreg.engine.rpc.spi.RpcHost;
+import io.mpreg.engine.rpc.workflow.SentSignal;
 import io.mpreg.wire.Fields;
 import io.mpreg.wire.rpc.ResultForm;
 import io.mpreg.wire.rpc.RpcForms;
@@ -48,28 +47,22 @@ public final class RemoteRequests {
     private static final Set<ErrorCode> SILENCE =
             Set.of(ErrorCode.TIMED_OUT, ErrorCode.UNAVAILABLE, ErrorCode.LIMIT_REACHED);
 
-    private final RpcHost host;
     private final Cluster cluster;
 
     private final Questions questions;
-    private final KeptCalls durable;
+
     private final ReplicatedCalls replicated;
     private final CallMoves moves;
 
     private record Answer(Member from, Fields object) {}
 
-    RemoteRequests(
-            RpcHost host,
-            Cluster cluster,
-            KeptCalls durable,
-            ReplicatedCalls replicated,
-            CallMoves moves) {
+    RemoteRequests(Cluster cluster, ReplicatedCalls replicated, CallMoves moves) {
+
         this.moves = moves;
         this.replicated = replicated;
-        this.host = host;
+
         this.cluster = cluster;
         this.questions = cluster.questions();
-        this.durable = durable;
     }
 
     /** Cancels a request. It fails if the request may be on a node that is away or silent. */
@@ -175,6 +168,27 @@ public final class RemoteRequests {
                                                         named, RequestIdentity.millisOf(requestId)))
                         .map(named -> unheard.contains(named) ? List.of(named) : List.<String>of())
                         .orElseGet(() -> List.copyOf(unheard));
+        requireNone(requestId, holders);
+    }
+
+    /**
+     * Fails if there are silent nodes that may have a request, and it has not moved to the
+     * replicas.
+     */
+    CompletableFuture<?> requireNoneUnlessReplicated(RequestQuery query, List<String> holders) {
+        return holders.isEmpty()
+                ? CompletableFuture.completedFuture(true)
+                : replicated
+                        .query(query)
+                        .thenAccept(
+                                answer ->
+                                        requireNone(
+                                                query.id(),
+                                                answer.fields().isEmpty() ? holders : List.of()));
+    }
+
+    /** Throws if there are nodes that may have a request, and have not answered. */
+    private static void requireNone(String requestId, List<String> holders) {
         if (!holders.isEmpty()) {
             throw MpregException.of(
                     ErrorCode.UNAVAILABLE,
@@ -208,39 +222,30 @@ public final class RemoteRequests {
                 .toList();
     }
 
-    /** Submits a durable request with a chosen id, unless another node has it. */
-    public CompletableFuture<String> submit(RpcRequest request, ClientContext by) {
-        CallDraft draft = durable.draft(request, by, Optional.empty());
-        return holder(draft, by)
-                .thenComposeAsync(
-                        found ->
-                                found.isEmpty()
-                                        ? durable.storeOf(draft).submit(draft)
-                                        : CompletableFuture.completedFuture(draft.id()),
-                        host.platform().workers());
+    /** Yields true once a wait has a signal. It fails as {@link #cancel} does. */
+    public CompletableFuture<Boolean> signal(SentSignal signal, ClientContext by) {
+        return anywhere(
+                        new RequestQuery(
+                                Kind.SIGNAL, signal.requestId(), by.caller(), signal.toText()))
+                .thenApply(answer -> answer.flag(RequestQuery.DONE));
     }
 
-    /** Executes a durable request with a chosen id, or waits for it at the node that has it. */
-    public CompletableFuture<RpcResult> execute(RpcRequest request, ClientContext by) {
-        CallDraft draft = durable.draft(request, by, Optional.empty());
-        return holder(draft, by)
-                .thenComposeAsync(
-                        found ->
-                                found.isEmpty()
-                                        ? durable.storeOf(draft).execute(draft)
-                                        : awaitAt(found.get().from, draft, by),
-                        host.platform().workers());
+    /**
+     * Yields the state of a request, and has its end announced. It fails as {@link #cancel} does.
+     */
+    public CompletableFuture<Optional<WorkflowState>> watch(String requestId, ClientContext by) {
+        return anywhere(new RequestQuery(Kind.WATCH, requestId, by))
+                .thenApply(answer -> answer.choice("state", WorkflowState.class));
     }
 
-    private CompletableFuture<Optional<Answer>> holder(CallDraft draft, ClientContext by) {
-        return durable.own().has(draft.id())
-                ? CompletableFuture.completedFuture(Optional.empty())
-                : atAnyNode(
-                        draft.id(),
-                        new RequestQuery(Kind.STORED, draft.id(), by.caller(), draft.digest()));
+    /** Yields the first other member whose answer is not empty. */
+    CompletableFuture<Optional<Member>> holderOf(RequestQuery query, Consumer<String> silent) {
+        return first(others(cluster.members()), query, silent)
+                .thenApply(found -> found.map(Answer::from));
     }
 
-    private CompletableFuture<RpcResult> awaitAt(Member holder, CallDraft draft, ClientContext by) {
+    CompletableFuture<RpcResult> awaitAt(Member holder, CallDraft draft) {
+        ClientContext by = draft.caller();
         RequestQuery query = new RequestQuery(Kind.AWAIT, draft.id(), by);
         return questions
                 .ask(holder, RequestQuery.OWN.within(draft.timeout()), query)

@@ -15,8 +15,8 @@ import io.mpreg.wire.rpc.ResultForm;
  * The answer is a JSON object; an empty one means that the node does not have the request.
  *
  * @param id the id of the request or command
- * @param detail the digest of a durable request that is repeated, the command to skip, the JSON of
- *     a list's query, or {@link #DONE} for a cancellation; otherwise empty
+ * @param detail the digest of a durable request that is repeated, the command to skip, a signal,
+ *     the JSON of a list's query, or {@link #DONE} for a cancellation; otherwise empty
  */
 record RequestQuery(Kind kind, String id, Caller caller, String detail) {
 
@@ -46,7 +46,11 @@ record RequestQuery(Kind kind, String id, Caller caller, String detail) {
         STATUS,
         LIST,
         RETRY,
-        SKIP
+        SKIP,
+        SIGNAL,
+        WATCH,
+        /** Stores the request in the detail, if the node has its listener. */
+        TAKE_OVER
     }
 
     RequestQuery(Kind kind, String id, ClientContext by) {

@@ -5,7 +5,10 @@ import io.mpreg.api.MpregException;
 import io.mpreg.api.Payload;
 import io.mpreg.api.rpc.RpcRequest;
 import io.mpreg.api.rpc.RpcResult;
+import io.mpreg.api.workflow.Signal;
 import io.mpreg.engine.gate.ClientContext;
+import io.mpreg.engine.rpc.graph.EventPlan;
+import io.mpreg.engine.rpc.graph.Graph;
 import io.mpreg.engine.rpc.history.ResultPublication;
 import io.mpreg.engine.rpc.history.StoredCall;
 import io.mpreg.engine.rpc.run.OpenRequests;
@@ -14,6 +17,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
@@ -28,6 +32,7 @@ public final class KeptCalls {
     private final QueuedCalls own;
     private volatile Supplier<CallStore> store;
     private volatile LongSupplier clock;
+    private volatile Consumer<String> newerFields = field -> {};
 
     /**
      * Resumes the requests stored before a restart. The queue exists only after the first durable
@@ -52,9 +57,11 @@ public final class KeptCalls {
         return own;
     }
 
-    /** Returns the place for a request; this node's queues if they have it already. */
+    /** Returns the place for a request; this node's queues if they have it or its listener. */
     public CallStore storeOf(CallDraft draft) {
-        return own.has(draft.id()) ? own : store.get();
+        return own.has(draft.id()) || draft.call().listener().filter(own::has).isPresent()
+                ? own
+                : store.get();
     }
 
     /**
@@ -67,12 +74,20 @@ public final class KeptCalls {
         store = () -> wanted.getAsBoolean() ? replicated : own;
     }
 
+    /** Sets the check of a field that a node of 0.3.0 would misread. */
+    public void checkNewerFields(Consumer<String> check) {
+        newerFields = check;
+    }
+
     /** Validates and encodes a request. */
     public CallDraft draft(
             RpcRequest request, ClientContext caller, Optional<ResultPublication> publication) {
         OpenRequests requests = services.requests();
         Duration timeout = services.host().settings().timeoutOf(requests.withinDeadline(request));
-        boolean waits = !requests.check(request, caller).events().isEmpty();
+        Graph graph = requests.check(request, caller);
+        boolean waits = !graph.events().stream().allMatch(EventPlan::isSignal);
+        request.kind().ifPresent(kind -> Signal.checkName("kind", kind));
+        graph.newerField().or(() -> request.kind().map(any -> "kind")).ifPresent(newerFields);
         request.onEnd().ifPresent(target -> EndSender.authorize(target, caller));
         return new CallDraft(
                 StoredCall.of(

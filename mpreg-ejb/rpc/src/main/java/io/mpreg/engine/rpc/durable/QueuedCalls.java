@@ -7,6 +7,7 @@ import io.mpreg.api.rpc.RpcResult;
 import io.mpreg.api.workflow.WorkflowInfo;
 import io.mpreg.api.workflow.WorkflowPage;
 import io.mpreg.api.workflow.WorkflowQuery;
+import io.mpreg.api.workflow.WorkflowState;
 import io.mpreg.api.workflow.WorkflowStatus;
 import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.gate.Permissions;
@@ -19,6 +20,7 @@ import io.mpreg.engine.rpc.spi.RpcHost;
 import io.mpreg.engine.rpc.spi.SavedRequest;
 import io.mpreg.engine.rpc.workflow.MoveStep;
 import io.mpreg.engine.rpc.workflow.OutgoingMoves;
+import io.mpreg.engine.rpc.workflow.SentSignal;
 import io.mpreg.engine.rpc.workflow.Workflows;
 import io.mpreg.engine.time.Scheduler;
 import io.mpreg.engine.time.Timers;
@@ -30,6 +32,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -52,6 +55,7 @@ public final class QueuedCalls implements CallStore {
 
     private volatile @Nullable Workflows workflows;
     private volatile @Nullable Successors successors;
+    private volatile Consumer<String> arrivals = id -> {};
     private volatile boolean closed;
 
     /** The reason why stored requests could not be opened at the start; empty if there is none. */
@@ -202,7 +206,9 @@ public final class QueuedCalls implements CallStore {
 
     /** Takes a step of a request that moves here. */
     public CompletableFuture<MoveStep.Answer> take(MoveStep step, String from, boolean welcome) {
-        return created().take(step, from, welcome);
+        return created()
+                .take(step, from, welcome)
+                .whenComplete((answer, failure) -> arrivals.accept(step.requestId()));
     }
 
     private void record(StoredCall call) {
@@ -338,6 +344,27 @@ public final class QueuedCalls implements CallStore {
     /** Lets a request go on without a call; yields false if the request is not open. */
     public CompletableFuture<Boolean> skip(String id, String command, Permissions by) {
         return askIfOpen(open -> open.skip(id, command, by), false);
+    }
+
+    /** Yields true once a wait has a signal, and false if it comes too early. */
+    public CompletableFuture<Boolean> signal(SentSignal signal, Permissions by) {
+        return askIfOpen(open -> open.signal(signal, by), false);
+    }
+
+    /** Returns the state of a request, and has its end announced. */
+    public Optional<WorkflowState> watch(String id, Permissions by) {
+        return ifOpen(open -> open.queries().watch(id, by), Optional.empty());
+    }
+
+    /** Passes on the ids of all requests and results. */
+    public void forEachId(Consumer<String> sink) {
+        this.<Optional<Workflows>>ifOpen(Optional::of, Optional.empty())
+                .ifPresent(open -> open.queries().forEachId(sink));
+    }
+
+    /** Sets the listener for the ids of the requests that move here. */
+    public void onArrival(Consumer<String> announcement) {
+        arrivals = announcement;
     }
 
     /** Stops running the requests, which go on at the next start or the next leader. */

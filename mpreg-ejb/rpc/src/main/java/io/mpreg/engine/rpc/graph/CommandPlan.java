@@ -1,12 +1,15 @@
 package io.mpreg.engine.rpc.graph;
 
 import io.mpreg.api.rpc.Command;
+import io.mpreg.api.spi.WorkflowFunctions;
 import io.mpreg.engine.topic.TopicName;
 import io.mpreg.wire.name.VersionConstraint;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * A validated command and its edges in the request's graph.
@@ -20,6 +23,7 @@ import java.util.Set;
  * @param events the indexes of the events that it waits for
  * @param dependants the indexes of the commands that refer to it
  * @param level the length of its longest dependency chain
+ * @param conditions those under which a workflow calls it
  */
 public record CommandPlan(
         int index,
@@ -30,7 +34,45 @@ public record CommandPlan(
         List<Integer> dependencies,
         List<Integer> events,
         List<Integer> dependants,
-        int level) {
+        int level,
+        List<StepCondition> conditions) {
+
+    /** Creates a plan without conditions. */
+    public CommandPlan(
+            int index,
+            Command command,
+            Requirements requirements,
+            List<Template> args,
+            Map<String, Template> kwargs,
+            List<Integer> dependencies,
+            List<Integer> events,
+            List<Integer> dependants,
+            int level) {
+        this(
+                index,
+                command,
+                requirements,
+                args,
+                kwargs,
+                dependencies,
+                events,
+                dependants,
+                level,
+                List.of());
+    }
+
+    /** Returns whether the node runs it itself, as a step of a workflow. */
+    public boolean isBuiltIn() {
+        return WorkflowFunctions.includes(command.function());
+    }
+
+    /** Returns whether an argument refers to the result of a command. */
+    public boolean refersTo(String other) {
+        Set<String> names = new HashSet<>();
+        Stream.concat(args.stream(), kwargs.values().stream())
+                .forEach(arg -> arg.references(reference -> names.add(reference.name())));
+        return names.contains(other);
+    }
 
     public String name() {
         return command.name();

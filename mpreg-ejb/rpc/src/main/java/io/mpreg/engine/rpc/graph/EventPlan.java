@@ -51,6 +51,10 @@ public record EventPlan(
 
     /** Returns the end of the commands whose event has not come within a time. */
     public CommandEnd missed(Duration within) {
+        if (isSignal()) {
+            return new CommandEnd.TimedOut(
+                    "the signal '" + spec.pattern() + "' did not arrive within " + within);
+        }
         return new CommandEnd.TimedOut(
                 "the event '"
                         + name()
@@ -77,6 +81,10 @@ public record EventPlan(
     /** Returns whether the value is a list of events. */
     public boolean isBatch() {
         return spec.batchCount() > 0 || !spec.batchTime().isZero();
+    }
+
+    public boolean isSignal() {
+        return spec.type() == EventDependency.Type.SIGNAL;
     }
 
     public String name() {

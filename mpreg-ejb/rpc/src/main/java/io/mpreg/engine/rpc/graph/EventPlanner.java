@@ -3,12 +3,14 @@ package io.mpreg.engine.rpc.graph;
 import io.mpreg.api.MpregRequestException;
 import io.mpreg.api.rpc.EventDependency;
 import io.mpreg.api.rpc.EventDependency.Strategy;
+import io.mpreg.api.workflow.Signal;
 import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.rpc.spi.RpcSettings;
 import io.mpreg.engine.topic.TopicPattern;
 import io.mpreg.wire.name.SegmentEscape;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.Set;
 
 /** The validator of event dependencies, which also maps them to topic patterns. */
 final class EventPlanner {
@@ -105,6 +107,15 @@ final class EventPlanner {
 
     private static void check(String where, EventDependency event) {
         positive(where + ".timeout", event.timeout());
+        if (event.type() == EventDependency.Type.SIGNAL) {
+            Signal.checkName(where + ".signal", event.pattern());
+            if (!event.conditions().isEmpty()
+                    || !Set.of(Signal.JSON, Signal.FIELDS).containsAll(event.filter().keySet())) {
+                throw MpregRequestException.field(
+                        where,
+                        "the wait for a signal has no condition and filters no headers; give the next step a condition");
+            }
+        }
         if (event.delay().isNegative()) {
             throw MpregRequestException.field(where + ".delay", "it must not be negative");
         }

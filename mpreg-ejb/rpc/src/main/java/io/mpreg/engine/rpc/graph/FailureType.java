@@ -45,6 +45,14 @@ public record FailureType(List<String> names, boolean refusal) {
         return !refusal && names.contains(ThrownFailures.CALL_REFUSED);
     }
 
+    /**
+     * Returns whether the function has itself given up waiting, and so does not know whether it has
+     * had its effect.
+     */
+    public boolean isUncertain() {
+        return !refusal && names.contains(ThrownFailures.UNCERTAIN);
+    }
+
     /** Returns the most specific type; empty if there is none. */
     public String name() {
         return names.isEmpty() ? "" : names.get(0);

@@ -1,8 +1,12 @@
 package io.mpreg.engine.rpc.graph;
 
+import java.util.ArrayDeque;
+import java.util.BitSet;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 
 /**
  * The commands of a request and their dependencies.
@@ -48,6 +52,46 @@ public record Graph(
         String name = call.name();
         return commands.get(
                 Objects.requireNonNull(indexes.get(name.substring(0, name.lastIndexOf('.')))));
+    }
+
+    /**
+     * Returns the first of its fields that a node of 0.3.0 would misread. Each needs a workflow.
+     */
+    public Optional<String> newerField() {
+        for (CommandPlan plan : commands) {
+            if (plan.isBuiltIn() || !plan.conditions().isEmpty()) {
+                return Optional.of(plan.isBuiltIn() ? "function" : "when");
+            }
+        }
+        return awaitsSignals() ? Optional.of("$signal") : Optional.empty();
+    }
+
+    public boolean awaitsSignals() {
+        return !events.isEmpty() && events.stream().anyMatch(EventPlan::isSignal);
+    }
+
+    /**
+     * Returns the waits for the same pattern of the commands that precede that of a wait, the
+     * earliest first.
+     */
+    public List<EventPlan> earlierWaitsLike(EventPlan wait) {
+        BitSet earlier = new BitSet();
+        ArrayDeque<Integer> pending = new ArrayDeque<>(commands.get(wait.command()).dependencies());
+        while (!pending.isEmpty()) {
+            int next = pending.remove();
+            if (!earlier.get(next)) {
+                earlier.set(next);
+                pending.addAll(commands.get(next).dependencies());
+            }
+        }
+        return events.stream()
+                .filter(
+                        other ->
+                                earlier.get(other.command())
+                                        && !other.isSignal()
+                                        && other.pattern().equals(wait.pattern()))
+                .sorted(Comparator.comparingInt(other -> commands.get(other.command()).level()))
+                .toList();
     }
 
     /** Returns whether a failure or a cancellation has anything to undo. */

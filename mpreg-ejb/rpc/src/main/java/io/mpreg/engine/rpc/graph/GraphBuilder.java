@@ -59,7 +59,8 @@ public final class GraphBuilder {
                     Map.of("command", "", "path", "commands", "limit", settings.maxCommands()));
         }
         Graph graph = ofStored(settings, commands, caller);
-        graph.events()
+        graph.events().stream()
+                .filter(event -> !event.isSignal())
                 .forEach(event -> caller.permissions().authorizeSubscription(event.pattern()));
         return graph;
     }
@@ -251,6 +252,7 @@ public final class GraphBuilder {
             }
             needed.add(other);
         }
+        conditions(command).forEach(condition -> needed.add(condition.on()));
         needed.forEach(other -> dependants.get(other).add(index));
     }
 
@@ -343,7 +345,16 @@ public final class GraphBuilder {
                 List.copyOf(needs.get(index)),
                 List.copyOf(waits.get(index)),
                 dependants.get(index),
-                level);
+                level,
+                conditions(command));
+    }
+
+    private List<StepCondition> conditions(Command command) {
+        return command.conditions().isEmpty()
+                ? List.of()
+                : command.conditions().stream()
+                        .map(one -> StepCondition.of(command, one, indexes, caller))
+                        .toList();
     }
 
     static CommandPlan.Requirements requirements(Command command) {

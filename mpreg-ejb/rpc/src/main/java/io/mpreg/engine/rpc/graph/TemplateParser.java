@@ -6,6 +6,7 @@ import io.mpreg.api.MpregRequestException;
 import io.mpreg.api.Payload;
 import io.mpreg.api.Value;
 import io.mpreg.api.rpc.Ref;
+import io.mpreg.api.spi.Literal;
 import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.wire.Payloads;
 import io.mpreg.wire.json.Json;
@@ -84,6 +85,9 @@ final class TemplateParser {
         }
         if (value instanceof JsonPart part) {
             return part(command, place, part, depth);
+        }
+        if (value instanceof Literal literal) {
+            return new Template.Constant(literal.encode(caller.codec()));
         }
         if (value instanceof Value carried) {
             return new Template.Constant(carried.payload());

@@ -51,6 +51,23 @@ public sealed interface Fact {
                     tries);
         }
 
+        /** Creates the end of a step that is left out because of the result of another. */
+        public static Outcome omitted(int call, long at, String because) {
+            return new Outcome(
+                    call,
+                    at,
+                    CommandStatus.SUCCEEDED,
+                    Optional.empty(),
+                    Optional.of(because),
+                    false,
+                    false,
+                    Tries.NONE);
+        }
+
+        public boolean isOmitted() {
+            return succeeded() && skippedBecause.isPresent();
+        }
+
         public boolean succeeded() {
             return status == CommandStatus.SUCCEEDED;
         }
@@ -62,6 +79,8 @@ public sealed interface Fact {
      * @param failures the number of those that count as attempts of its retry rule
      * @param attempts the number of invocations
      * @param hops the number of the last try's invocations in other clusters
+     * @param log the first try and the latest ones
+     * @param arguments the start of their JSON
      */
     record Tries(
             int failures,
@@ -69,7 +88,21 @@ public sealed interface Fact {
             String node,
             double durationMs,
             int hops,
-            Optional<CommandOutcome.Usage> usage) {
+            Optional<CommandOutcome.Usage> usage,
+            List<WorkflowStatus.Try> log,
+            Optional<String> arguments) {
+
+        /** Creates tries without their details. */
+        public Tries(
+                int failures,
+                int attempts,
+                String node,
+                double durationMs,
+                int hops,
+                Optional<CommandOutcome.Usage> usage) {
+            this(failures, attempts, node, durationMs, hops, usage, List.of(), Optional.empty());
+        }
+
         public static final Tries NONE = new Tries(0, 0, "", 0, 0, Optional.empty());
     }
 
@@ -130,7 +163,8 @@ public sealed interface Fact {
             String correlationId,
             String reason,
             Optional<String> announcement,
-            List<WorkflowStatus.Step> steps)
+            List<WorkflowStatus.Step> steps,
+            Optional<String> kind)
             implements Fact {
 
         /** Returns this end for a store whose clock is ahead by some milliseconds. */
@@ -144,7 +178,8 @@ public sealed interface Fact {
                     correlationId,
                     reason,
                     announcement,
-                    steps);
+                    steps,
+                    kind);
         }
     }
 

@@ -5,15 +5,21 @@ import io.mpreg.api.workflow.WorkflowState;
 import io.mpreg.engine.rpc.graph.CommandEnd;
 import io.mpreg.engine.rpc.graph.CommandPlan;
 import io.mpreg.engine.rpc.graph.Graph;
+import io.mpreg.engine.rpc.graph.LazyJson;
+import io.mpreg.engine.rpc.graph.StepCondition;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.BitSet;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.LongFunction;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -50,6 +56,20 @@ public final class History {
     /** For each event, the number of commands that need it and have no outcome. */
     private final int[] waiting;
 
+    private final Frontier frontier;
+
+    /** All calls by their indexes. */
+    private final List<CommandPlan> plans;
+
+    /** The calls with an outcome, in the order of those. */
+    private final List<CommandPlan> ended = new ArrayList<>();
+
+    /** The open calls with a pause. */
+    private final BitSet paused = new BitSet();
+
+    /** The open commands of which a wait has ended by its time. */
+    private final BitSet expired = new BitSet();
+
     private Fact.@Nullable Stop stop;
     private Fact.@Nullable Outcome firstFailure;
     private int open;
@@ -73,6 +93,9 @@ public final class History {
         waiting = new int[graph.events().size()];
         graph.commands().forEach(command -> command.events().forEach(event -> waiting[event]++));
         latest = since;
+        frontier = new Frontier(graph);
+        plans = new ArrayList<>(graph.commands());
+        plans.addAll(graph.compensations().values());
     }
 
     /**
@@ -85,6 +108,7 @@ public final class History {
             long replaced = pauseRefs[pause.call()];
             pauses[pause.call()] = pause;
             pauseRefs[pause.call()] = ref;
+            paused.set(pause.call(), outcomes[pause.call()] == null);
             return replaced;
         }
         if (fact instanceof Fact.Outcome outcome && outcomes[outcome.call()] == null) {
@@ -101,6 +125,11 @@ public final class History {
             latest = Math.max(latest, arrival.at());
         } else if (fact instanceof Fact.WaitEnd end) {
             waitEnds.putIfAbsent(end.event(), end);
+            for (CommandPlan command : graph.commands()) {
+                if (outcomes[command.index()] == null && command.events().contains(end.event())) {
+                    expired.set(command.index());
+                }
+            }
             latest = Math.max(latest, end.at());
         } else if (fact instanceof Fact.Stop decision && stop == null) {
             stop = decision;
@@ -118,7 +147,13 @@ public final class History {
     private void end(Fact.Outcome outcome) {
         outcomes[outcome.call()] = outcome;
         latest = Math.max(latest, outcome.at());
-        if (isCommand(outcome.call())) {
+        ended.add(plan(outcome.call()));
+        paused.clear(outcome.call());
+        expired.clear(outcome.call());
+        if (!isCommand(outcome.call())) {
+            frontier.undone(graph.commandOf(plan(outcome.call())).index());
+        } else {
+            frontier.ended(outcome);
             open--;
             graph.commands().get(outcome.call()).events().forEach(event -> waiting[event]--);
         }
@@ -250,22 +285,68 @@ public final class History {
         if (stop == null || !graph.isSaga()) {
             return List.of();
         }
-        List<CommandPlan> due = new ArrayList<>();
-        boolean[] clear = new boolean[graph.commands().size()];
-        for (int level = graph.levels().size() - 1; level >= 0; level--) {
-            for (int command : graph.levels().get(level)) {
-                boolean free =
-                        outcomes[command] != null
-                                && graph.commands().get(command).dependants().stream()
-                                        .allMatch(next -> clear[next]);
-                if (free && needsUndoing(command)) {
-                    due.add(Objects.requireNonNull(graph.compensations().get(command)));
-                } else {
-                    clear[command] = free;
-                }
+        List<CommandPlan> due = new ArrayList<>(1);
+        frontier.undoable.stream()
+                .forEach(
+                        command ->
+                                due.add(
+                                        Objects.requireNonNull(
+                                                graph.compensations().get(command))));
+        return due;
+    }
+
+    /** Passes on the open commands that may have something to do. */
+    public void forEachDue(Consumer<CommandPlan> action) {
+        frontier.reached.stream().forEach(command -> action.accept(plan(command)));
+        expired.stream()
+                .filter(command -> !frontier.reached.get(command))
+                .forEach(command -> action.accept(plan(command)));
+    }
+
+    public CommandPlan plan(int call) {
+        return plans.get(call);
+    }
+
+    /** Returns a view of the calls with an outcome, in the order of those. */
+    public List<CommandPlan> ended() {
+        return Collections.unmodifiableList(ended);
+    }
+
+    /** Returns the open calls that will be tried again. */
+    public IntStream paused() {
+        return paused.stream();
+    }
+
+    /**
+     * Returns the step because of whose result a command with finished dependencies is left out.
+     */
+    public Optional<String> omittedBy(CommandPlan command) {
+        for (StepCondition condition : command.conditions()) {
+            if (isOmitted(condition.on())
+                    || !condition.test().holds(new LazyJson(read(value(condition.on()))))) {
+                return Optional.of(plan(condition.on()).name());
             }
         }
-        return due;
+        for (int other : command.dependencies()) {
+            if (isOmitted(other) && command.refersTo(plan(other).name())) {
+                return Optional.of(plan(other).name());
+            }
+        }
+        return Optional.empty();
+    }
+
+    private boolean isOmitted(int command) {
+        return Objects.requireNonNull(outcomes[command]).isOmitted();
+    }
+
+    /* An operator has skipped a compensation, or a step that may have had its effect. */
+    private boolean leavesEffect(Fact.Outcome end) {
+        Fact.Pause pause = pauses[end.call()];
+        return end.decided()
+                && (!end.succeeded()
+                        || (pause != null
+                                && pause.doubt()
+                                && graph.compensations().containsKey(end.call())));
     }
 
     /** Returns whether a saga has failed and not yet stopped. */
@@ -282,8 +363,7 @@ public final class History {
         if (stop == null) {
             return firstFailure == null ? WorkflowState.SUCCEEDED : WorkflowState.FAILED;
         }
-        if (Arrays.stream(outcomes)
-                .anyMatch(end -> end != null && end.decided() && !end.succeeded())) {
+        if (Arrays.stream(outcomes).anyMatch(end -> end != null && leavesEffect(end))) {
             return WorkflowState.FAILED;
         }
         if (stop.isCancellation()) {

@@ -9,6 +9,7 @@ import io.mpreg.api.rpc.CommandOutcome;
 import io.mpreg.api.rpc.CommandStatus;
 import io.mpreg.api.rpc.RpcResult;
 import io.mpreg.api.workflow.WorkflowState;
+import io.mpreg.api.workflow.WorkflowStatus;
 import io.mpreg.engine.rpc.graph.CommandPlan;
 import io.mpreg.engine.rpc.graph.Graph;
 import io.mpreg.engine.rpc.run.GraphResult;
@@ -23,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -58,26 +60,35 @@ public final class ResultComposer {
      * @param limit the largest size of a record
      */
     public Composed compose(WorkflowView view, Optional<Ulid> announcement, long now, long limit) {
-        Fact.End end =
-                new Fact.End(
-                        now,
-                        history.finalState(),
-                        stored.digest(),
-                        stored.caller().owner(),
-                        stored.functions(),
-                        stored.correlationId(),
-                        view.reason(),
-                        announcement.map(Ulid::toString),
-                        view.finalSteps(now));
-
-        for (long room = limit; ; room /= 2) {
-            RpcResult result = result(fitting(room), end.state());
-            Payload json = encode(result);
-            Payload record = new FactRecord(stored.requestId(), stored.since(), end, json).encode();
-            if (record.size() <= limit || room == 0) {
-                return new Composed(result, json, end, record);
-            }
+        List<WorkflowStatus.Step> steps = view.finalSteps(now);
+        Function<List<WorkflowStatus.Step>, Fact.End> endOf =
+                shown ->
+                        new Fact.End(
+                                now,
+                                history.finalState(),
+                                stored.digest(),
+                                stored.caller().owner(),
+                                stored.functions(),
+                                stored.correlationId(),
+                                view.reason(),
+                                announcement.map(Ulid::toString),
+                                shown,
+                                stored.request().kind());
+        // The details of the steps give way before any value.
+        Composed composed = compose(endOf.apply(steps), limit);
+        for (long room = limit;
+                composed.record.size() > limit && room >= 0;
+                room = room == 0 ? -1 : room / 2) {
+            composed = compose(endOf.apply(Previews.withoutDetails(steps)), room);
         }
+        return composed;
+    }
+
+    private Composed compose(Fact.End end, long room) {
+        RpcResult result = result(fitting(room), end.state());
+        Payload json = encode(result);
+        Payload record = new FactRecord(stored.requestId(), stored.since(), end, json).encode();
+        return new Composed(result, json, end, record);
     }
 
     public static Payload encode(RpcResult result) {

@@ -6,6 +6,7 @@ import io.mpreg.api.MpregException;
 import io.mpreg.api.Payload;
 import io.mpreg.api.rpc.Command;
 import io.mpreg.api.rpc.RpcRequest;
+import io.mpreg.api.spi.WorkflowFunctions;
 import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.pubsub.spi.Moment;
@@ -18,6 +19,7 @@ import io.mpreg.wire.json.JsonException;
 import io.mpreg.wire.rpc.CallReader;
 import io.mpreg.wire.rpc.CallWriter;
 import java.util.Arrays;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -33,6 +35,8 @@ import org.jspecify.annotations.Nullable;
  * @param digest the SHA-256 of the commands, and of the target of the result
  * @param publication the publication of its single command's value
  * @param payload the encoding of the other components
+ * @param oneEventEach false if it is of 0.3.0, where one event ended the waits of consecutive steps
+ * @param listener the id of the workflow that may have collected its first events
  */
 public record StoredCall(
         RpcRequest request,
@@ -41,7 +45,9 @@ public record StoredCall(
         Optional<Moment> moment,
         String digest,
         Optional<ResultPublication> publication,
-        Payload payload) {
+        Payload payload,
+        boolean oneEventEach,
+        Optional<String> listener) {
 
     private static final int MAX_FUNCTIONS_LENGTH = 1024;
 
@@ -75,7 +81,8 @@ public record StoredCall(
                                         ? commands
                                         : Arrays.asList(commands, object.get("onEnd")))));
         object.put("since", now);
-        moment.ifPresent(at -> object.put("moment", at.toString()));
+        moment.ifPresent(
+                at -> object.putAll(Map.of("moment", at.toString(), "oneEventEach", true)));
         object.put("caller", Caller.FORM.json(by.caller()));
         publication.ifPresent(to -> object.put("publish", PUBLICATION.json(to)));
         return read(Payload.json(Json.write(object)));
@@ -108,7 +115,9 @@ public record StoredCall(
                 object.optionalText("moment").map(Moment::parse),
                 object.text("digest"),
                 PUBLICATION.optional().read(object, "publish"),
-                payload);
+                payload,
+                object.flag("oneEventEach"),
+                object.optionalText("listener"));
     }
 
     /** Returns the names of its functions, with blanks between them; empty if they are too long. */
@@ -116,9 +125,31 @@ public record StoredCall(
         String all =
                 request.commands().stream()
                         .map(Command::function)
+                        .filter(function -> !WorkflowFunctions.includes(function))
                         .distinct()
                         .collect(Collectors.joining(" "));
         return all.length() <= MAX_FUNCTIONS_LENGTH ? all : "";
+    }
+
+    public StoredCall withListener(String id) {
+        return with(Map.of("listener", id));
+    }
+
+    /** Returns this request as if it had been accepted together with another. */
+    public StoredCall asOldAs(StoredCall other) {
+        return with(Map.of("since", other.since, "moment", other.moment.orElseThrow().toString()));
+    }
+
+    private StoredCall with(Map<String, ?> changes) {
+        Map<Object, @Nullable Object> object =
+                new LinkedHashMap<>(
+                        Fields.of(Json.message(payload.bytes(), CallWriter.ARGUMENTS)).fields());
+        object.putAll(changes);
+        return read(Payload.json(Json.write(object)));
+    }
+
+    public Origin origin() {
+        return new Origin(caller.owner(), functions(), request.kind().orElse(""));
     }
 
     public String requestId() {

@@ -5,29 +5,21 @@ import io.mpreg.api.MpregException;
 import io.mpreg.api.Payload;
 import io.mpreg.api.rpc.CommandOutcome;
 import io.mpreg.api.spi.Backoff;
+import io.mpreg.api.workflow.WorkflowStatus;
 import io.mpreg.engine.rpc.graph.CommandEnd;
 import io.mpreg.engine.rpc.graph.CommandPlan;
 import io.mpreg.engine.rpc.graph.FailureType;
 import io.mpreg.engine.rpc.graph.RetryRules;
+import io.mpreg.engine.rpc.history.StepState.Event;
 import io.mpreg.engine.rpc.run.TryEnd;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/**
- * The rules that turn the end of a try into facts. Not thread-safe.
- *
- * <pre>
- * the try ends with     a command                          a compensation
- * a value               succeeds                           succeeds
- * a failure             pauses by its rule, or fails       pauses
- * an obstacle           pauses for durable-time, or fails  pauses
- * its time-out          as a failure, and is in doubt      pauses
- * </pre>
- *
- * <p>A command with a compensation never fails while it is in doubt. It stops its request instead,
- * and is asked until it answers.
- */
+/** Turns the end of a try into a fact, by the table of {@link StepState}. Not thread-safe. */
 public final class Verdicts {
     private static final Backoff PAUSES = new Backoff(1_000, 300_000);
 
@@ -35,7 +27,7 @@ public final class Verdicts {
     public static final int STUCK_FAILURES = 5;
 
     /** The room in a record for the fact beside its value. */
-    private static final int FACT_BYTES = 4 << 10;
+    public static final int FACT_BYTES = 4 << 10;
 
     /**
      * The room for a character of a message, which JSON may escape, and for the rest of a result.
@@ -43,6 +35,8 @@ public final class Verdicts {
     private static final int CHARACTER_BYTES = 12;
 
     private static final int MIN_MESSAGE = 200;
+    private static final int LOGGED_TRIES = 10;
+    private static final int DETAIL_BYTES = 24 << 10;
 
     private static final Set<ErrorCode> OBSTACLES =
             Set.of(
@@ -63,12 +57,17 @@ public final class Verdicts {
 
     private final History history;
     private final long lifetimeMs;
+
+    /** The time for which a step waits for a provider that is only overloaded. */
+    private final long overloadMs;
+
     private final long maxValueBytes;
 
     /** The longest message of a failure with which those of all calls fit into the result. */
     private final int maxMessage;
 
-    public Verdicts(History history, long lifetimeMs, long maxRecordBytes) {
+    public Verdicts(History history, long lifetimeMs, long overloadMs, long maxRecordBytes) {
+        this.overloadMs = overloadMs;
         this.history = history;
         this.lifetimeMs = lifetimeMs;
         this.maxValueBytes = maxRecordBytes - FACT_BYTES;
@@ -84,53 +83,99 @@ public final class Verdicts {
     }
 
     /**
-     * Judges a try that was not cancelled.
+     * A try that has ended and was not cancelled.
      *
-     * @param doubt whether an earlier try may have had its effect
-     * @param stopped whether the request starts no further command
+     * @param from the state of its step when it began
+     * @param arguments the start of their JSON
      */
-    public Verdict of(CommandPlan plan, TryEnd whole, boolean doubt, boolean stopped, long now) {
-        TryEnd tried = shortened(whole);
-        CommandEnd end = tried.end();
-        int call = plan.index();
-        if (end instanceof CommandEnd.Succeeded success
-                && success.payload().size() <= maxValueBytes) {
-            return new Verdict(returned(call, end, tried, now), success.payload(), false);
+    public record Tried(
+            CommandPlan plan, StepState from, TryEnd end, Optional<String> arguments, long now) {}
+
+    /**
+     * Judges a try.
+     *
+     * @param stopped whether the workflow starts no further step
+     */
+    public Verdict of(Tried whole, boolean stopped) {
+        Tried tried =
+                new Tried(whole.plan, whole.from, shortened(whole.end), whole.arguments, whole.now);
+        // One try may lose a provider, and end at the next.
+        StepState state =
+                tried.end.lost() ? StepState.TABLE.get(tried.from, Event.LOSS).to() : tried.from;
+        return apply(state, event(tried), tried, stopped);
+    }
+
+    private Event event(Tried tried) {
+        CommandEnd end = tried.end.end();
+        if (!(end instanceof CommandEnd.Failed failed)) {
+            // A time-out costs no attempt if a lost provider has used up a part of the time.
+            return end.succeeded() ? Event.VALUE : tried.end.lost() ? Event.LOSS : Event.SILENCE;
         }
-        if (end.succeeded()
-                || (end instanceof CommandEnd.Failed failed
-                        && failed.type().equals(FailureType.UNSENDABLE_VALUE))) {
-            return new Verdict(returned(call, withoutValue(plan, end), tried, now));
+        FailureType type = failed.type();
+        if (type.equals(FailureType.UNSENDABLE_VALUE)) {
+            return Event.VALUE;
         }
-        boolean silent = end instanceof CommandEnd.TimedOut;
-        // A time-out costs no attempt if a lost provider has used up a part of the time.
-        boolean obstacle =
-                end instanceof CommandEnd.Failed failed
-                        ? OBSTACLES.contains(failed.code())
-                                || failed.type().isRefusedCall()
-                                || (failed.type().isUnreadable() && history.isCommand(call))
-                        : tried.lost();
-        boolean inDoubt = silent || (obstacle && (doubt || tried.lost()));
-        if (obstacle || (silent && stopped && history.isCommand(call))) {
-            Fact.Pause pause = obstacle(call, tried, inDoubt, now);
-            boolean goesOn = stopped || now - pause.until() < lifetimeMs;
-            return goesOn ? new Verdict(pause) : failed(plan, tried, inDoubt, now);
+        if (OBSTACLES.contains(failed.code())
+                || type.isRefusedCall()
+                || (type.isUnreadable() && tried.from != StepState.UNDOING)) {
+            return Event.OBSTACLE;
         }
-        int failures = history.tries(call).failures() + 1;
-        Optional<Duration> pause =
-                history.isCommand(call)
-                        ? RetryRules.pause(plan.command(), failures, end).filter(any -> !stopped)
-                        : Optional.of(PAUSES.pause(failures - 1L));
-        return pause.isPresent()
-                ? new Verdict(
-                        new Fact.Pause(
-                                call,
-                                Waits.after(now, pause.get()),
-                                false,
-                                inDoubt,
-                                error(end),
-                                tries(failures, tried)))
-                : failed(plan, tried, inDoubt, now);
+        return type.refusal() ? Event.REFUSAL : type.isUncertain() ? Event.SILENCE : Event.FAULT;
+    }
+
+    private Verdict apply(StepState state, Event event, Tried tried, boolean stopped) {
+        var row = StepState.TABLE.get(state, event);
+        CommandPlan plan = tried.plan;
+        CommandEnd end = tried.end.end();
+        boolean doubt = row.to().isInDoubt();
+        int failures = history.tries(plan.index()).failures() + 1;
+        Optional<Verdict> verdict =
+                switch (row.actions().get(0)) {
+                    case SUCCEED -> Optional.of(returned(tried));
+                    case RETRY ->
+                            RetryRules.pause(plan.command(), failures, end)
+                                    .filter(any -> !stopped)
+                                    .map(pause -> paused(tried, pause, doubt));
+                    case REPEAT -> Optional.of(paused(tried, PAUSES.pause(failures - 1L), doubt));
+                    case WAIT ->
+                            Optional.of(obstacle(tried, doubt))
+                                    .filter(
+                                            pause ->
+                                                    stopped
+                                                            || plan.isBuiltIn()
+                                                            || tried.now - pause.until()
+                                                                    < patience(end))
+                                    .map(Verdict::new);
+                    case STOP ->
+                            Optional.of(
+                                    new Verdict(obstacle(tried, doubt), Payload.NULL, !stopped));
+                    case FAIL ->
+                            Optional.of(
+                                    new Verdict(
+                                            Fact.Outcome.of(
+                                                    plan.index(),
+                                                    tried.now,
+                                                    end,
+                                                    tries(1, tried))));
+                };
+        return verdict.orElseGet(
+                () ->
+                        apply(
+                                row.to(),
+                                plan.command().compensation().isPresent()
+                                        ? Event.EXHAUSTED
+                                        : Event.ABANDONED,
+                                tried,
+                                stopped));
+    }
+
+    private long patience(CommandEnd end) {
+        return isOverload(end) ? overloadMs : lifetimeMs;
+    }
+
+    private static boolean isOverload(CommandEnd end) {
+        return end instanceof CommandEnd.Failed failed
+                && (failed.code() == ErrorCode.LIMIT_REACHED || failed.type().isRefusedCall());
     }
 
     /**
@@ -206,49 +251,78 @@ public final class Verdicts {
                 .orElse(end);
     }
 
-    private Fact.Outcome returned(int call, CommandEnd end, TryEnd tried, long now) {
-        return new Fact.Outcome(
-                call,
-                now,
-                end.status(),
-                end.error().map(Fact::shortened),
-                Optional.empty(),
-                true,
-                false,
-                tries(history.tries(call).failures(), tried));
+    private Verdict returned(Tried tried) {
+        CommandEnd whole = tried.end.end();
+        CommandEnd end =
+                whole.value().filter(value -> value.size() <= maxValueBytes).isPresent()
+                        ? whole
+                        : withoutValue(tried.plan, whole);
+        return new Verdict(
+                new Fact.Outcome(
+                        tried.plan.index(),
+                        tried.now,
+                        end.status(),
+                        end.error().map(Fact::shortened),
+                        Optional.empty(),
+                        true,
+                        false,
+                        tries(0, tried)),
+                end.value().orElse(Payload.NULL),
+                false);
     }
 
-    private Fact.Pause obstacle(int call, TryEnd tried, boolean doubt, long now) {
+    private Verdict paused(Tried tried, Duration pause, boolean doubt) {
+        return new Verdict(
+                new Fact.Pause(
+                        tried.plan.index(),
+                        Waits.after(tried.now, pause),
+                        false,
+                        doubt,
+                        error(tried.end.end()),
+                        tries(1, tried)));
+    }
+
+    private Fact.Pause obstacle(Tried tried, boolean doubt) {
+        int call = tried.plan.index();
         return new Fact.Pause(
                 call,
-                obstacleSince(call, now),
+                obstacleSince(call, tried.now),
                 true,
                 doubt,
-                error(tried.end()),
-                tries(history.tries(call).failures(), tried));
-    }
-
-    private Verdict failed(CommandPlan plan, TryEnd tried, boolean doubt, long now) {
-        int call = plan.index();
-        if (doubt && plan.command().compensation().isPresent()) {
-            return new Verdict(obstacle(call, tried, true, now), Payload.NULL, true);
-        }
-        return new Verdict(
-                Fact.Outcome.of(
-                        call, now, tried.end(), tries(history.tries(call).failures() + 1, tried)));
+                error(tried.end.end()),
+                tries(0, tried));
     }
 
     private static CommandOutcome.Error error(CommandEnd end) {
         return Fact.shortened(end.error().orElseThrow());
     }
 
-    private static Fact.Tries tries(int failures, TryEnd tried) {
+    private Fact.Tries tries(int moreFailures, Tried tried) {
+        Fact.Tries earlier = history.tries(tried.plan.index());
+        TryEnd end = tried.end;
+        List<WorkflowStatus.Try> log = new ArrayList<>(earlier.log());
+        if (log.size() == LOGGED_TRIES) {
+            log.remove(1);
+        }
+        if (!tried.plan.isBuiltIn() || end.end().succeeded()) {
+            log.add(
+                    new WorkflowStatus.Try(
+                            Instant.ofEpochMilli(tried.now - (long) end.durationMs()),
+                            Optional.of(Instant.ofEpochMilli(tried.now)),
+                            end.node(),
+                            end.end().error().map(WorkflowView::text)));
+        }
+        // The record of a value that only just fits has no room for details.
+        boolean room =
+                end.end().value().map(Payload::size).orElse(0) <= maxValueBytes - DETAIL_BYTES;
         return new Fact.Tries(
-                failures,
-                tried.attempts(),
-                tried.node(),
-                tried.durationMs(),
-                tried.hops(),
-                tried.usage());
+                earlier.failures() + moreFailures,
+                end.attempts(),
+                end.node(),
+                end.durationMs(),
+                end.hops(),
+                end.usage(),
+                room ? log : List.of(),
+                tried.arguments.filter(any -> room));
     }
 }

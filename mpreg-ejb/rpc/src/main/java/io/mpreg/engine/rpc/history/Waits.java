@@ -17,7 +17,8 @@ import java.util.Optional;
 
 /**
  * The rules of a request's waits for events and times, applied to its history. A wait for an event
- * begins with the submission. Not thread-safe.
+ * begins with the submission, and the time of one for a signal when its step is reached. Not
+ * thread-safe.
  */
 public final class Waits {
 
@@ -50,7 +51,7 @@ public final class Waits {
     }
 
     /** Returns the time at which a wait has ended, before its delay. */
-    private long closedAt(int event) {
+    long closedAt(int event) {
         List<History.Arrived> arrived = history.arrivals(event);
         if (isFull(plan(event), arrived.size(), bytes(event))) {
             return arrived.get(arrived.size() - 1).fact().at();
@@ -66,6 +67,12 @@ public final class Waits {
 
     /** Returns the time at which an open wait ends by itself. */
     public long expiry(int event) {
+        if (plan(event).isSignal() && !isCollecting(event)) {
+            CommandPlan command = history.plan(plan(event).command());
+            return plan(event).spec().timeout().isPresent() && isReached(command)
+                    ? after(reachedAt(command), timeout(event))
+                    : NEVER;
+        }
         return isCollecting(event)
                 ? after(history.arrivals(event).get(0).fact().at(), plan(event).spec().batchTime())
                 : after(history.since, timeout(event));
@@ -73,7 +80,9 @@ public final class Waits {
 
     private Duration timeout(int event) {
         Duration own = plan(event).timeout();
-        return request.timeout().filter(bound -> bound.compareTo(own) < 0).orElse(own);
+        return request.timeout()
+                .filter(bound -> bound.compareTo(own) < 0 && !plan(event).isSignal())
+                .orElse(own);
     }
 
     private boolean isCollecting(int event) {
@@ -126,15 +135,20 @@ public final class Waits {
         return true;
     }
 
+    private long reachedAt(CommandPlan command) {
+        long ready = history.since;
+        for (int other : command.dependencies()) {
+            ready = Math.max(ready, Objects.requireNonNull(history.outcome(other)).at());
+        }
+        return ready;
+    }
+
     /** Returns the earliest time of a command's first try; {@link #NEVER} while it is unknown. */
     public long startAt(CommandPlan command) {
         if (!isReached(command)) {
             return NEVER;
         }
-        long ready = history.since;
-        for (int other : command.dependencies()) {
-            ready = Math.max(ready, Objects.requireNonNull(history.outcome(other)).at());
-        }
+        long ready = reachedAt(command);
         for (int event : command.events()) {
             long closed = closedAt(event);
             if (closed == NEVER) {
@@ -181,6 +195,7 @@ public final class Waits {
                 long start = startAt(command);
                 if (history.pause(command.index()) != null
                         || failure(command).isPresent()
+                        || (isReached(command) && history.omittedBy(command).isPresent())
                         || (start != NEVER && !isTimed(command))) {
                     return 0;
                 }

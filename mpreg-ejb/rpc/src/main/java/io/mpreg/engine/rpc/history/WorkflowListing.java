@@ -1,10 +1,12 @@
 package io.mpreg.engine.rpc.history;
 
+import io.mpreg.api.spi.WorkflowFunctions;
 import io.mpreg.api.workflow.WorkflowInfo;
 import io.mpreg.api.workflow.WorkflowPage;
 import io.mpreg.api.workflow.WorkflowQuery;
 import io.mpreg.api.workflow.WorkflowState;
 import io.mpreg.engine.gate.Permissions;
+import java.time.Instant;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
@@ -17,7 +19,10 @@ import org.jspecify.annotations.Nullable;
 /** One page of a store's requests, collected in one pass. Not thread-safe. */
 public final class WorkflowListing {
 
+    private static final int MAX_KINDS = 100;
+
     private final WorkflowQuery query;
+    private final Map<String, Long> kinds = new HashMap<>();
     private final Permissions reader;
     private final @Nullable WorkflowCursor after;
     private final Map<Origin, Boolean> seen = new HashMap<>();
@@ -41,6 +46,13 @@ public final class WorkflowListing {
         if (!seen.computeIfAbsent(origin, first -> first.isSeenBy(reader))) {
             return;
         }
+        if (!origin.kind().isEmpty()
+                && (kinds.size() < MAX_KINDS || kinds.containsKey(origin.kind()))) {
+            kinds.merge(origin.kind(), 1L, Long::sum);
+        }
+        if (!selects(query, origin.kind(), Instant.ofEpochMilli(place.since()))) {
+            return;
+        }
         counts.merge(state, 1L, Long::sum);
         stuck += needsOperator ? 1 : 0;
         if (query.state().orElse(state) == state
@@ -60,6 +72,17 @@ public final class WorkflowListing {
                 more ? Optional.of(page.lastKey().text()) : Optional.empty(),
                 counts,
                 stuck,
-                List.of());
+                List.of(),
+                kinds);
+    }
+
+    /**
+     * Returns whether a workflow has the wanted kind and time. Those that serve others are listed
+     * only by their kind.
+     */
+    public static boolean selects(WorkflowQuery query, String kind, Instant submitted) {
+        return query.kind().map(kind::equals).orElse(!WorkflowFunctions.serves(kind))
+                && query.from().filter(submitted::isBefore).isEmpty()
+                && query.until().map(submitted::isBefore).orElse(true);
     }
 }

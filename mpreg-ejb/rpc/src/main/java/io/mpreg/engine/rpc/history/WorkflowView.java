@@ -1,10 +1,12 @@
 package io.mpreg.engine.rpc.history;
 
+import io.mpreg.api.ErrorCode;
 import io.mpreg.api.rpc.CommandOutcome;
 import io.mpreg.api.rpc.CommandStatus;
 import io.mpreg.api.workflow.WorkflowState;
 import io.mpreg.api.workflow.WorkflowStatus;
 import io.mpreg.engine.rpc.graph.CommandPlan;
+import io.mpreg.engine.rpc.graph.EventPlan;
 import io.mpreg.engine.rpc.graph.Graph;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -13,8 +15,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
-import java.util.function.IntPredicate;
-import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 
 /** The description of one workflow for people. Not thread-safe. */
@@ -25,25 +25,36 @@ public final class WorkflowView {
 
     private static final int MAX_TEXT = 300;
 
-    private final LongSupplier retryAt;
+    /** The parts of a workflow's state that no fact has. */
+    public interface Present {
+        /** Returns whether a call runs, or its end is being stored. */
+        boolean isBusy(int call);
+
+        /** Returns the time of the next try after an obstacle. */
+        long retryAt();
+
+        /** Returns the try of a call that runs. */
+        Optional<Running> running(int call);
+    }
+
+    /**
+     * A try that has not ended.
+     *
+     * @param arguments the start of their JSON
+     */
+    public record Running(long since, String arguments) {}
+
     private final History history;
     private final Waits waits;
-    private final IntPredicate busy;
+    private final Present present;
 
     /** The call whose outcome will be stored with the result; -1 if there is none. */
     private int hidden = -1;
 
-    /**
-     * Creates a view.
-     *
-     * @param busy tells the calls that run, or whose end is being stored
-     * @param retryAt gives the time of the next try after an obstacle
-     */
-    public WorkflowView(History history, Waits waits, IntPredicate busy, LongSupplier retryAt) {
-        this.retryAt = retryAt;
+    public WorkflowView(History history, Waits waits, Present present) {
         this.history = history;
         this.waits = waits;
-        this.busy = busy;
+        this.present = present;
     }
 
     /** Shows a call as running, because a crash could still take its outcome back. */
@@ -51,7 +62,7 @@ public final class WorkflowView {
         hidden = call;
     }
 
-    public WorkflowState state(boolean working) {
+    public static WorkflowState state(History history, boolean working) {
         if (history.stop() != null && history.graph.isSaga()) {
             return WorkflowState.COMPENSATING;
         }
@@ -63,12 +74,20 @@ public final class WorkflowView {
         Fact.Pause pause = history.pause(call);
         return pause == null
                 ? OptionalLong.empty()
-                : OptionalLong.of(pause.obstacle() ? retryAt.getAsLong() : pause.until());
+                : OptionalLong.of(pause.obstacle() ? present.retryAt() : pause.until());
+    }
+
+    /** Returns whether the pause of a call is its wait for another workflow. */
+    private boolean onlyWaits(int call) {
+        Fact.Pause pause = history.pause(call);
+        return pause != null
+                && history.plan(call).isBuiltIn()
+                && pause.error().code().equals(ErrorCode.LIMIT_REACHED.id());
     }
 
     private boolean isStuck(int call, long now) {
         Fact.Pause pause = history.pause(call);
-        if (pause == null || history.outcome(call) != null) {
+        if (pause == null || history.outcome(call) != null || onlyWaits(call)) {
             return false;
         }
         return (pause.obstacle() && now - pause.until() >= STUCK_MS)
@@ -78,30 +97,28 @@ public final class WorkflowView {
 
     /** Returns the reason why the request needs an operator; empty if it does not. */
     public Optional<String> trouble(long now) {
-        for (int call = 0; call < history.graph.calls(); call++) {
-            if (isStuck(call, now)) {
-                return Optional.of(
-                        name(call)
-                                + " keeps failing with "
-                                + text(Objects.requireNonNull(history.pause(call)).error()));
-            }
-        }
-        return Optional.empty();
+        return history.paused()
+                .filter(call -> isStuck(call, now))
+                .mapToObj(this::troubleOf)
+                .findFirst();
+    }
+
+    private String troubleOf(int call) {
+        Fact.Pause pause = Objects.requireNonNull(history.pause(call));
+        boolean settles = pause.doubt() && history.isCommand(call) && history.stop() != null;
+        return name(call)
+                + " keeps failing with "
+                + text(pause.error())
+                + (settles
+                        ? "; it may have had its effect, and only a value or a refusal settles that"
+                        : "");
     }
 
     private String name(int call) {
-        if (history.isCommand(call)) {
-            return "command '" + history.graph.commands().get(call).name() + "'";
-        }
-        return history.graph.compensations().values().stream()
-                .filter(undo -> undo.index() == call)
-                .map(
-                        undo ->
-                                "the compensation of command '"
-                                        + history.graph.commandOf(undo).name()
-                                        + "'")
-                .findFirst()
-                .orElseThrow();
+        return (history.isCommand(call) ? "" : "the compensation of ")
+                + "command '"
+                + history.graph.commandOf(history.plan(call)).name()
+                + "'";
     }
 
     /** Returns the cause of the request's failure; empty if there is none. */
@@ -161,19 +178,68 @@ public final class WorkflowView {
                                     ? plain(command, WorkflowStatus.CallState.RUNNING, Waits.NEVER)
                                     : call(command, open && waits.isReached(command), now),
                             Optional.ofNullable(graph.compensations().get(index))
-                                    .map(undo -> call(undo, due.contains(undo.index()), now))));
+                                    .map(undo -> call(undo, due.contains(undo.index()), now)),
+                            command.events().stream().map(this::waitOf).toList()));
         }
         return steps;
     }
 
+    private WorkflowStatus.Wait waitOf(int index) {
+        EventPlan event = history.graph.events().get(index);
+        boolean open = waits.isOpen(index);
+        return new WorkflowStatus.Wait(
+                event.spec().pattern(),
+                event.isSignal(),
+                open,
+                instant(open ? waits.expiry(index) : Waits.NEVER),
+                instant(waits.closedAt(index)),
+                history.arrivals(index).stream()
+                        .map(one -> one.fact().messageId())
+                        .reduce((earlier, later) -> later),
+                SignalShape.fields(event));
+    }
+
+    private static Optional<Instant> instant(long time) {
+        return time == Waits.NEVER ? Optional.empty() : Optional.of(Instant.ofEpochMilli(time));
+    }
+
     private WorkflowStatus.Call call(CommandPlan plan, boolean due, long now) {
+        int index = plan.index();
+        WorkflowStatus.Call call = summary(plan, due, now);
+        Fact.Outcome outcome = history.outcome(index);
+        Fact.Pause pause = history.pause(index);
+        Fact.Tries tries = outcome == null ? history.tries(index) : outcome.tries();
+        Optional<Running> running = present.running(index).filter(any -> outcome == null);
+        List<WorkflowStatus.Try> log = new ArrayList<>(tries.log());
+        running.ifPresent(
+                one ->
+                        log.add(
+                                new WorkflowStatus.Try(
+                                        Instant.ofEpochMilli(one.since),
+                                        Optional.empty(),
+                                        "",
+                                        Optional.empty())));
+        return new WorkflowStatus.Call(
+                call.function(),
+                call.state(),
+                call.failures(),
+                call.stuck(),
+                call.error(),
+                call.dueAt(),
+                pause != null && pause.doubt() && (outcome == null || outcome.decided()),
+                log,
+                running.map(Running::arguments).or(tries::arguments),
+                Optional.empty());
+    }
+
+    private WorkflowStatus.Call summary(CommandPlan plan, boolean due, long now) {
         int index = plan.index();
         String function = plan.requirements().function();
         Fact.Outcome outcome = history.outcome(index);
         if (outcome != null) {
             return new WorkflowStatus.Call(
                     function,
-                    outcome.decided()
+                    outcome.decided() || outcome.isOmitted()
                             ? WorkflowStatus.CallState.SKIPPED
                             : stateOf(outcome.status()),
                     outcome.tries().failures(),
@@ -182,8 +248,8 @@ public final class WorkflowView {
                     Optional.empty());
         }
         Fact.Pause pause = history.pause(index);
-        boolean running = busy.test(index);
-        if (pause != null) {
+        boolean running = present.isBusy(index);
+        if (pause != null && !onlyWaits(index)) {
             return new WorkflowStatus.Call(
                     function,
                     running ? WorkflowStatus.CallState.RUNNING : WorkflowStatus.CallState.RETRYING,
@@ -216,7 +282,7 @@ public final class WorkflowView {
                 history.tries(plan.index()).failures(),
                 false,
                 Optional.empty(),
-                dueAt == Waits.NEVER ? Optional.empty() : Optional.of(Instant.ofEpochMilli(dueAt)));
+                instant(dueAt));
     }
 
     public static WorkflowStatus.CallState stateOf(CommandStatus status) {

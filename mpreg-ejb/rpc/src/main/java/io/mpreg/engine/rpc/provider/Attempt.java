@@ -15,6 +15,9 @@ public final class Attempt {
     public interface Listener {
         void progressed(double percent, String step);
 
+        /** Begins the time of a step anew, because it has only waited so far. */
+        default void renewed() {}
+
         /** Handles the result; called once, unless the attempt was cancelled. */
         void attemptEnded(Invocation invocation, AttemptEnd end);
     }
@@ -29,6 +32,7 @@ public final class Attempt {
     private final Listener listener;
     private final Object lock = new Object();
     private final List<Runnable> cancelActions = new ArrayList<>(1);
+    private volatile long waited;
     private volatile State state = State.OPEN;
     private volatile @Nullable Measurement measurement;
     private volatile @Nullable String node;
@@ -91,6 +95,23 @@ public final class Attempt {
         if (isCancelled()) {
             action.run();
         }
+    }
+
+    /** Reports that a step has only waited so far. */
+    public void renew() {
+        if (state == State.OPEN) {
+            listener.renewed();
+        }
+    }
+
+    /** Returns the time of its timeout at its provider, which a wait there puts off. */
+    public long deadline() {
+        return invocation.deadline() + waited;
+    }
+
+    void waited(long nanos) {
+        waited = nanos;
+        renew();
     }
 
     /** Reports progress, unless the attempt is over. */

@@ -23,6 +23,7 @@ final class Bulkhead<T> {
     private final int maxWaiting;
     private final PriorityFifo<T> waiting = new PriorityFifo<>();
     private int running;
+    private long departures;
 
     Bulkhead(int concurrency, int maxWaiting) {
         this.concurrency = concurrency;
@@ -52,6 +53,7 @@ final class Bulkhead<T> {
      * be run.
      */
     synchronized @Nullable T leave() {
+        departures++;
         T next = waiting.poll();
         if (next == null) {
             running--;
@@ -67,6 +69,11 @@ final class Bulkhead<T> {
     /** Removes the most urgent waiting task without giving it a slot. */
     synchronized @Nullable T evict() {
         return waiting.poll();
+    }
+
+    /** Returns the number of tasks that have freed a slot. */
+    synchronized long departures() {
+        return departures;
     }
 
     synchronized int outstanding() {

@@ -163,7 +163,7 @@ final class FunctionContext implements RpcContext, RelayedCall {
 
     @Override
     public Duration timeLeft() {
-        return Duration.ofNanos(Math.max(0, invocation.deadline() - provider.clock.nanos()));
+        return Duration.ofNanos(Math.max(0, attempt.deadline() - provider.clock.nanos()));
     }
 
     @Override
@@ -200,6 +200,11 @@ final class FunctionContext implements RpcContext, RelayedCall {
     @Override
     public Headers headers() {
         return CallScope.seenBy(provider.descriptor().spec(), invocation.headers());
+    }
+
+    @Override
+    public Optional<Runnable> goesOn() {
+        return invocation.step() ? Optional.of(provider.steps.begin(invocation)) : Optional.empty();
     }
 
     @Override

@@ -13,6 +13,7 @@ import io.mpreg.engine.monitor.Spans;
 import io.mpreg.engine.rpc.graph.CallArguments;
 import io.mpreg.engine.rpc.graph.FailureType;
 import io.mpreg.engine.rpc.spi.ReportedFailure;
+import io.mpreg.engine.time.Timers;
 import io.mpreg.engine.traffic.TrafficMeter;
 import io.mpreg.wire.rpc.CallDenial;
 import io.mpreg.wire.rpc.CallScope;
@@ -45,7 +46,11 @@ final class FunctionRun implements AwaitedCallback {
     private Spans.@Nullable OpenSpan span;
     private boolean begun;
 
-    // Set for a measured invocation only.
+    // Set for a step only.
+    private volatile boolean invoked;
+    private volatile Timers.@Nullable Timer renewal;
+
+    // Set for a measured invocation, and the first also for a step.
     private final long queuedAt;
     private long startedAt;
     private @Nullable FunctionContext measured;
@@ -54,11 +59,32 @@ final class FunctionRun implements AwaitedCallback {
         this.provider = provider;
         this.attempt = attempt;
         this.ended = ended;
-        this.queuedAt = attempt.invocation().measured() ? provider.clock.nanos() : 0;
+        this.queuedAt =
+                attempt.invocation().measured() || attempt.invocation().step()
+                        ? provider.clock.nanos()
+                        : 0;
     }
 
     Attempt attempt() {
         return attempt;
+    }
+
+    /** Returns the nanoseconds that the function of a step may take. */
+    long timeout() {
+        return attempt.invocation().deadline() - queuedAt;
+    }
+
+    void waitWith(Timers.Timer timer) {
+        renewal = timer;
+    }
+
+    /** Begins the time of a step anew, unless its function has begun. */
+    boolean renewIfWaiting() {
+        boolean waits = !invoked && !attempt.isOver();
+        if (waits) {
+            attempt.waited(provider.clock.nanos() - queuedAt);
+        }
+        return waits;
     }
 
     /** Ends a run whose function was never invoked. */
@@ -144,6 +170,13 @@ final class FunctionRun implements AwaitedCallback {
         }
         if (provider.isClosed()) {
             return LocalProvider.UNREGISTERED;
+        }
+        if (attempt.invocation().step()) {
+            if (renewal != null) {
+                Timers.cancel(renewal);
+                renewIfWaiting();
+            }
+            invoked = true;
         }
         countInvocation();
         Object result;

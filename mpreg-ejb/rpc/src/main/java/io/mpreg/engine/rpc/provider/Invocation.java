@@ -24,6 +24,7 @@ import java.util.Set;
  * @param deadline the time of the timeout, in nanoseconds of the monotonic clock
  * @param headers the request's headers
  * @param measured whether the provider reports a {@link Measurement}
+ * @param step whether it is the try of a workflow, whose time begins when its function does
  */
 public record Invocation(
         String requestId,
@@ -39,10 +40,31 @@ public record Invocation(
         Priority priority,
         long deadline,
         Headers headers,
-        boolean measured) {
+        boolean measured,
+        boolean step) {
 
     /** Returns the idempotency key, which is the same for all attempts of a command. */
-    String key() {
+    public String key() {
         return requestId + ":" + command;
+    }
+
+    /** Returns this invocation with another deadline. */
+    public Invocation until(long time) {
+        return new Invocation(
+                requestId,
+                command,
+                function,
+                correlationId,
+                principal,
+                roles,
+                repeatable,
+                acceptsCached,
+                args,
+                kwargs,
+                priority,
+                time,
+                headers,
+                measured,
+                step);
     }
 }

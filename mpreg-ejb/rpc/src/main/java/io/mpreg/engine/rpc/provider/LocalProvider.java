@@ -8,6 +8,8 @@ import io.mpreg.engine.monitor.Monitor;
 import io.mpreg.engine.rpc.spi.RpcHost;
 import io.mpreg.engine.rpc.spi.RpcSettings;
 import io.mpreg.engine.time.Clock;
+import io.mpreg.engine.time.Timers;
+import java.time.Duration;
 import java.util.concurrent.RejectedExecutionException;
 
 /**
@@ -21,6 +23,8 @@ final class LocalProvider implements Provider {
     static final AttemptEnd UNREGISTERED =
             new AttemptEnd.Lost("the provider was unregistered", false);
 
+    private static final long MIN_RENEWAL_NANOS = 5_000_000;
+
     private final String id;
     private final FunctionDescriptor descriptor;
     private final NodeInfo node;
@@ -33,6 +37,8 @@ final class LocalProvider implements Provider {
     final FunctionFailureLog failures;
     private final ProviderHealth health;
     final Gatherer<FunctionRun.Successors> successors;
+    final RunningSteps steps;
+    private final Timers timers;
     private volatile boolean closed;
 
     LocalProvider(
@@ -40,7 +46,10 @@ final class LocalProvider implements Provider {
             ClientContext owner,
             FunctionHandler handler,
             RpcHost host,
-            Gatherer<FunctionRun.Successors> successors) {
+            Gatherer<FunctionRun.Successors> successors,
+            RunningSteps steps) {
+        this.steps = steps;
+        this.timers = host.platform().timers();
         this.id = "fn-" + host.ulids().next();
         this.descriptor = descriptor;
         this.owner = owner;
@@ -101,11 +110,13 @@ final class LocalProvider implements Provider {
             claim.end().thenAccept(attempt::end);
             return;
         }
+        Runnable over = attempt.invocation().step() ? steps.begin(attempt.invocation()) : () -> {};
         enter(
                 new FunctionRun(
                         this,
                         attempt,
                         end -> {
+                            over.run();
                             window.ended(claim, end);
                             attempt.end(end);
                         }));
@@ -116,6 +127,9 @@ final class LocalProvider implements Provider {
             case RUN -> submit(run);
             case WAIT -> {
                 run.attempt().onCancel(() -> withdraw(run));
+                if (run.attempt().invocation().step()) {
+                    keepWaiting(run, bulkhead.departures(), clock.nanos());
+                }
                 if (closed) {
                     evictAll();
                 }
@@ -151,6 +165,34 @@ final class LocalProvider implements Provider {
                 next = bulkhead.leave();
             }
         }
+    }
+
+    /**
+     * Keeps a waiting step from its timeout for as long as calls end here. Otherwise it goes back,
+     * to another provider or to its operator.
+     *
+     * @param movedAt the time at which that number of departures was first seen
+     */
+    private void keepWaiting(FunctionRun run, long departures, long movedAt) {
+        long timeout = run.timeout();
+        run.waitWith(
+                timers.schedule(
+                        Duration.ofNanos(Math.max(MIN_RENEWAL_NANOS, timeout / 3)),
+                        () -> {
+                            long now = clock.nanos();
+                            boolean moved = bulkhead.departures() != departures;
+                            if (!moved && now - movedAt > 2 * timeout && bulkhead.withdraw(run)) {
+                                run.notStarted(
+                                        new AttemptEnd.Refused(
+                                                "all "
+                                                        + bulkhead.concurrency()
+                                                        + " running calls of function '"
+                                                        + descriptor.name()
+                                                        + "' are overdue"));
+                            } else if (run.renewIfWaiting()) {
+                                keepWaiting(run, bulkhead.departures(), moved ? now : movedAt);
+                            }
+                        }));
     }
 
     private void withdraw(FunctionRun run) {

@@ -29,6 +29,7 @@ import java.util.stream.Collectors;
 public final class Providers {
 
     private final Router router;
+    private final RunningSteps steps = new RunningSteps();
     private final Map<Provider, String> suspensions = new ConcurrentHashMap<>();
     private final Map<String, Provider> byId = new ConcurrentHashMap<>();
     private final Gatherer<FunctionRun.Successors> successors =
@@ -51,7 +52,7 @@ public final class Providers {
             ClientContext owner,
             FunctionHandler handler,
             RpcHost host) {
-        return new LocalProvider(descriptor, owner, handler, host, successors);
+        return new LocalProvider(descriptor, owner, handler, host, successors, steps);
     }
 
     /**
@@ -204,6 +205,10 @@ public final class Providers {
             remove(provider);
             provider.close();
         }
+    }
+
+    public RunningSteps steps() {
+        return steps;
     }
 
     public Collection<Provider> all() {

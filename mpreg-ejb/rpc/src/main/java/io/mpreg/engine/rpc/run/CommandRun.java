@@ -80,6 +80,12 @@ final class CommandRun implements Attempt.Listener {
     private boolean started;
     private boolean cached;
     private boolean lost;
+
+    /**
+     * Whether a step has waited at a provider, so that the deadline of its invocation is outdated.
+     */
+    private boolean hasWaited;
+
     private int earlierAttempts;
 
     /** The providers that could not read the arguments. They do not use up the attempts. */
@@ -137,7 +143,8 @@ final class CommandRun implements Attempt.Listener {
                         owner.request.priority(),
                         deadline,
                         owner.headers,
-                        sampleWeight > 0),
+                        sampleWeight > 0,
+                        owner.isSubmitted()),
                 null);
         if (isEnded()) {
             // A cancellation may have come before the timer existed.
@@ -237,8 +244,16 @@ final class CommandRun implements Attempt.Listener {
             } else {
                 trouble = end.outcome();
             }
+            if (hasWaited) {
+                last.health().failed();
+                Timers.cancel(timer);
+            }
             // A provider that was lost may have run the function, which the caller has to learn.
-            tryNextProvider(invocation, trouble == null ? end.outcome() : trouble);
+            tryNextProvider(
+                    hasWaited
+                            ? invocation.until(scheduleTimeout(services.clock().nanos()))
+                            : invocation,
+                    trouble == null ? end.outcome() : trouble);
         } else {
             end(end.outcome());
         }
@@ -344,6 +359,19 @@ final class CommandRun implements Attempt.Listener {
                             .schedule(owner.timeout, () -> owner.post(this::requestTimedOut));
         }
         return requestDeadline;
+    }
+
+    @Override
+    public void renewed() {
+        owner.post(
+                () -> {
+                    if (isRunning() && owner.isSubmitted()) {
+                        Timers.cancel(timer);
+                        startedAt = services.clock().nanos();
+                        scheduleTimeout(startedAt);
+                        hasWaited = true;
+                    }
+                });
     }
 
     private void timedOut(Duration own) {

@@ -125,9 +125,16 @@ public final class OpenRequests {
             }
         }
         Graph graph = check(request, caller);
-        if (graph.isSaga() || request.onEnd().isPresent()) {
+        Optional<String> field =
+                graph.isSaga()
+                        ? Optional.of("compensate")
+                        : request.onEnd()
+                                .map(any -> "onEnd")
+                                .or(() -> request.kind().map(any -> "kind"))
+                                .or(graph::newerField);
+        if (field.isPresent()) {
             throw MpregRequestException.field(
-                    graph.isSaga() ? "compensate" : "onEnd",
+                    field.get(),
                     "it acts only in a durable request; use submit, or the delivery AT_LEAST_ONCE");
         }
         return new GraphRequest(services, caller, request, graph, this::ended);

@@ -54,6 +54,7 @@ final class SingleCall extends OpenRequest {
         return request.commands().size() == 1
                 && request.commands().get(0).isPlain()
                 && request.onEnd().isEmpty()
+                && request.kind().isEmpty()
                 && request.delivery() == Guarantee.FIRE_AND_FORGET
                 && !request.intermediate()
                 && !request.summary()

@@ -19,4 +19,10 @@ public record TryEnd(
         double durationMs,
         boolean lost,
         int hops,
-        Optional<CommandOutcome.Usage> usage) {}
+        Optional<CommandOutcome.Usage> usage) {
+
+    /** Returns the end of a try that has needed no provider. */
+    public static TryEnd of(CommandEnd end, int attempts) {
+        return new TryEnd(end, "", attempts, 0, false, 0, Optional.empty());
+    }
+}

@@ -12,8 +12,8 @@ import java.time.Duration;
  *     requests. See {@code docs/how-to/workflows.md}.
  * @param maxResults {@code mpreg.rpc.durable-results}: the limit of stored workflow results. The
  *     oldest go first.
- * @param parallel {@code mpreg.rpc.durable-parallel}: the limit of workflows that make calls at
- *     once, not counting waiting ones
+ * @param parallel {@code mpreg.rpc.durable-parallel}: the limit of workflows that call one function
+ *     at once, not counting waiting ones
  * @param lifetime {@code mpreg.rpc.durable-time}: how long a workflow's command waits for a
  *     provider. Only if it is set does it limit a call by topic.
  * @param resultTime {@code mpreg.rpc.durable-result-time}: how long a workflow's result is kept

@@ -19,4 +19,10 @@ public interface RelayedCall {
 
     /** Sets the usage that counts instead of that of the relaying thread. */
     void relayed(Optional<CommandOutcome.Usage> usage);
+
+    /**
+     * Notes that the function of a step goes on after its cancellation, and returns the action for
+     * its end; empty for any other call.
+     */
+    Optional<Runnable> goesOn();
 }

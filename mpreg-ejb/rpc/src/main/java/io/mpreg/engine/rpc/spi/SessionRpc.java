@@ -2,13 +2,16 @@ package io.mpreg.engine.rpc.spi;
 
 import io.mpreg.api.MpregException;
 import io.mpreg.api.Registration;
+import io.mpreg.api.Ulid;
 import io.mpreg.api.rpc.FunctionHandler;
 import io.mpreg.api.rpc.FunctionSpec;
 import io.mpreg.api.rpc.RpcClient;
+import io.mpreg.api.rpc.RpcRequest;
 import io.mpreg.api.workflow.WorkflowStatus;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /** The forms of RPC operations that sessions need. Most do not wait for other nodes. */
 public interface SessionRpc extends RpcClient {
@@ -43,4 +46,14 @@ public interface SessionRpc extends RpcClient {
 
     /** Yields what {@link #skip} returns. It may read storage. */
     CompletableFuture<Boolean> skipAsync(String requestId, String command);
+
+    /** Sends a signal without blocking. */
+    CompletableFuture<Boolean> signalAsync(
+            String requestId, String signal, @Nullable Object payload);
+
+    /**
+     * Submits the request of a transaction's operation, with the events that its listener has
+     * collected.
+     */
+    void submit(RpcRequest request, Ulid operation);
 }

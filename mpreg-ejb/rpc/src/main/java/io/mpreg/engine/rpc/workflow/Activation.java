@@ -6,7 +6,10 @@ import io.mpreg.engine.rpc.history.History;
 import io.mpreg.engine.rpc.history.Waits;
 import io.mpreg.wire.text.LogText;
 import java.lang.System.Logger;
+import java.util.HashSet;
+import java.util.Iterator;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,8 +37,11 @@ final class Activation implements SerialExecutor.Handler<Runnable> {
     private volatile boolean admitted;
     private @Nullable LoadedCall fresh;
     private @Nullable Workflow workflow;
-    private boolean hasTurn;
-    private boolean wantsTurn;
+
+    /** The functions for which it has a turn. */
+    private final Set<String> turns = new HashSet<>(2);
+
+    private boolean visits = true;
     private boolean over;
 
     /**
@@ -110,19 +116,41 @@ final class Activation implements SerialExecutor.Handler<Runnable> {
         return workflow;
     }
 
-    /** Takes over a turn to make calls. */
-    void grantTurn() {
-        if (hasTurn) {
-            all.calls.giveBack();
+    /** Takes over a turn to call a function. */
+    void grantTurn(String function) {
+        if (!turns.add(function)) {
+            all.calls.giveBack(resident, function);
         }
-        hasTurn = true;
     }
 
-    /** Returns whether calls may start. If not, the request is activated again in its turn. */
-    boolean takeTurn() {
-        hasTurn = hasTurn || all.calls.tryTake();
-        wantsTurn = !hasTurn;
-        return hasTurn;
+    /**
+     * Returns whether calls of a function may start. If not, the request is activated again in its
+     * turn.
+     */
+    boolean takeTurn(String function) {
+        if (!turns.contains(function) && !all.calls.take(resident, function)) {
+            return false;
+        }
+        turns.add(function);
+        endVisit();
+        return true;
+    }
+
+    private void endVisit() {
+        if (visits) {
+            visits = false;
+            all.stays.giveBack();
+        }
+    }
+
+    private void giveBackUnusedTurns() {
+        for (Iterator<String> each = turns.iterator(); each.hasNext(); ) {
+            String function = each.next();
+            if (workflow == null || store.isClosed() || !workflow.needsTurn(function)) {
+                each.remove();
+                all.calls.giveBack(resident, function);
+            }
+        }
     }
 
     @Override
@@ -132,7 +160,7 @@ final class Activation implements SerialExecutor.Handler<Runnable> {
             return;
         }
         long wakeAt = Waits.NEVER;
-        wantsTurn = false;
+
         try {
             task.run();
             Workflow open = store.isClosed() ? null : workflow();
@@ -154,9 +182,7 @@ final class Activation implements SerialExecutor.Handler<Runnable> {
         }
         boolean idle = workflow == null || workflow.isIdle() || store.isClosed();
         all.alarms.set(resident, wakeAt);
-        if (wantsTurn) {
-            all.lineUp(resident, null);
-        }
+        giveBackUnusedTurns();
         if (idle) {
             endUnlessExpected();
         }
@@ -182,9 +208,6 @@ final class Activation implements SerialExecutor.Handler<Runnable> {
         if (workflow != null) {
             store.services.memory().release(resident.size);
         }
-        if (hasTurn) {
-            all.calls.giveBack();
-        }
-        all.stays.giveBack();
+        endVisit();
     }
 }

@@ -24,25 +24,33 @@ final class Activations {
     /** The requests on the heap beyond those that make calls: they take an event, or end. */
     private static final int VISITORS = 256;
 
+    /** The part of them that a flood of alarms may take. */
+    private static final int WAKING = 64;
+
     final WorkflowStore store;
     final Watches watches;
     final Endings endings;
     final Alarms alarms;
 
-    /** The turns to be on the heap. */
+    /** The turns to be on the heap without a turn to make calls. */
     final Turns stays;
 
-    /** The turns to make calls. */
-    final Turns calls;
+    final FunctionTurns calls;
+
+    private final Turns waking = new Turns(WAKING);
 
     Activations(WorkflowStore store, Watches watches, Endings endings) {
         this.store = store;
         this.watches = watches;
         this.endings = endings;
         this.alarms = new Alarms(store, this::wake);
-        int parallel = store.services.settings().parallel();
-        this.calls = new Turns(parallel);
-        this.stays = new Turns((int) Math.min(Integer.MAX_VALUE, (long) parallel + VISITORS));
+        this.calls =
+                new FunctionTurns(
+                        store.services.settings().parallel(),
+                        store.services.memory(),
+                        (resident, function) ->
+                                post(resident, null, activation -> activation.grantTurn(function)));
+        this.stays = new Turns(VISITORS);
     }
 
     /**
@@ -121,7 +129,7 @@ final class Activations {
     }
 
     /**
-     * Activates a request when it has a turn to make calls.
+     * Activates a request in its turn; a new one before those that an alarm or a start has woken.
      *
      * @param fresh the request, which spares its reading if a turn is free now
      */
@@ -132,10 +140,10 @@ final class Activations {
             }
             resident.inLine = true;
         }
-        if (calls.tryTake()) {
+        if (waking.tryTake()) {
             grant(resident, fresh);
         } else {
-            calls.take(() -> grant(resident, null));
+            waking.take(() -> grant(resident, null), fresh != null);
         }
     }
 
@@ -143,7 +151,7 @@ final class Activations {
         synchronized (resident) {
             resident.inLine = false;
         }
-        post(resident, fresh, Activation::grantTurn);
+        post(resident, fresh, activation -> waking.giveBack());
     }
 
     /**
@@ -151,7 +159,7 @@ final class Activations {
      * activation. The future completes when its waits listen.
      */
     CompletableFuture<?> recover(Resident resident) {
-        resident.begun = resident.facts.length > 0;
+        resident.begun = resident.facts().length > 0;
         resident.uncertainUntil = store.now();
         resident.resumed = false;
         try {
@@ -183,13 +191,13 @@ final class Activations {
         // The clock of the former owner may have been ahead.
         resident.uncertainUntil = Math.max(resident.uncertainUntil, history.latest());
         Waits waits = new Waits(history, call.request());
-        resident.state = new WorkflowView(history, waits, any -> false, () -> 0).state(false);
+        resident.state = WorkflowView.state(history, false);
         return watches.begin(resident, watchesOf(resident, call, waits::isOpen));
     }
 
     List<Watch> watchesOf(Resident resident, LoadedCall call, IntPredicate wanted) {
         return call.graph().events().stream()
-                .filter(event -> wanted.test(event.index()))
+                .filter(event -> !event.isSignal() && wanted.test(event.index()))
                 .map(event -> new Watch(this, resident, event, call.stored().moment().orElse(null)))
                 .toList();
     }
@@ -203,6 +211,12 @@ final class Activations {
         }
     }
 
+    /** Ends the pause of a request that waits for another. */
+    void hurry(Resident resident) {
+        resident.hurried = true;
+        rouse(resident);
+    }
+
     private void rouse(Resident resident) {
         if (resident.isActive()) {
             post(resident, null, activation -> {});
@@ -214,6 +228,7 @@ final class Activations {
     /** Ends the activations of a store that has closed. */
     void close(Collection<Resident> residents) {
         calls.clear();
+        waking.clear();
         alarms.close();
         for (Resident resident : residents) {
             if (resident.isActive()) {

@@ -1,6 +1,7 @@
 package io.mpreg.engine.rpc.workflow;
 
 import io.mpreg.api.MpregLimitException;
+import io.mpreg.api.spi.WorkflowFunctions;
 import io.mpreg.engine.gate.UserLimits;
 import java.util.Collection;
 import java.util.Map;
@@ -22,11 +23,14 @@ final class Admission {
      */
     private static final int JOURNAL_PART = 4;
 
+    private static final int SIGNALS_PART = 10;
+
     private final WorkflowStore store;
     private final ResultIndex results;
     private final WorkflowServices services;
     private final Map<String, Resident> open = new ConcurrentHashMap<>();
     private final AtomicLong bytes = new AtomicLong();
+    private final AtomicLong signals = new AtomicLong();
 
     Admission(WorkflowStore store, ResultIndex results) {
         this.results = results;
@@ -73,6 +77,15 @@ final class Admission {
      */
     void admit(Resident resident, long extra, UserLimits limits) {
         check(resident.size);
+        int maxSignals = Math.max(1, services.settings().maxCalls() / SIGNALS_PART);
+        if (signals(resident) > 0 && signals.get() >= maxSignals) {
+            throw MpregLimitException.of(
+                    maxSignals
+                            + " signals wait for their workflows, which is the limit (a tenth of mpreg.rpc.durable-calls); see 'mpreg workflow ls --kind "
+                            + WorkflowFunctions.CARRIER
+                            + "'",
+                    maxSignals);
+        }
         if (!services.memory().reserve(resident.bytes() + extra)) {
             throw services.host().memory().refusal("request '" + resident.id + "'");
         }
@@ -88,6 +101,7 @@ final class Admission {
     void add(Resident resident) {
         services.memory().add(resident.bytes());
         bytes.addAndGet(resident.size);
+        signals.addAndGet(signals(resident));
         open.put(resident.id, resident);
     }
 
@@ -95,6 +109,8 @@ final class Admission {
         if (open.remove(resident.id, resident)) {
             services.memory().release(resident.bytes());
             bytes.addAndGet(-resident.size);
+            signals.addAndGet(-signals(resident));
+            services.expectations().forget(resident);
             services.counts().mark(resident, Optional.empty());
             if (resident.limits != null) {
                 resident.limits.release(UserLimits.Resource.DURABLE_CALLS);
@@ -106,5 +122,9 @@ final class Admission {
     @Nullable Resident findOwn(String id) {
         Resident resident = find(id);
         return resident == null || resident.offered ? null : resident;
+    }
+
+    private static int signals(Resident resident) {
+        return resident.origin.kind().equals(WorkflowFunctions.CARRIER) ? 1 : 0;
     }
 }

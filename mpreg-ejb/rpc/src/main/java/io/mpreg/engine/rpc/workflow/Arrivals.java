@@ -4,12 +4,15 @@ import io.mpreg.api.Payload;
 import io.mpreg.concurrent.Futures;
 import io.mpreg.engine.route.UnifiedMessage;
 import io.mpreg.engine.rpc.await.EventMatcher;
+import io.mpreg.engine.rpc.graph.CommandPlan;
 import io.mpreg.engine.rpc.graph.EventPlan;
 import io.mpreg.engine.rpc.graph.ValuePath;
 import io.mpreg.engine.rpc.history.Fact;
 import io.mpreg.engine.rpc.history.History;
+import io.mpreg.engine.rpc.history.SignalShape;
 import io.mpreg.engine.rpc.history.Waits;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -30,9 +33,17 @@ final class Arrivals {
     private final FactWriter writer;
     private final Watches watches;
     private final long shift;
+    private final boolean oneEventEach;
     private final List<Pending> pending = new ArrayList<>(0);
 
-    Arrivals(History history, Waits waits, FactWriter writer, Watches watches, long shift) {
+    Arrivals(
+            History history,
+            Waits waits,
+            FactWriter writer,
+            Watches watches,
+            long shift,
+            boolean oneEventEach) {
+        this.oneEventEach = oneEventEach;
         this.shift = shift;
         this.history = history;
         this.waits = waits;
@@ -52,6 +63,84 @@ final class Arrivals {
 
     /** Takes a message. The future completes when it is stored, or needs no storing. */
     CompletableFuture<Boolean> offer(int event, UnifiedMessage message, long now) {
+        if (oneEventEach && takesFacts(event)) {
+            for (EventPlan earlier :
+                    history.graph.earlierWaitsLike(history.graph.events().get(event))) {
+                CompletableFuture<Boolean> stored = take(earlier.index(), message, now);
+                if (has(earlier.index(), message.id().toString())) {
+                    return stored;
+                }
+            }
+        }
+        return take(event, message, now);
+    }
+
+    private boolean has(int event, String id) {
+        return history.hasArrived(event, id)
+                || pending(event).stream().anyMatch(one -> one.fact.messageId().equals(id));
+    }
+
+    private boolean isFull(EventPlan wait) {
+        List<Pending> more = pending(wait.index());
+        return Waits.isFull(
+                wait,
+                history.arrivals(wait.index()).size() + more.size(),
+                waits.bytes(wait.index()) + more.stream().mapToLong(Pending::size).sum());
+    }
+
+    private CompletableFuture<Boolean> store(Fact.Arrival arrival, Payload value) {
+        CompletableFuture<Boolean> stored = writer.write(arrival, value);
+        pending.add(new Pending(arrival, value.size(), stored));
+        return stored;
+    }
+
+    /**
+     * Gives a signal to the first open wait for it. Yields false if a condition has yet to decide
+     * which that is.
+     */
+    CompletableFuture<Boolean> signal(SentSignal signal, boolean stopped, long now) {
+        List<EventPlan> all =
+                history.graph.events().stream()
+                        .filter(EventPlan::isSignal)
+                        .sorted(
+                                Comparator.comparingInt(
+                                        wait -> history.plan(wait.command()).level()))
+                        .toList();
+        List<EventPlan> named =
+                all.stream().filter(wait -> wait.spec().pattern().equals(signal.name())).toList();
+        if (named.stream().anyMatch(wait -> has(wait.index(), signal.id()))) {
+            return Futures.forAll(pending, Pending::stored).thenApply(stored -> true);
+        }
+        if (named.isEmpty()) {
+            throw signal.conflict(
+                    "its signals are "
+                            + all.stream().map(wait -> wait.spec().pattern()).distinct().toList());
+        }
+        List<EventPlan> open =
+                named.stream()
+                        .filter(
+                                wait ->
+                                        takesFacts(wait.index())
+                                                && !isFull(wait)
+                                                && !isOmitted(history.plan(wait.command())))
+                        .toList();
+        if (stopped || open.isEmpty()) {
+            throw signal.conflict(
+                    stopped ? "it has stopped" : "each wait for it has had one, or has ended");
+        }
+        EventPlan first = open.get(0);
+        Payload value = SignalShape.valueOf(first, signal.payload());
+        CommandPlan step = history.plan(first.command());
+        return open.size() > 1 && !step.conditions().isEmpty() && !waits.isReached(step)
+                ? IGNORED
+                : store(new Fact.Arrival(first.index(), now, signal.id()), value);
+    }
+
+    private boolean isOmitted(CommandPlan step) {
+        return waits.isReached(step) && history.omittedBy(step).isPresent();
+    }
+
+    private CompletableFuture<Boolean> take(int event, UnifiedMessage message, long now) {
         EventPlan plan = history.graph.events().get(event);
         EventMatcher matcher = new EventMatcher(plan);
         String id = message.id().toString();
@@ -62,21 +151,12 @@ final class Arrivals {
                 || !matcher.matches(message)) {
             return IGNORED;
         }
-        List<Pending> earlier = pending(event);
-        if (earlier.stream().anyMatch(one -> one.fact.messageId().equals(id))
-                || Waits.isFull(
-                        plan,
-                        history.arrivals(event).size() + earlier.size(),
-                        waits.bytes(event) + earlier.stream().mapToLong(Pending::size).sum())) {
+        if (has(event, id) || isFull(plan)) {
             // If those writes fail, this message is needed again.
-            return Futures.forAll(earlier, Pending::stored).thenApply(stored -> false);
+            return Futures.forAll(pending(event), Pending::stored).thenApply(stored -> false);
         }
         try {
-            Payload value = matcher.value(message);
-            Fact.Arrival arrival = new Fact.Arrival(event, at, id);
-            CompletableFuture<Boolean> stored = writer.write(arrival, value);
-            pending.add(new Pending(arrival, value.size(), stored));
-            return stored;
+            return store(new Fact.Arrival(event, at, id), matcher.value(message));
         } catch (ValuePath.Missing e) {
             return writer.write(
                     new Fact.WaitEnd(event, at, plan.unreadable(e).error()), Payload.NULL);
@@ -89,7 +169,9 @@ final class Arrivals {
         for (int event = 0; event < history.graph.events().size(); event++) {
             if (takesFacts(event) && pending(event).isEmpty()) {
                 long expiry = waits.expiry(event);
-                if (expiry <= now && watches.haveOfferedAll(expiry + shift)) {
+                if (expiry <= now
+                        && (history.graph.events().get(event).isSignal()
+                                || watches.haveOfferedAll(expiry + shift))) {
                     var unused =
                             writer.write(
                                     new Fact.WaitEnd(event, expiry, Optional.empty()),

@@ -14,18 +14,23 @@ import io.mpreg.engine.rpc.graph.LazyJson;
 import io.mpreg.engine.rpc.graph.Template;
 import io.mpreg.engine.rpc.history.Fact;
 import io.mpreg.engine.rpc.history.History;
+import io.mpreg.engine.rpc.history.Previews;
+import io.mpreg.engine.rpc.history.StepState;
+import io.mpreg.engine.rpc.history.Verdicts;
 import io.mpreg.engine.rpc.history.Waits;
+import io.mpreg.engine.rpc.history.WorkflowView;
 import io.mpreg.engine.rpc.run.DrivenRequest;
+import io.mpreg.engine.rpc.run.OpenRequest;
 import io.mpreg.engine.rpc.run.RequestMemory;
 import io.mpreg.engine.rpc.run.TryEnd;
 import java.time.Duration;
-import java.util.BitSet;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -42,12 +47,22 @@ final class Calls {
     private final History history;
     private final Waits waits;
     private final SerialExecutor<Runnable> serial;
-    private final BiConsumer<CommandPlan, TryEnd> listener;
+    private final Consumer<Verdicts.Tried> listener;
+    private final BuiltInSteps builtIns;
 
-    /** The heap of the arguments of each running call. */
-    private final Map<Integer, RequestMemory> running = new HashMap<>();
+    /**
+     * A try that has not ended.
+     *
+     * @param memory the heap of its arguments
+     */
+    private record Try(
+            CommandPlan plan, StepState from, RequestMemory memory, WorkflowView.Running shown) {}
 
-    private final BitSet reported = new BitSet();
+    private final Map<Integer, Try> running = new HashMap<>();
+
+    /** The number of the history's outcomes that have been reported. */
+    private int reported;
+
     private @Nullable DrivenRequest request;
 
     Calls(
@@ -57,7 +72,9 @@ final class Calls {
             History history,
             Waits waits,
             SerialExecutor<Runnable> serial,
-            BiConsumer<CommandPlan, TryEnd> listener) {
+            BuiltInSteps builtIns,
+            Consumer<Verdicts.Tried> listener) {
+        this.builtIns = builtIns;
         this.store = store;
         this.services = store.services;
         this.resident = resident;
@@ -66,9 +83,7 @@ final class Calls {
         this.waits = waits;
         this.serial = serial;
         this.listener = listener;
-        for (int i = 0; i < call.graph().calls(); i++) {
-            reported.set(i, history.outcome(i) != null);
-        }
+        this.reported = history.ended().size();
     }
 
     private DrivenRequest request() {
@@ -92,22 +107,24 @@ final class Calls {
         }
         // Only the events of levels need the values.
         boolean values = call.request().progress() && call.request().intermediate();
-        forEachPlan(
-                plan -> {
-                    if (reported.get(plan.index())) {
-                        opened.restore(plan, end(plan, values));
-                    }
-                });
+        for (CommandPlan plan : inOrder(history.ended().subList(0, reported))) {
+            opened.restore(plan, end(plan, values));
+            noteRefusal(plan);
+        }
         return opened;
     }
 
     /* A command comes before its dependants, so that their events keep that order. */
-    private void forEachPlan(Consumer<CommandPlan> action) {
-        call.graph()
-                .levels()
-                .forEach(
-                        level -> level.forEach(i -> action.accept(call.graph().commands().get(i))));
-        call.graph().compensations().values().forEach(action);
+    private List<CommandPlan> inOrder(List<CommandPlan> plans) {
+        List<CommandPlan> sorted = new ArrayList<>(plans);
+        sorted.sort(
+                Comparator.<CommandPlan>comparingInt(
+                                plan ->
+                                        history.isCommand(plan.index())
+                                                ? plan.level()
+                                                : Integer.MAX_VALUE)
+                        .thenComparingInt(CommandPlan::index));
+        return sorted;
     }
 
     private CommandEnd end(CommandPlan plan, boolean withValue) {
@@ -135,11 +152,12 @@ final class Calls {
     /**
      * Begins a try.
      *
-     * @param named the command in whose name the references stand: itself, or the one that it
-     *     undoes
+     * @param alone true if it must not reach its function while an earlier try of its step runs
      * @return the reason why its arguments cannot be made; empty if the listener will get its end
      */
-    Optional<CommandEnd> start(CommandPlan plan, CommandPlan named) {
+    Optional<CommandEnd> start(CommandPlan plan, StepState from, boolean alone) {
+        // The references of a compensation stand in the name of the command that it undoes.
+        CommandPlan named = call.graph().commandOf(plan);
         Map<String, LazyJson> values = new HashMap<>();
         CallArguments arguments;
         try {
@@ -168,9 +186,65 @@ final class Calls {
         DrivenRequest driven = request();
         RequestMemory memory = new RequestMemory(services.host().requestMemory());
         memory.add(arguments.weight());
-        running.put(plan.index(), memory);
-        driven.start(plan, arguments, history.tries(plan.index()).attempts());
+        running.put(
+                plan.index(),
+                new Try(
+                        plan,
+                        from,
+                        memory,
+                        new WorkflowView.Running(
+                                store.now(resident),
+                                Previews.of(arguments, Previews.length(call.graph().calls())))));
+        int attempts = history.tries(plan.index()).attempts();
+        if (plan.isBuiltIn()) {
+            var unused =
+                    builtIns.run(plan, arguments.args())
+                            .thenAccept(end -> serial.offer(() -> ended(plan, TryEnd.of(end, 1))));
+        } else if (alone) {
+            whenAlone(plan, named, () -> driven.start(plan, arguments, attempts));
+        } else {
+            driven.start(plan, arguments, attempts);
+        }
         return Optional.empty();
+    }
+
+    private void whenAlone(CommandPlan plan, CommandPlan step, Runnable start) {
+        var unused =
+                services.peers()
+                        .thenCompose(peers -> peers.stillRuns(resident.id + ":" + step.name()))
+                        .handle(
+                                (node, failure) ->
+                                        failure == null
+                                                ? node.map(
+                                                        id ->
+                                                                "an earlier try of the step still runs on node '"
+                                                                        + id
+                                                                        + "'")
+                                                : Optional.of(
+                                                        "an earlier try of the step may still run: "
+                                                                + OpenRequest.failure(failure)
+                                                                        .getMessage()))
+                        .thenAccept(
+                                obstacle ->
+                                        serial.offer(
+                                                () -> {
+                                                    if (obstacle.isEmpty()
+                                                            && isRunning(plan.index())
+                                                            && store.records.isCurrent()) {
+                                                        start.run();
+                                                    } else {
+                                                        ended(
+                                                                plan,
+                                                                TryEnd.of(
+                                                                        new CommandEnd.Failed(
+                                                                                ErrorCode
+                                                                                        .PROVIDER_UNREACHABLE,
+                                                                                obstacle.orElse(
+                                                                                        "this node may start no call now")),
+                                                                        history.tries(plan.index())
+                                                                                .attempts()));
+                                                    }
+                                                }));
     }
 
     private static CommandEnd unresolvable(CommandPlan plan, @Nullable String reason) {
@@ -198,12 +272,31 @@ final class Calls {
         return history.read(history.value(command));
     }
 
-    private void ended(CommandPlan plan, TryEnd tried) {
-        RequestMemory memory = running.remove(plan.index());
-        if (memory != null) {
-            memory.close();
-            listener.accept(plan, tried);
+    private void ended(CommandPlan plan, TryEnd end) {
+        Try over = running.remove(plan.index());
+        if (over != null) {
+            over.memory.close();
+            listener.accept(
+                    new Verdicts.Tried(
+                            plan,
+                            over.from,
+                            end,
+                            Optional.of(over.shown.arguments()),
+                            store.now(resident)));
         }
+    }
+
+    Optional<WorkflowView.Running> shown(int index) {
+        return Optional.ofNullable(running.get(index)).map(Try::shown);
+    }
+
+    boolean runs(String function) {
+        for (Try one : running.values()) {
+            if (one.plan.command().function().equals(function)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     boolean isRunning(int index) {
@@ -220,34 +313,23 @@ final class Calls {
 
     /** Reports the outcomes that have come since the last time. */
     void report() {
-        for (int i = reported.nextClearBit(0);
-                i < call.graph().calls();
-                i = reported.nextClearBit(i + 1)) {
-            if (history.outcome(i) != null) {
-                if (hasRefusal()) {
-                    request().refused();
-                }
-                forEachPlan(this::report);
-                return;
-            }
+        List<CommandPlan> all = history.ended();
+        if (reported < all.size()) {
+            DrivenRequest driven = request();
+            List<CommandPlan> fresh = inOrder(all.subList(reported, all.size()));
+            reported = all.size();
+            fresh.forEach(this::noteRefusal);
+            fresh.forEach(plan -> driven.ended(plan, end(plan, false)));
         }
     }
 
-    private boolean hasRefusal() {
-        return call.graph().commands().stream()
-                .map(plan -> history.outcome(plan.index()))
-                .anyMatch(
-                        outcome ->
-                                outcome != null
-                                        && outcome.error()
-                                                .filter(CommandOutcome.Error::refusal)
-                                                .isPresent());
-    }
-
-    private void report(CommandPlan plan) {
-        if (!reported.get(plan.index()) && history.outcome(plan.index()) != null) {
-            request().ended(plan, end(plan, false));
-            reported.set(plan.index());
+    private void noteRefusal(CommandPlan plan) {
+        if (history.isCommand(plan.index())
+                && Objects.requireNonNull(history.outcome(plan.index()))
+                        .error()
+                        .filter(CommandOutcome.Error::refusal)
+                        .isPresent()) {
+            request().refused();
         }
     }
 
@@ -260,7 +342,7 @@ final class Calls {
 
     /** Cancels the tries, and leaves the open requests of the node. */
     void suspend() {
-        running.values().forEach(RequestMemory::close);
+        running.values().forEach(one -> one.memory.close());
         running.clear();
         if (request != null) {
             request.suspend();

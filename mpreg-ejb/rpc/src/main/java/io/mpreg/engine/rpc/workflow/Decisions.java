@@ -3,11 +3,14 @@ package io.mpreg.engine.rpc.workflow;
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.MpregRequestException;
+import io.mpreg.api.Payload;
+import io.mpreg.api.rpc.CommandOutcome;
 import io.mpreg.api.rpc.CommandStatus;
 import io.mpreg.concurrent.Futures;
 import io.mpreg.engine.rpc.graph.CommandPlan;
 import io.mpreg.engine.rpc.history.Fact;
 import io.mpreg.engine.rpc.history.History;
+import io.mpreg.engine.rpc.history.StepState;
 import io.mpreg.engine.rpc.history.Waits;
 import java.util.ArrayList;
 import java.util.List;
@@ -81,6 +84,21 @@ record Decisions(
             throw conflict(name, "it follows commands that have not ended");
         }
         boolean stopped = stopping.hasBegun();
+        if (plan.command().compensation().isPresent()
+                && stopping.stateOf(plan) == StepState.IN_DOUBT) {
+            // A new owner's doubt has no record yet, and keeps the workflow from ending as undone.
+            var unused =
+                    writer.write(
+                            new Fact.Pause(
+                                    plan.index(),
+                                    now,
+                                    true,
+                                    true,
+                                    new CommandOutcome.Error(
+                                            ErrorCode.PROVIDER_UNREACHABLE.id(), "it may have run"),
+                                    history.tries(plan.index())),
+                            Payload.NULL);
+        }
         return writer.decide(
                 new Fact.Outcome(
                         plan.index(),

@@ -5,6 +5,7 @@ import io.mpreg.api.MpregException;
 import io.mpreg.api.Payload;
 import io.mpreg.api.Ulid;
 import io.mpreg.api.Value;
+import io.mpreg.api.spi.WorkflowFunctions;
 import io.mpreg.api.workflow.WorkflowState;
 import io.mpreg.engine.rpc.history.Fact;
 import io.mpreg.engine.rpc.history.ResultComposer;
@@ -105,7 +106,12 @@ final class Endings {
             Announcement announcement) {
         results.add(resident.id, resident.since, result.end(), ref, result.record().size());
         resident.state = result.end().state();
-        services.counts().ended(resident.state);
+        if (!WorkflowFunctions.serves(resident.origin.kind())) {
+            services.counts().ended(resident.state);
+        }
+        if (resident.watched) {
+            services.announce(resident.id);
+        }
         services.counts().mark(resident, Optional.empty());
         watches.retain(resident, event -> false);
         Pending end = new Pending(resident, announcement);
@@ -336,7 +342,7 @@ final class Endings {
                                     }
                                 },
                                 store::onWorker);
-        for (long fact : resident.facts) {
+        for (long fact : resident.facts()) {
             store.discard(fact);
         }
     }

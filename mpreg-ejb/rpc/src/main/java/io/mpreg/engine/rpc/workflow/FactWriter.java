@@ -150,6 +150,17 @@ final class FactWriter {
         return false;
     }
 
+    /** Returns whether the outcome of a call of a function is under way. */
+    boolean concerns(String function) {
+        for (Fact fact : underWay) {
+            if (fact instanceof Fact.Outcome outcome
+                    && history.plan(outcome.call()).command().function().equals(function)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     /** Returns the reason why a write has to be repeated; empty if none has to. */
     Optional<String> trouble() {
         return refused > 0 ? Optional.of(refusal) : Optional.empty();

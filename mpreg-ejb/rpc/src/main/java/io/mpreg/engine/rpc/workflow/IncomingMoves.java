@@ -118,8 +118,7 @@ final class IncomingMoves {
 
     private CompletableFuture<Answer> offer(MoveStep step, boolean welcome) {
         StoredCall call = StoredCall.read(step.record());
-        Resident resident =
-                new Resident(call, store.origin(call.caller().owner(), call.functions()));
+        Resident resident = new Resident(call, store.origin(call.origin()));
         List<Watch> waits =
                 activations.watchesOf(resident, LoadedCall.of(call, store.services), any -> true);
         resident.storing = new PendingStore();
@@ -224,7 +223,7 @@ final class IncomingMoves {
         synchronized (submissions) {
             if (!offer.adopting && offers.remove(offer.resident.id, offer)) {
                 Timers.cancel(offer.expiry);
-                Arrays.stream(offer.resident.facts).forEach(store::discard);
+                Arrays.stream(offer.resident.facts()).forEach(store::discard);
                 forget.accept(offer.resident, interrupted());
             }
             return !offer.adopting;

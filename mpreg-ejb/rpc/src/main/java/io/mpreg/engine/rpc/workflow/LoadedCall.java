@@ -46,7 +46,9 @@ record LoadedCall(StoredCall stored, Graph graph, ClientContext caller) {
     Optional<MpregException> denial(CommandPlan plan) {
         Permissions rights = caller.permissions();
         try {
-            if (!rights.isUnrestricted() && !TriggeredCalls.includes(request())) {
+            if (!rights.isUnrestricted()
+                    && !plan.isBuiltIn()
+                    && !TriggeredCalls.includes(request())) {
                 rights.authorize(Action.CALL, plan.command().function());
             }
             return Optional.empty();
@@ -59,7 +61,7 @@ record LoadedCall(StoredCall stored, Graph graph, ClientContext caller) {
     History history(Resident resident, WorkflowStore store) {
         History history = new History(graph, stored.since(), ref -> store.fact(ref).value());
         long shift = 0;
-        for (long ref : resident.facts) {
+        for (long ref : resident.facts()) {
             FactRecord record = store.fact(ref);
             if (record.fact() instanceof Fact.Shift move) {
                 shift += move.millis();

@@ -405,7 +405,7 @@ public final class OutgoingMoves {
 
         private CompletableFuture<Boolean> copy() {
             CompletableFuture<?> copied = DONE;
-            for (long fact : resident.facts) {
+            for (long fact : resident.facts()) {
                 copied = copied.thenCompose(any -> send(Kind.FACT, fact));
             }
             return copied.thenComposeAsync(
@@ -442,7 +442,7 @@ public final class OutgoingMoves {
             resident.moved = true;
             Departure departure = inDoubt.remove(resident);
             CompletableFuture<?> removed = store.records.remove(resident.ref);
-            Arrays.stream(resident.facts).forEach(store::discard);
+            Arrays.stream(resident.facts()).forEach(store::discard);
             activations.watches.retain(resident, event -> false);
             gone.accept(resident, removed);
             resident.takeAwaited()

@@ -1,6 +1,7 @@
 package io.mpreg.engine.rpc.workflow;
 
 import io.mpreg.api.Payload;
+import io.mpreg.api.Priority;
 import io.mpreg.api.workflow.WorkflowState;
 import io.mpreg.engine.gate.UserLimits;
 import io.mpreg.engine.rpc.history.Origin;
@@ -21,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 final class Resident {
 
     /** The approximate heap size with two facts, its alarm and its place in the index. */
-    static final int BYTES = 278;
+    static final int BYTES = 286;
 
     private static final long[] NO_FACTS = {};
     private static final Watch[] NO_WATCHES = {};
@@ -30,6 +31,7 @@ final class Resident {
     final long since;
     final long digest;
     final Origin origin;
+    final Priority priority;
 
     /** The size of the request's record. */
     final int size;
@@ -37,8 +39,10 @@ final class Resident {
     /** The reference of the request's record; 0 until it is stored. */
     volatile long ref;
 
-    /** The references of its facts, oldest first. */
-    volatile long[] facts = NO_FACTS;
+    /** The references of its facts, oldest first, with spare room. Guarded by this. */
+    private long[] facts = NO_FACTS;
+
+    private int factCount;
 
     volatile Watch[] watches = NO_WATCHES;
 
@@ -62,6 +66,12 @@ final class Resident {
 
     volatile WorkflowState state = WorkflowState.WAITING;
     volatile boolean stuck;
+
+    /** Whether another workflow waits for its end. */
+    volatile boolean watched;
+
+    /** Whether a workflow that it waits for has changed since its last try began. */
+    volatile boolean hurried;
 
     /** The limits of the user who has submitted it; null if there are none. */
     @Nullable UserLimits limits;
@@ -92,6 +102,7 @@ final class Resident {
         this.since = call.since();
         this.digest = shortDigest(call.digest());
         this.origin = origin;
+        this.priority = call.request().priority();
         this.size = call.payload().size();
     }
 
@@ -115,14 +126,24 @@ final class Resident {
         return activation != null;
     }
 
-    void addFact(long added) {
-        long[] more = Arrays.copyOf(facts, facts.length + 1);
-        more[more.length - 1] = added;
-        facts = more;
+    synchronized long[] facts() {
+        return Arrays.copyOf(facts, factCount);
     }
 
-    void removeFact(long removed) {
-        facts = Arrays.stream(facts).filter(kept -> kept != removed).toArray();
+    synchronized void addFact(long added) {
+        if (factCount == facts.length) {
+            facts = Arrays.copyOf(facts, factCount + 1 + factCount / 2);
+        }
+        facts[factCount++] = added;
+    }
+
+    synchronized void removeFact(long removed) {
+        for (int i = factCount - 1; i >= 0; i--) {
+            if (facts[i] == removed) {
+                System.arraycopy(facts, i + 1, facts, i, --factCount - i);
+                return;
+            }
+        }
     }
 
     /** Returns the future result; null if the request has ended, so that its result is stored. */

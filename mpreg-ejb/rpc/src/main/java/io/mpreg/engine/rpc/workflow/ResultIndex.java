@@ -1,6 +1,7 @@
 package io.mpreg.engine.rpc.workflow;
 
 import io.mpreg.api.MpregException;
+import io.mpreg.api.spi.WorkflowFunctions;
 import io.mpreg.api.workflow.WorkflowState;
 import io.mpreg.engine.rpc.history.Fact;
 import io.mpreg.engine.rpc.history.FactRecord;
@@ -81,7 +82,8 @@ final class ResultIndex {
                         ref,
                         size,
                         Resident.shortDigest(end.digest()),
-                        store.origin(end.owner(), end.functions()),
+                        store.origin(
+                                new Origin(end.owner(), end.functions(), end.kind().orElse(""))),
                         end.state(),
                         since,
                         end.at()));
@@ -93,6 +95,9 @@ final class ResultIndex {
     /** Lets a result go in its turn. */
     synchronized void unpin(String id) {
         pinned.remove(id);
+        Optional.ofNullable(entries.get(id))
+                .filter(entry -> WorkflowFunctions.serves(entry.origin.kind()) && !isPinned(id))
+                .ifPresent(this::remove);
         trim();
     }
 

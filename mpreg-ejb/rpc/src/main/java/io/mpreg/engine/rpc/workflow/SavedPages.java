@@ -65,7 +65,7 @@ record SavedPages(WorkflowStore store, Admission open, ResultIndex results) {
         for (Resident resident = open.findOwn(id);
                 resident != null && resident.storing == null && !resident.moved;
                 resident = open.findOwn(id)) {
-            long[] facts = resident.facts;
+            long[] facts = resident.facts();
             try {
                 List<Payload> records =
                         LongStream.concat(LongStream.of(resident.ref), LongStream.of(facts))
@@ -82,7 +82,7 @@ record SavedPages(WorkflowStore store, Admission open, ResultIndex results) {
                     break;
                 }
                 // A pause that was replaced meanwhile has lost its record.
-                if (Arrays.equals(facts, resident.facts)) {
+                if (Arrays.equals(facts, resident.facts())) {
                     throw e;
                 }
             }

@@ -5,6 +5,7 @@ import io.mpreg.api.rpc.CommandOutcome;
 import io.mpreg.engine.rpc.graph.CommandPlan;
 import io.mpreg.engine.rpc.history.Fact;
 import io.mpreg.engine.rpc.history.History;
+import io.mpreg.engine.rpc.history.StepState;
 import io.mpreg.engine.rpc.history.Waits;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -53,6 +54,17 @@ final class Stopping {
         return pause == null
                 ? waits.startAt(command) <= resident.uncertainUntil
                 : pause.doubt() || pause.until() <= resident.uncertainUntil;
+    }
+
+    /** Returns the state from which a call is tried. */
+    StepState stateOf(CommandPlan call) {
+        if (!history.isCommand(call.index())) {
+            return StepState.UNDOING;
+        }
+        if (!isInDoubt(call)) {
+            return StepState.OPEN;
+        }
+        return hasBegun() ? StepState.SETTLING : StepState.IN_DOUBT;
     }
 
     /** Stops the request if it has to, and else returns the time at which it will have to. */

@@ -100,8 +100,7 @@ final class StoreRecovery {
                     LogText.of(e.getMessage()));
             return;
         }
-        Resident resident =
-                new Resident(call, store.origin(call.caller().owner(), call.functions()));
+        Resident resident = new Resident(call, store.origin(call.origin()));
         resident.ref = ref;
         Optional.ofNullable(ahead.remove(new Key(resident.id, resident.since)))
                 .ifPresent(facts -> facts.forEach(resident::addFact));
@@ -114,7 +113,7 @@ final class StoreRecovery {
     private boolean discardIfRepeated(Resident later) {
         boolean repeated =
                 Objects.requireNonNull(requests.get(later.id)).digest == later.digest
-                        && later.facts.length == 0;
+                        && later.facts().length == 0;
         if (repeated) {
             store.discard(later.ref);
         }
@@ -186,7 +185,8 @@ final class StoreRecovery {
                         result.correlationId(),
                         "",
                         Optional.empty(),
-                        steps);
+                        steps,
+                        Optional.empty());
         Payload whole = new FactRecord(id, since, end, released.payload()).encode();
         Payload record =
                 whole.size() <= store.records.maxBytes()

@@ -12,6 +12,7 @@ import java.util.ArrayDeque;
 final class Turns {
 
     private final ArrayDeque<Runnable> line = new ArrayDeque<>();
+    private final ArrayDeque<Runnable> urgent = new ArrayDeque<>();
     private int free;
 
     Turns(int count) {
@@ -29,9 +30,14 @@ final class Turns {
 
     /** Runs a task once it has a turn, which it must give back. */
     void take(Runnable task) {
+        take(task, false);
+    }
+
+    /** Does the same, and for an urgent task before all others. */
+    void take(Runnable task, boolean isUrgent) {
         synchronized (this) {
             if (!tryTake()) {
-                line.add(task);
+                (isUrgent ? urgent : line).add(task);
                 return;
             }
         }
@@ -41,7 +47,7 @@ final class Turns {
     void giveBack() {
         Runnable next;
         synchronized (this) {
-            next = line.poll();
+            next = urgent.isEmpty() ? line.poll() : urgent.poll();
             if (next == null) {
                 free++;
                 return;
@@ -53,5 +59,6 @@ final class Turns {
     /** Drops the tasks that wait. */
     synchronized void clear() {
         line.clear();
+        urgent.clear();
     }
 }

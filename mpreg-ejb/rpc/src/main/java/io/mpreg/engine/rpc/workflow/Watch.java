@@ -5,7 +5,10 @@ import io.mpreg.engine.route.UnifiedMessage;
 import io.mpreg.engine.rpc.await.EventMatcher;
 import io.mpreg.engine.rpc.graph.EventPlan;
 import io.mpreg.engine.rpc.spi.AwaitedTopics;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,6 +35,9 @@ final class Watch implements AwaitedTopics.Waiter {
 
     private final long number;
     private final @Nullable EventMatcher filter;
+
+    /** The workflow that has taken the events of this listener over. */
+    volatile @Nullable Resident heir;
 
     Watch(Activations activations, Resident resident, EventPlan plan, @Nullable Moment moment) {
         this.activations = activations;
@@ -68,6 +74,13 @@ final class Watch implements AwaitedTopics.Waiter {
         if (filter != null && !filter.matches(message)) {
             return null;
         }
-        return activations.ask(resident, workflow -> workflow.offer(event, message), false);
+        Function<Resident, CompletableFuture<Boolean>> offer =
+                to -> activations.ask(to, workflow -> workflow.offer(event, message), false);
+        return offer.apply(resident)
+                .thenCompose(
+                        taken ->
+                                Optional.ofNullable(heir)
+                                        .map(offer)
+                                        .orElseGet(() -> CompletableFuture.completedFuture(taken)));
     }
 }

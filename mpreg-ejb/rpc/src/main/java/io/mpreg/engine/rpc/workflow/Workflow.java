@@ -1,5 +1,6 @@
 package io.mpreg.engine.rpc.workflow;
 
+import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.Payload;
 import io.mpreg.api.workflow.WorkflowInfo;
@@ -12,13 +13,15 @@ import io.mpreg.engine.rpc.graph.CommandPlan;
 import io.mpreg.engine.rpc.graph.Graph;
 import io.mpreg.engine.rpc.history.Fact;
 import io.mpreg.engine.rpc.history.History;
+import io.mpreg.engine.rpc.history.Previews;
 import io.mpreg.engine.rpc.history.ResultComposer;
+import io.mpreg.engine.rpc.history.StepState;
 import io.mpreg.engine.rpc.history.TriggeredCalls;
 import io.mpreg.engine.rpc.history.Verdicts;
 import io.mpreg.engine.rpc.history.Waits;
 import io.mpreg.engine.rpc.history.WorkflowView;
-import io.mpreg.engine.rpc.run.TryEnd;
 import io.mpreg.engine.rpc.spi.DurableSettings;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
@@ -30,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p><b>Threads.</b> All methods run on the serial executor of its activation.
  */
-final class Workflow {
+final class Workflow implements WorkflowView.Present {
 
     private static final long FIRST_PAUSE_MS = 1_000;
     private static final long MAX_PAUSE_MS = 60_000;
@@ -79,12 +82,28 @@ final class Workflow {
                         TriggeredCalls.includes(call.request())
                                 ? settings.triggeredLifetimeMs()
                                 : settings.lifetime().toMillis(),
+                        settings.triggeredLifetimeMs(),
                         store.records.maxBytes());
         this.writer = new FactWriter(store, resident, history, activation.serial);
         this.calls =
-                new Calls(store, resident, call, history, waits, activation.serial, this::tryEnded);
-        this.arrivals = new Arrivals(history, waits, writer, all.watches, resident.shift);
-        this.view = new WorkflowView(history, waits, this::isBusy, () -> resident.retryAt);
+                new Calls(
+                        store,
+                        resident,
+                        call,
+                        history,
+                        waits,
+                        activation.serial,
+                        new BuiltInSteps(all, resident, call.caller()),
+                        this::tryEnded);
+        this.arrivals =
+                new Arrivals(
+                        history,
+                        waits,
+                        writer,
+                        all.watches,
+                        resident.shift,
+                        call.stored().oneEventEach());
+        this.view = new WorkflowView(history, waits, this);
         this.stopping = new Stopping(resident, history, waits, writer, calls);
     }
 
@@ -113,11 +132,16 @@ final class Workflow {
             all.watches.retain(resident, waits::isOpen);
             if (!stopping.isBeingStored()) {
                 dueAt(activation.expectsMore() ? Waits.NEVER : arrivals.expire(now));
-                graph.commands().forEach(command -> advance(command, now));
+                if (resident.hurried && isIdle()) {
+                    resident.hurried = false;
+                    resident.retryAt = 0;
+                }
+                history.forEachDue(command -> advance(command, now));
                 history.dueCompensations().forEach(undo -> startIfDue(undo, 0, now));
             }
         }
-        resident.state = view.state(finishing || calls.running() > 0 || !writer.isIdle());
+        resident.state =
+                WorkflowView.state(history, finishing || calls.running() > 0 || !writer.isIdle());
         store.services.counts().mark(resident, writer.trouble().or(() -> view.trouble(now)));
         return wakeAt;
     }
@@ -126,7 +150,23 @@ final class Workflow {
         wakeAt = Math.min(wakeAt, time);
     }
 
-    private boolean isBusy(int index) {
+    /** Returns whether it keeps its turn for a function: the next step often has the same. */
+    boolean needsTurn(String function) {
+        return calls.runs(function) || writer.concerns(function);
+    }
+
+    @Override
+    public long retryAt() {
+        return resident.retryAt;
+    }
+
+    @Override
+    public Optional<WorkflowView.Running> running(int index) {
+        return calls.shown(index);
+    }
+
+    @Override
+    public boolean isBusy(int index) {
         return calls.isRunning(index) || writer.concerns(index);
     }
 
@@ -137,9 +177,14 @@ final class Workflow {
         }
         Fact.Stop stop = history.stop();
         Optional<CommandEnd> failure = waits.failure(command);
-        if (stop != null && !stopping.isInDoubt(command)) {
+        Optional<String> omitted =
+                waits.isReached(command) ? history.omittedBy(command) : Optional.empty();
+        if (omitted.isPresent()) {
+            write(Fact.Outcome.omitted(index, now, omitted.get()), Payload.NULL);
+        } else if (stop != null && !stopping.isInDoubt(command)) {
             write(history.stopped(index, stop, now), Payload.NULL);
-        } else if (failure.isPresent()) {
+        } else if (failure.isPresent()
+                && (command.conditions().isEmpty() || waits.isReached(command))) {
             write(Fact.Outcome.of(index, now, failure.get(), Fact.Tries.NONE), Payload.NULL);
         } else {
             long start = waits.startAt(command);
@@ -160,10 +205,22 @@ final class Workflow {
             dueAt(now + HOLD_MS);
         } else if (calls.running() < store.services.host().settings().maxParallel()
                 && isAllowed(plan, now)
-                && activation.takeTurn()) {
-            calls.start(plan, graph.commandOf(plan))
+                && activation.takeTurn(plan.command().function())) {
+            StepState state = stopping.stateOf(plan);
+            calls.start(
+                            plan,
+                            state,
+                            state == StepState.SETTLING
+                                    || (state == StepState.UNDOING
+                                            && mayHaveLateTry(graph.commandOf(plan))))
                     .ifPresent(end -> write(verdicts.unresolvable(plan, end, now), Payload.NULL));
         }
+    }
+
+    private boolean mayHaveLateTry(CommandPlan done) {
+        return resident.uncertainUntil > 0
+                || history.pause(done.index()) != null
+                || Objects.requireNonNull(history.outcome(done.index())).tries().attempts() > 1;
     }
 
     /** Pauses a call that its author may not make now. */
@@ -182,18 +239,16 @@ final class Workflow {
         return denial.isEmpty();
     }
 
-    private void tryEnded(CommandPlan plan, TryEnd tried) {
+    private void tryEnded(Verdicts.Tried tried) {
+        CommandPlan plan = tried.plan();
         int index = plan.index();
-        if (tried.end() instanceof CommandEnd.Cancelled
+        if (tried.end().end() instanceof CommandEnd.Cancelled
                 || history.outcome(index) != null
                 || store.isClosed()) {
             return;
         }
-        long now = store.now(resident);
-        boolean command = history.isCommand(index);
-        Verdicts.Verdict verdict =
-                verdicts.of(
-                        plan, tried, command && stopping.isInDoubt(plan), stopping.hasBegun(), now);
+        long now = tried.now();
+        Verdicts.Verdict verdict = verdicts.of(tried, stopping.hasBegun());
         if (verdict.fact() instanceof Fact.Pause pause) {
             pause(pause, now);
             if (verdict.stopsRequest()) {
@@ -264,7 +319,9 @@ final class Workflow {
      * first.
      */
     CompletableFuture<Boolean> whenIdle() {
-        idle = new CompletableFuture<>();
+        if (idle == null || idle.isDone()) {
+            idle = new CompletableFuture<>();
+        }
         return idle;
     }
 
@@ -277,6 +334,16 @@ final class Workflow {
         return stopping.hasBegun()
                 ? CompletableFuture.completedFuture(false)
                 : arrivals.offer(event, message, store.now(resident));
+    }
+
+    /** Yields true once a wait has a signal, and false if it cannot tell yet which one will. */
+    CompletableFuture<Boolean> signal(SentSignal signal, Permissions by) {
+        CallRights.authorizeCancel(by, call.stored().caller(), call.request());
+        if (resident.halt != null) {
+            throw MpregException.of(
+                    ErrorCode.UNAVAILABLE, "the workflow is moving to another node");
+        }
+        return arrivals.signal(signal, stopping.hasBegun(), store.now(resident));
     }
 
     /** Returns the decisions that are open to a caller, or refuses a caller who may not cancel. */
@@ -292,6 +359,13 @@ final class Workflow {
                 info,
                 call.stored().correlationId(),
                 writer.trouble().orElseGet(view::reason),
-                view.steps(store.now(resident)));
+                Previews.withResults(view.steps(store.now(resident)), this::valueOf));
+    }
+
+    private Optional<Payload> valueOf(String step) {
+        int index = Objects.requireNonNull(graph.indexes().get(step));
+        return Optional.ofNullable(history.outcome(index))
+                .filter(Fact.Outcome::succeeded)
+                .map(any -> history.read(history.value(index)));
     }
 }

@@ -2,24 +2,30 @@ package io.mpreg.engine.rpc.workflow;
 
 import io.mpreg.api.MpregRequestException;
 import io.mpreg.api.Payload;
+import io.mpreg.api.Value;
+import io.mpreg.api.rpc.CommandOutcome;
 import io.mpreg.api.rpc.RpcResult;
 import io.mpreg.api.workflow.WorkflowInfo;
 import io.mpreg.api.workflow.WorkflowPage;
 import io.mpreg.api.workflow.WorkflowQuery;
+import io.mpreg.api.workflow.WorkflowState;
 import io.mpreg.api.workflow.WorkflowStatus;
 import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.gate.Permissions;
 import io.mpreg.engine.rpc.history.Fact;
 import io.mpreg.engine.rpc.history.FactRecord;
+import io.mpreg.engine.rpc.history.Previews;
 import io.mpreg.engine.rpc.history.ResultComposer;
 import io.mpreg.engine.rpc.history.WorkflowCursor;
 import io.mpreg.engine.rpc.history.WorkflowListing;
 import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 
 /**
  * The questions about the requests of one store, open and ended.
@@ -98,12 +104,55 @@ public final class WorkflowQueries {
                                             Optional.of(workflow.status(info(resident)))),
                             Optional.empty());
         }
-        return ofOpen.thenApply(known -> known.or(() -> statusOfEnded(id, reader)));
+        boolean payloads =
+                Optional.ofNullable(resident)
+                        .map(one -> one.origin)
+                        .or(() -> results.find(id).map(ResultIndex.Entry::origin))
+                        .filter(origin -> origin.showsPayloadsTo(reader))
+                        .isPresent();
+        return ofOpen.thenApply(known -> known.or(() -> statusOfEnded(id, reader)))
+                .thenApply(
+                        known -> payloads ? known : known.map(WorkflowQueries::withoutArguments));
+    }
+
+    private static WorkflowStatus withoutArguments(WorkflowStatus status) {
+        return status.withCalls(
+                call -> call.withDetails(call.tries(), Optional.empty(), call.result()));
+    }
+
+    /** Returns whether a workflow that has ended took a signal, and refuses any other for it. */
+    boolean hasEndedWith(SentSignal signal, Permissions by) {
+        if (!(end(signal.requestId(), by).map(FactRecord::fact).orElse(null)
+                instanceof Fact.End end)) {
+            return false;
+        }
+        if (end.steps().stream()
+                .flatMap(step -> step.waits().stream())
+                .noneMatch(wait -> wait.messageId().equals(Optional.of(signal.id())))) {
+            throw signal.conflict("it has ended as " + end.state());
+        }
+        return true;
+    }
+
+    /** Returns the state of a request, and has its end announced. */
+    public Optional<WorkflowState> watch(String id, Permissions reader) {
+        Optional.ofNullable(open.findOwn(id)).ifPresent(resident -> resident.watched = true);
+        return info(id, reader).map(WorkflowInfo::state);
+    }
+
+    /** Passes on the ids of the open requests, and then those of the results. */
+    public void forEachId(Consumer<String> sink) {
+        open.all().forEach(resident -> sink.accept(resident.id));
+        results.all().forEach(result -> sink.accept(result.id()));
+        store.requireOpen();
     }
 
     private Optional<WorkflowStatus> statusOfEnded(String id, Permissions reader) {
         Optional<WorkflowInfo> info = results.find(id).map(this::info);
-        if (end(id, reader).map(FactRecord::fact).orElse(null) instanceof Fact.End end) {
+        FactRecord record = end(id, reader).orElse(null);
+        if (record != null && record.fact() instanceof Fact.End end) {
+            Map<String, CommandOutcome> outcomes =
+                    ResultComposer.decode(record.value(), store.services.own().codec()).outcomes();
             String obstacle = endings.obstacle(id);
             return info.map(
                     known ->
@@ -111,7 +160,12 @@ public final class WorkflowQueries {
                                     known,
                                     end.correlationId(),
                                     obstacle.isEmpty() ? end.reason() : obstacle,
-                                    end.steps()));
+                                    Previews.withResults(
+                                            end.steps(),
+                                            step ->
+                                                    Optional.ofNullable(outcomes.get(step))
+                                                            .flatMap(CommandOutcome::value)
+                                                            .map(Value::payload))));
         }
         return Optional.empty();
     }
@@ -138,7 +192,8 @@ public final class WorkflowQueries {
                 resident.origin.user(),
                 store.services.host().node().node(),
                 Instant.ofEpochMilli(resident.since),
-                Optional.empty());
+                Optional.empty(),
+                resident.origin.givenKind());
     }
 
     private WorkflowInfo info(ResultIndex.Entry result) {
@@ -150,7 +205,8 @@ public final class WorkflowQueries {
                 result.origin().user(),
                 store.services.host().node().node(),
                 Instant.ofEpochMilli(result.since()),
-                Optional.of(Instant.ofEpochMilli(result.endedAt())));
+                Optional.of(Instant.ofEpochMilli(result.endedAt())),
+                result.origin().givenKind());
     }
 
     private boolean isStuck(String id) {

@@ -8,6 +8,7 @@ import io.mpreg.engine.rpc.run.OpenRequests;
 import io.mpreg.engine.rpc.spi.DurableSettings;
 import io.mpreg.engine.rpc.spi.RpcHost;
 import io.mpreg.engine.time.Timers;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 
 /**
@@ -17,6 +18,7 @@ import java.util.concurrent.Executor;
  * @param publisher publishes the values of calls that a topic has caused
  * @param own the node's context, used to read arguments and write results
  * @param memory the account of the open requests and the index of results
+ * @param peers completes when the node is assembled
  */
 public record WorkflowServices(
         RpcHost host,
@@ -27,7 +29,9 @@ public record WorkflowServices(
         ClientContext own,
         MemoryAccount memory,
         WaitingResults waiting,
-        WorkflowCounts counts) {
+        WorkflowCounts counts,
+        Expectations expectations,
+        CompletableFuture<WorkflowPeers> peers) {
 
     DurableSettings settings() {
         return host.settings().durable();
@@ -39,5 +43,9 @@ public record WorkflowServices(
 
     Timers timers() {
         return host.platform().timers();
+    }
+
+    void announce(String requestId) {
+        var unused = peers.thenAccept(all -> all.announce(requestId));
     }
 }

@@ -75,9 +75,9 @@ final class WorkflowStore {
         return hold != null;
     }
 
-    Origin origin(String owner, String functions) {
+    Origin origin(Origin wanted) {
         synchronized (origins) {
-            return origins.computeIfAbsent(new Origin(owner, functions), first -> first);
+            return origins.computeIfAbsent(wanted, first -> first);
         }
     }
 

@@ -10,10 +10,12 @@ import io.mpreg.engine.queue.spi.client.RecordQueue;
 import io.mpreg.engine.rpc.history.Fact;
 import io.mpreg.engine.rpc.history.FactRecord;
 import io.mpreg.engine.rpc.history.StoredCall;
+import io.mpreg.engine.rpc.history.Verdicts;
 import io.mpreg.engine.rpc.run.OpenRequest;
 import io.mpreg.engine.rpc.run.OpenRequests;
 import io.mpreg.engine.rpc.spi.AwaitedTopics;
 import io.mpreg.engine.rpc.spi.SavedRequest;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -146,6 +148,7 @@ public final class Workflows {
 
     private void gone(Resident ended, CompletableFuture<?> removed) {
         open.remove(ended);
+        activations.calls.leave(ended);
         if (!doubles.isEmpty()) {
             var unused = removed.thenRun(() -> resumeDouble(ended.id));
         }
@@ -172,10 +175,11 @@ public final class Workflows {
      *
      * @param kept runs when a new request is durable, before it starts
      */
-    public CompletableFuture<?> submit(StoredCall call, Permissions by, Runnable kept) {
+    public CompletableFuture<?> submit(StoredCall given, Permissions by, Runnable kept) {
+        Optional<ListenerTakeover> takeover = ListenerTakeover.of(given, open, activations);
+        StoredCall call = takeover.map(one -> one.backdate(given)).orElse(given);
         LoadedCall loaded = LoadedCall.of(call, services);
-        Resident resident =
-                new Resident(call, store.origin(call.caller().owner(), call.functions()));
+        Resident resident = new Resident(call, store.origin(call.origin()));
         List<Watch> waiting = activations.watchesOf(resident, loaded, any -> true);
         resident.storing = new PendingStore();
         CompletableFuture<Void> stored = resident.stored();
@@ -189,7 +193,11 @@ public final class Workflows {
             }
             open.admit(resident, waiting.stream().mapToLong(Watch::bytes).sum(), by.limits());
         }
-        CompletableFuture<Void> listening = watches.begin(resident, waiting);
+        CompletableFuture<Void> watching = watches.begin(resident, waiting);
+        CompletableFuture<?> listening =
+                takeover.isEmpty()
+                        ? watching
+                        : watching.thenCompose(any -> takeover.get().copyTo(resident));
         Executor appending = listening.isDone() ? Runnable::run : store::onWorker;
         var unused =
                 listening
@@ -199,7 +207,11 @@ public final class Workflows {
                                     if (failure == null) {
                                         kept.run();
                                         activations.begin(resident, ref, loaded);
+                                        if (loaded.graph().awaitsSignals()) {
+                                            services.announce(resident.id);
+                                        }
                                     } else {
+                                        Arrays.stream(resident.facts()).forEach(store::discard);
                                         refuse(resident, OpenRequest.failure(failure));
                                     }
                                 });
@@ -305,6 +317,22 @@ public final class Workflows {
                             CallRights.authorizeCancel(by, call.caller(), call.request());
                             return ifEnded.apply(id);
                         });
+    }
+
+    /** Yields true once a wait has a signal, and false if it comes too early. */
+    public CompletableFuture<Boolean> signal(SentSignal signal, Permissions by) {
+        Resident resident = open.findOwn(signal.requestId());
+        if (signal.payload().size() > store.records.maxBytes() - Verdicts.FACT_BYTES) {
+            throw MpregException.of(
+                    ErrorCode.PAYLOAD_TOO_LARGE,
+                    "the signal does not fit into a record; see mpreg.journal.segment-size");
+        }
+        CompletableFuture<Boolean> taken =
+                resident == null
+                        ? CompletableFuture.completedFuture(false)
+                        : activations.ask(resident, workflow -> workflow.signal(signal, by), false);
+        return taken.thenApplyAsync(
+                done -> done || queries.hasEndedWith(signal, by), store::onWorker);
     }
 
     Collection<Resident> residents() {

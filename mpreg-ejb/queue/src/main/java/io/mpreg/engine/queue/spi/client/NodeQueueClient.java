@@ -1,14 +1,18 @@
 package io.mpreg.engine.queue.spi.client;
 
+import io.mpreg.api.Headers;
+import io.mpreg.api.Payload;
 import io.mpreg.api.Ulid;
 import io.mpreg.api.queue.ConsumerSpec;
 import io.mpreg.api.queue.DeadLetter;
 import io.mpreg.api.queue.QueueClient;
 import io.mpreg.api.queue.QueueType;
+import io.mpreg.api.queue.SendReceipt;
 import io.mpreg.api.queue.WaitingMessage;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Predicate;
 
@@ -65,4 +69,7 @@ public interface NodeQueueClient extends QueueClient {
      * @param spared the ids of messages that must stay
      */
     CompletionStage<Optional<Ulid>> dropOldest(String queue, List<Ulid> spared);
+
+    /** Stores a dead letter in the queue of the unroutable messages. */
+    CompletableFuture<SendReceipt> bury(Headers headers, Payload payload, String reason);
 }

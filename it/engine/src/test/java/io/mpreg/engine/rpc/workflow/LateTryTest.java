@@ -1,0 +1,64 @@
+package io.mpreg.engine.rpc.workflow;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.mpreg.api.rpc.Command;
+import io.mpreg.api.rpc.FunctionSpec;
+import io.mpreg.api.rpc.RpcClient;
+import io.mpreg.api.rpc.RpcRequest;
+import io.mpreg.api.workflow.Retry;
+import io.mpreg.engine.node.ThreadedNode;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A provider behind a connection books after its try has timed out and been repeated. */
+@Tag("slow")
+class LateTryTest {
+    @Test
+    void theUndoWaitsForIt(@TempDir Path data) {
+        try (ThreadedNode node = ThreadedNode.withClients(data)) {
+            List<String> effects = new CopyOnWriteArrayList<>();
+            CompletableFuture<Boolean> database = new CompletableFuture<>();
+            AtomicInteger tries = new AtomicInteger();
+            RpcClient rpc = node.bridged.rpc();
+            rpc.register(
+                    FunctionSpec.named("book"),
+                    call ->
+                            (tries.getAndIncrement() > 0 || database.join())
+                                    && effects.add("book"));
+            rpc.register(FunctionSpec.named("unbook"), call -> effects.add("unbook"));
+            String id =
+                    rpc.submit(
+                            RpcRequest.inOrder(
+                                    Command.of("book", "book")
+                                            .timeout(Duration.ofMillis(300))
+                                            .retry(Retry.attempts(9).backoff(Duration.ofMillis(10)))
+                                            .compensate("unbook"),
+                                    Command.of("fail", "mpreg.fail")));
+            try {
+                await().until(
+                                () ->
+                                        rpc.status(id)
+                                                .orElseThrow()
+                                                .step("book")
+                                                .compensation()
+                                                .orElseThrow()
+                                                .error()
+                                                .orElse("")
+                                                .contains("still runs"));
+            } finally {
+                database.complete(true);
+            }
+            await().until(() -> rpc.result(id).isPresent());
+            assertThat(effects).endsWith("book", "book", "unbook");
+        }
+    }
+}

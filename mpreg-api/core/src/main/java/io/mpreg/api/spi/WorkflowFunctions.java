@@ -1,0 +1,93 @@
+package io.mpreg.api.spi;
+
+import io.mpreg.api.Ulid;
+import io.mpreg.api.rpc.Command;
+import io.mpreg.api.rpc.RpcRequest;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The functions that a node runs itself as steps of a workflow, and the two kinds of workflows that
+ * serve other ones. As workflows, these are stored, replicated, moved and saved like any other.
+ *
+ * @since 0.4
+ */
+public final class WorkflowFunctions {
+    /** Returns its first argument. */
+    public static final String VALUE = "mpreg.workflow.value";
+
+    /** Waits for the end of the workflow of an id, and returns its state. */
+    public static final String AWAIT = "mpreg.workflow.await";
+
+    /** Gives the workflow of an id a signal with a name and a payload, as soon as it exists. */
+    public static final String SIGNAL = "mpreg.workflow.signal";
+
+    /** The kind of a signal on its way. */
+    public static final String CARRIER = "mpreg.signal";
+
+    /**
+     * The kind that collects the events of a workflow whose transaction has not reached the node.
+     */
+    public static final String LISTENER = "mpreg.listener";
+
+    private static final Duration LISTENING = Duration.ofDays(14);
+
+    private WorkflowFunctions() {}
+
+    /** Returns whether a function is one of these. */
+    public static boolean includes(String function) {
+        return function.equals(VALUE) || function.equals(AWAIT) || function.equals(SIGNAL);
+    }
+
+    /** Returns whether the workflows of a kind serve others, and so keep no result. */
+    public static boolean serves(String kind) {
+        return kind.equals(CARRIER) || kind.equals(LISTENER);
+    }
+
+    /** Returns the workflow that delivers a signal. */
+    public static RpcRequest carrier(String requestId, String signal, @Nullable Object payload) {
+        return RpcRequest.of(Command.of("deliver", SIGNAL, requestId, signal, new Literal(payload)))
+                .kind(CARRIER);
+    }
+
+    /** Returns the id of the listener of a deferred submission. */
+    public static String listenerId(Ulid operation) {
+        return "listener-" + operation;
+    }
+
+    /**
+     * Returns a workflow that has the waits of another, and ends before any of its steps starts.
+     */
+    public static RpcRequest listener(RpcRequest of, Ulid operation) {
+        Instant end = Instant.ofEpochMilli(operation.millis()).plus(LISTENING);
+        List<Command> steps = new ArrayList<>();
+        for (Command step : of.commands()) {
+            steps.add(
+                    new Command(
+                            step.name(),
+                            VALUE,
+                            step.args(),
+                            step.kwargs(),
+                            Set.of(),
+                            "",
+                            Optional.empty(),
+                            Optional.empty(),
+                            Optional.empty(),
+                            step.after(),
+                            step.follows(),
+                            Duration.ZERO,
+                            Optional.of(end),
+                            Optional.empty(),
+                            Optional.empty(),
+                            step.conditions()));
+        }
+        RpcRequest listener =
+                RpcRequest.of(steps).requestId(listenerId(operation)).kind(LISTENER).deadline(end);
+        return of.timeout().map(listener::timeout).orElse(listener);
+    }
+}

@@ -1,0 +1,77 @@
+package io.mpreg.api.workflow;
+
+import io.mpreg.api.MpregRequestException;
+import java.lang.reflect.RecordComponent;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/**
+ * The name and the type of a message to one workflow. A node refuses a payload of another kind of
+ * JSON, and for a record one that both lacks some of its fields and has others.
+ *
+ * @param <T> the type of its payload; {@code Object} takes any
+ * @since 0.4
+ */
+public record Signal<T>(String name, Class<T> type) {
+    /**
+     * The key of a wait's filter that names the kind of JSON: object, string, number or boolean.
+     */
+    public static final String JSON = "json";
+
+    /** The key of a wait's filter that lists the fields of an object, with blanks between them. */
+    public static final String FIELDS = "fields";
+
+    private static final Pattern NAME =
+            Pattern.compile("(?=.{1,80}$)[\\p{L}\\p{N}_-]+(\\.[\\p{L}\\p{N}_-]+)*");
+
+    public Signal {
+        checkName("signal", name);
+        Objects.requireNonNull(type, "type");
+    }
+
+    /** Creates a signal. */
+    public static <T> Signal<T> of(String name, Class<T> type) {
+        return new Signal<>(name, type);
+    }
+
+    /** Refuses a text that cannot name a signal or a kind of workflows. */
+    public static void checkName(String field, String name) {
+        if (!NAME.matcher(name).matches()) {
+            throw MpregRequestException.field(
+                    field, "it must have 1 to 80 letters, digits, '_', '-' or inner dots");
+        }
+    }
+
+    /* An annotation may change the JSON in any way. */
+    Map<String, String> shape() {
+        if (type.getAnnotations().length > 0) {
+            return Map.of();
+        }
+        if (type.isRecord()) {
+            List<RecordComponent> parts = List.of(type.getRecordComponents());
+            return parts.stream().anyMatch(part -> part.getAccessor().getAnnotations().length > 0)
+                    ? Map.of(JSON, "object")
+                    : new TreeMap<>(
+                            Map.of(
+                                    JSON,
+                                    "object",
+                                    FIELDS,
+                                    parts.stream()
+                                            .map(RecordComponent::getName)
+                                            .collect(Collectors.joining(" "))));
+        }
+        if (type == String.class || type.isEnum()) {
+            return Map.of(JSON, "string");
+        }
+        if (type == Boolean.class) {
+            return Map.of(JSON, "boolean");
+        }
+        return type == Integer.class || type == Long.class || type == Double.class
+                ? Map.of(JSON, "number")
+                : Map.of();
+    }
+}

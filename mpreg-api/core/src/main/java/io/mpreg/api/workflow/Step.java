@@ -1,0 +1,106 @@
+package io.mpreg.api.workflow;
+
+import io.mpreg.api.rpc.Command;
+import io.mpreg.api.rpc.EventDependency;
+import io.mpreg.api.rpc.Ref;
+import java.io.Serializable;
+import java.time.Duration;
+import java.util.List;
+
+/**
+ * A step of a {@link Flow}, which stands for its result in later steps. Its methods change it. Not
+ * thread-safe.
+ *
+ * @param <T> the type of its result
+ * @since 0.4
+ */
+public final class Step<T> extends Input<T> {
+    private final Flow owner;
+    private Command command;
+    private List<Step<?>> predecessors;
+
+    Step(Flow flow, Command command, List<Step<?>> predecessors) {
+        super(Ref.to(command.name()), flow);
+        this.owner = flow;
+        this.command = command;
+        this.predecessors = predecessors;
+    }
+
+    /**
+     * Returns its name in results and tools: that of its method or signal, numbered from the second
+     * use on.
+     */
+    public String name() {
+        return command.name();
+    }
+
+    /** Undoes it with a method that takes its result. */
+    public Step<T> undo(Methods.Action1<T> method) {
+        return compensate(method, this);
+    }
+
+    /** Undoes it with a method that takes a constant. */
+    public <A> Step<T> undo(Methods.Action1<A> method, A a) {
+        return compensate(method, Input.of(a));
+    }
+
+    /** Undoes it with a method that takes a part of its result, or an earlier one. */
+    public <A> Step<T> undo(Methods.Action1<A> method, Input<A> a) {
+        return compensate(method, a);
+    }
+
+    /** Undoes it with a method of two parameters. */
+    public <A, B> Step<T> undo(Methods.Action2<A, B> method, Input<A> a, Input<B> b) {
+        return compensate(method, a, b);
+    }
+
+    private Step<T> compensate(Serializable method, Input<?>... inputs) {
+        Command call = new MethodReference(method).command(name(), owner.own(inputs));
+        return changed(
+                command.compensate(new Compensation(call.function(), call.args(), call.kwargs())));
+    }
+
+    /** Tries it again after failures. */
+    public Step<T> retry(Retry rule) {
+        return changed(command.retry(rule));
+    }
+
+    /** Limits the time of each try. */
+    public Step<T> timeout(Duration time) {
+        return changed(command.timeout(time));
+    }
+
+    /** Lets it start some time after its predecessors. */
+    public Step<T> delay(Duration time) {
+        return changed(command.delay(time));
+    }
+
+    /** Lets it follow these steps and its arguments, instead of the step before it. */
+    public Step<T> after(Step<?>... steps) {
+        predecessors = List.of(owner.own(steps));
+        return this;
+    }
+
+    /** Skips it unless an earlier result has a value; see {@link Command#when}. */
+    public <V> Step<T> when(Input<V> result, V value) {
+        return when(result, EventDependency.Operator.EQUALS, value);
+    }
+
+    /** Skips it unless an earlier result compares with a value in this way. */
+    public <V> Step<T> when(Input<V> result, EventDependency.Operator operator, V value) {
+        return changed(command.when(owner.own(new Input<?>[] {result})[0].ref(), operator, value));
+    }
+
+    private Step<T> changed(Command next) {
+        command = next;
+        return this;
+    }
+
+    Command command() {
+        Command whole = command;
+        for (Step<?> predecessor : predecessors) {
+            whole = whole.follows(predecessor.name());
+        }
+        return whole;
+    }
+}

@@ -1,0 +1,62 @@
+package io.mpreg.engine.rpc;
+
+import io.mpreg.api.Headers;
+import io.mpreg.api.workflow.WorkflowState;
+import io.mpreg.engine.gate.ClientContext;
+import io.mpreg.engine.rpc.cluster.ClusterRpc;
+import io.mpreg.engine.rpc.durable.KeptCalls;
+import io.mpreg.engine.rpc.provider.RunningSteps;
+import io.mpreg.engine.rpc.workflow.SentSignal;
+import io.mpreg.engine.rpc.workflow.WorkflowPeers;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/** The peers of the workflows of a node, which may be alone. */
+record NodePeers(KeptCalls durable, RunningSteps steps, @Nullable ClusterRpc cluster)
+        implements WorkflowPeers {
+    @Override
+    public CompletableFuture<Optional<String>> stillRuns(String key) {
+        if (steps.has(key)) {
+            return CompletableFuture.completedFuture(
+                    Optional.of(durable.services().host().node().node()));
+        }
+        return cluster == null
+                ? CompletableFuture.completedFuture(Optional.empty())
+                : cluster.members().stillRuns(key);
+    }
+
+    @Override
+    public CompletableFuture<Boolean> deliver(SentSignal signal, ClientContext by) {
+        return new ClientWorkflows(durable, cluster, by).deliver(signal);
+    }
+
+    @Override
+    public CompletableFuture<?> bury(SentSignal signal, String reason) {
+        return CompletableFuture.completedFuture(
+                        new Headers(
+                                Map.of(
+                                        "mpreg.request",
+                                        signal.requestId(),
+                                        "mpreg.signal",
+                                        signal.name())))
+                .thenComposeAsync(
+                        headers ->
+                                durable.services().queues().bury(headers, signal.payload(), reason),
+                        durable.services().host().platform().workers());
+    }
+
+    @Override
+    public CompletableFuture<Optional<WorkflowState>> watch(String requestId, ClientContext by) {
+        return new ClientWorkflows(durable, cluster, by).watch(requestId);
+    }
+
+    @Override
+    public void announce(String requestId) {
+        durable.services().workflows().expectations().announce(requestId);
+        if (cluster != null) {
+            cluster.members().announce(requestId);
+        }
+    }
+}

@@ -1,0 +1,254 @@
+package io.mpreg.engine.rpc.cluster;
+
+import io.mpreg.api.MpregException;
+import io.mpreg.engine.cluster.Cluster;
+import io.mpreg.engine.cluster.spi.BodyCodec;
+import io.mpreg.engine.cluster.spi.FrameType;
+import io.mpreg.engine.cluster.spi.Lane;
+import io.mpreg.engine.cluster.spi.Member;
+import io.mpreg.engine.cluster.spi.MemberAnswers;
+import io.mpreg.engine.cluster.spi.MemberQuestion;
+import io.mpreg.engine.registry.spi.DefinitionKind;
+import io.mpreg.engine.registry.spi.Registry;
+import io.mpreg.engine.rpc.run.RequestIdentity;
+import io.mpreg.wire.form.FieldTypes;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+import java.util.zip.CRC32C;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Tells whether a node that is away may have a workflow of an id, so that its repetition is refused
+ * and other workflows are not. Each node keeps hashes of its ids in the catalog, and the members
+ * keep them when it is lost. For members without that copy, the registry marks the nodes that have
+ * any.
+ *
+ * <p><b>Threads.</b> Thread-safe.
+ */
+final class RequestIds {
+    private static final String KIND = "workflow ids";
+    private static final DefinitionKind MARK = DefinitionKind.of(KIND);
+
+    /** The key that says that the others are complete. */
+    private static final String COMPLETE = "";
+
+    private static final int BUCKETS = 1_024;
+    private static final Duration REFRESH = Duration.ofMinutes(1);
+    private static final byte[] NONE = {};
+
+    /** The answer of one member about the nodes of which it has a copy. */
+    record Holders(List<String> possible, List<String> excluded) {}
+
+    private static final MemberQuestion<String, Holders> HOLDERS =
+            MemberQuestion.of(
+                            FrameType.WORKFLOW_HOLDERS,
+                            BodyCodec.of(FieldTypes.TEXT),
+                            BodyCodec.of(Holders.class))
+                    .in(Lane.CALLS);
+
+    private record Copy(Member of, Map<String, byte[]> buckets) {}
+
+    private final Cluster cluster;
+    private final Consumer<Consumer<String>> ownIds;
+    private final Map<String, Copy> copies = new ConcurrentHashMap<>();
+    private volatile @Nullable Registry registry;
+
+    // Guarded by this.
+    private final Map<String, byte[]> published = new HashMap<>();
+    private CompletableFuture<?> marking = CompletableFuture.completedFuture(true);
+
+    /**
+     * Publishes the ids of this node.
+     *
+     * @param ownIds passes on those that are being submitted, and then the stored ones
+     */
+    RequestIds(Cluster cluster, Consumer<Consumer<String>> ownIds) {
+        this.cluster = cluster;
+        this.ownIds = ownIds;
+        cluster.catalog().watch(KIND, this::changed);
+        cluster.onLost(member -> forgetIfCutOff());
+        cluster.questions().answer(HOLDERS, this::holders);
+        refresh();
+        cluster.workers().repeat(REFRESH, this::refresh);
+    }
+
+    void markIn(Registry marks) {
+        registry = marks;
+    }
+
+    private static String bucket(String id) {
+        return Integer.toString(Math.floorMod(id.hashCode(), BUCKETS), Character.MAX_RADIX);
+    }
+
+    private static int hash(String id) {
+        CRC32C sum = new CRC32C();
+        sum.update(id.getBytes(StandardCharsets.UTF_8));
+        return (int) sum.getValue();
+    }
+
+    private static boolean contains(byte[] hashes, int wanted) {
+        for (ByteBuffer in = ByteBuffer.wrap(hashes); in.hasRemaining(); ) {
+            if (in.getInt() == wanted) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Publishes an id. */
+    synchronized void add(String id) {
+        String key = bucket(id);
+        byte[] known = published.getOrDefault(key, NONE);
+        if (!contains(known, hash(id))) {
+            publish(
+                    key,
+                    ByteBuffer.allocate(known.length + Integer.BYTES)
+                            .put(known)
+                            .putInt(hash(id))
+                            .array());
+        }
+        mark(true);
+    }
+
+    /** Completes when the members know the ids that were added. */
+    CompletableFuture<?> known() {
+        CompletableFuture<?> marked;
+        synchronized (this) {
+            marked = marking;
+        }
+        return CompletableFuture.allOf(marked, cluster.catalog().propagated());
+    }
+
+    private void publish(String key, byte[] hashes) {
+        if (!Arrays.equals(published.put(key, hashes), hashes)) {
+            cluster.catalog().put(KIND, key, hashes);
+        }
+    }
+
+    /* Without a majority there is no mark, and the copies have to do. */
+    private void mark(boolean has) {
+        Registry marks = registry;
+        String self = cluster.self().node();
+        if (marks != null && marking.isDone() && marks.find(MARK, self).isPresent() != has) {
+            marking =
+                    marks.maintain(MARK, self, present -> Optional.of(NONE).filter(any -> has))
+                            .handle((done, failure) -> true);
+        }
+    }
+
+    /** Drops the ids whose results have gone, and returns whether any are left. */
+    private synchronized boolean refresh() {
+        Map<String, IntStream.Builder> buckets = new HashMap<>();
+        try {
+            ownIds.accept(
+                    id ->
+                            buckets.computeIfAbsent(bucket(id), any -> IntStream.builder())
+                                    .add(hash(id)));
+        } catch (MpregException unreadable) {
+            return true;
+        }
+        boolean any = !buckets.isEmpty();
+        published.keySet().forEach(key -> buckets.putIfAbsent(key, IntStream.builder()));
+        buckets.forEach(
+                (key, hashes) -> {
+                    int[] sorted = hashes.build().sorted().toArray();
+                    ByteBuffer bytes = ByteBuffer.allocate(sorted.length * Integer.BYTES);
+                    bytes.asIntBuffer().put(sorted);
+                    publish(key, bytes.array());
+                });
+        publish(COMPLETE, NONE);
+        if (any) {
+            mark(true);
+        }
+        return any;
+    }
+
+    /** Removes the mark of a node that has handed everything over. */
+    CompletableFuture<?> handedOver() {
+        synchronized (this) {
+            mark(refresh());
+        }
+        return known();
+    }
+
+    /* An entry goes only with its member. */
+    private void changed(Member owner, String key, byte @Nullable [] value) {
+        if (value != null) {
+            copies.compute(
+                            owner.node(),
+                            (node, known) ->
+                                    known != null && known.of.equals(owner)
+                                            ? known
+                                            : new Copy(owner, new ConcurrentHashMap<>()))
+                    .buckets
+                    .put(key, value);
+        }
+    }
+
+    /* The nodes that a minority has lost may go on without it. */
+    private void forgetIfCutOff() {
+        if (isMinority(node -> cluster.member(node).isPresent())) {
+            copies.keySet().removeIf(node -> cluster.member(node).isEmpty());
+        }
+    }
+
+    private boolean isMinority(Predicate<String> nodes) {
+        Set<String> voters = cluster.standing().voters();
+        return 2 * voters.stream().filter(nodes).count() < voters.size();
+    }
+
+    private Holders holders(String id) {
+        Holders known = new Holders(new ArrayList<>(), new ArrayList<>());
+        copies.forEach(
+                (node, copy) -> {
+                    if (copy.buckets.containsKey(COMPLETE)) {
+                        (contains(copy.buckets.getOrDefault(bucket(id), NONE), hash(id))
+                                        ? known.possible
+                                        : known.excluded)
+                                .add(node);
+                    }
+                });
+        return known;
+    }
+
+    /** Yields those of some nodes that may have an id. */
+    CompletableFuture<List<String>> mayHave(Set<String> nodes, String id) {
+        if (nodes.isEmpty()) {
+            return CompletableFuture.completedFuture(List.of());
+        }
+        // A node that was just cut off is still current for a moment.
+        return cluster.questions()
+                .askAll(HOLDERS, id)
+                .thenApply(
+                        answers ->
+                                isMinority(answers.byNode()::containsKey)
+                                        ? List.copyOf(nodes)
+                                        : nodes.stream()
+                                                .filter(node -> mayHave(node, id, answers))
+                                                .toList());
+    }
+
+    private boolean mayHave(String node, String id, MemberAnswers<Holders> answers) {
+        if (RequestIdentity.nodeOf(id).equals(Optional.of(node))
+                || answers.stream().anyMatch(one -> one.possible.contains(node))) {
+            return true;
+        }
+        Registry marks = registry;
+        return answers.stream().noneMatch(one -> one.excluded.contains(node))
+                && marks != null
+                && marks.find(MARK, node).isPresent();
+    }
+}

@@ -1,0 +1,211 @@
+package io.mpreg.engine.rpc.cluster;
+
+import io.mpreg.api.rpc.RpcResult;
+import io.mpreg.engine.cluster.Cluster;
+import io.mpreg.engine.cluster.spi.Member;
+import io.mpreg.engine.rpc.cluster.RequestQuery.Kind;
+import io.mpreg.engine.rpc.durable.CallDraft;
+import io.mpreg.engine.rpc.durable.CallStore;
+import io.mpreg.engine.rpc.durable.KeptCalls;
+import io.mpreg.wire.Fields;
+import java.nio.charset.StandardCharsets;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.concurrent.Executor;
+import java.util.function.Function;
+
+/**
+ * Stores a workflow with a chosen id once in the cluster. A node claims the id, and asks all
+ * others. Of two nodes with a claim, the one with the lower id goes first, unless the other is
+ * storing already.
+ *
+ * <p><b>Threads.</b> Thread-safe.
+ */
+public final class Submissions {
+    /** This node's submission of an id. Guarded by itself. */
+    private static final class Claim {
+        final CompletableFuture<Boolean> over = new CompletableFuture<>();
+        boolean storing;
+
+        /** Whether another node was told to go first since the others were asked. */
+        boolean yielded;
+    }
+
+    private final Cluster cluster;
+    private final KeptCalls durable;
+    private final RemoteRequests others;
+    private final RequestIds ids;
+    private final Executor workers;
+    private final Map<String, Claim> claims = new ConcurrentHashMap<>();
+
+    Submissions(Cluster cluster, KeptCalls durable, RemoteRequests others) {
+        this.cluster = cluster;
+        this.durable = durable;
+        this.others = others;
+        this.workers = durable.services().host().platform().workers();
+        this.ids =
+                new RequestIds(
+                        cluster,
+                        sink -> {
+                            claims.keySet().forEach(sink);
+                            durable.own().forEachId(sink);
+                        });
+        durable.own().onArrival(ids::add);
+    }
+
+    RequestIds ids() {
+        return ids;
+    }
+
+    /** Submits a workflow, unless a node has it. One with a listener goes to the node of that. */
+    public CompletableFuture<String> submit(CallDraft draft) {
+        String listener = draft.call().listener().filter(id -> !durable.own().has(id)).orElse(null);
+        if (listener == null) {
+            return submitHere(draft);
+        }
+        return holder(
+                        new RequestQuery(
+                                Kind.TAKE_OVER,
+                                listener,
+                                draft.caller().caller(),
+                                draft.call().payload().text()))
+                .thenComposeAsync(
+                        found ->
+                                found.isPresent()
+                                        ? CompletableFuture.completedFuture(draft.id())
+                                        : submitHere(draft),
+                        workers);
+    }
+
+    private CompletableFuture<String> submitHere(CallDraft draft) {
+        return storeOnce(draft, store -> store.submit(draft)).thenApply(holder -> draft.id());
+    }
+
+    /** Executes a workflow, or waits for it at the node that has it. */
+    public CompletableFuture<RpcResult> execute(CallDraft draft) {
+        CompletableFuture<CompletableFuture<RpcResult>> here = new CompletableFuture<>();
+        // This node's store answers for the id as soon as the call has returned.
+        return storeOnce(
+                        draft,
+                        store ->
+                                CompletableFuture.completedFuture(
+                                        here.complete(store.execute(draft))))
+                .thenCompose(
+                        holder ->
+                                holder.map(member -> others.awaitAt(member, draft))
+                                        .orElseGet(here::join));
+    }
+
+    /** Yields the other node that has the workflow; empty after it is stored through this one. */
+    private CompletableFuture<Optional<Member>> storeOnce(
+            CallDraft draft, Function<CallStore, CompletableFuture<?>> store) {
+        Claim claim = new Claim();
+        Claim earlier = claims.putIfAbsent(draft.id(), claim);
+        if (earlier != null) {
+            return earlier.over.thenComposeAsync(over -> storeOnce(draft, store), workers);
+        }
+        return CompletableFuture.completedFuture(claim)
+                .thenCompose(any -> elsewhere(draft, claim))
+                .thenComposeAsync(
+                        holder ->
+                                holder.isPresent()
+                                        ? CompletableFuture.completedFuture(holder)
+                                        : store.apply(durable.storeOf(draft))
+                                                .thenApply(stored -> holder),
+                        workers)
+                .whenComplete(
+                        (holder, failure) -> {
+                            claims.remove(draft.id());
+                            claim.over.complete(true);
+                        });
+    }
+
+    private CompletableFuture<Optional<Member>> elsewhere(CallDraft draft, Claim claim) {
+        if (durable.own().has(draft.id())) {
+            return CompletableFuture.completedFuture(Optional.empty());
+        }
+        CompletableFuture<?> known = CompletableFuture.completedFuture(true);
+        if (durable.storeOf(draft) == durable.own()) {
+            ids.add(draft.id());
+            known = cluster.standing().whenCurrent().thenCompose(current -> ids.known());
+        }
+        return holder(
+                        new RequestQuery(
+                                Kind.STORED, draft.id(), draft.caller().caller(), draft.digest()))
+                .thenCombine(known, (holder, any) -> holder)
+                .thenCompose(
+                        holder -> {
+                            synchronized (claim) {
+                                claim.storing = !claim.yielded || holder.isPresent();
+                                claim.yielded = false;
+                                if (claim.storing) {
+                                    return CompletableFuture.completedFuture(holder);
+                                }
+                            }
+                            return elsewhere(draft, claim);
+                        });
+    }
+
+    /** Yields the other node that has an id. It fails if one that may have it does not answer. */
+    private CompletableFuture<Optional<Member>> holder(RequestQuery query) {
+        Set<String> unheard = new ConcurrentSkipListSet<>();
+        return cluster.standing()
+                .whenCurrent()
+                .thenCompose(
+                        current -> {
+                            unheard.addAll(cluster.standing().away());
+                            return others.holderOf(query, unheard::add);
+                        })
+                .thenCompose(
+                        found ->
+                                found.isPresent()
+                                        ? CompletableFuture.completedFuture(found)
+                                        : exclude(unheard, query).thenApply(none -> found));
+    }
+
+    private CompletableFuture<?> exclude(Set<String> unheard, RequestQuery query) {
+        unheard.addAll(cluster.standing().away());
+        return ids.mayHave(unheard, query.id())
+                .thenCompose(nodes -> others.requireNoneUnlessReplicated(query, nodes));
+    }
+
+    /** Answers a question of another node, which may concern a submission. */
+    CompletableFuture<Fields> answer(Member from, RequestQuery query, QueryAnswers answers) {
+        return switch (query.kind()) {
+            case STORED ->
+                    whenDecided(query.id(), from).thenCompose(any -> answers.answer(from, query));
+            case TAKE_OVER ->
+                    answers.answer(from, query)
+                            .thenCompose(
+                                    has ->
+                                            has.fields().isEmpty()
+                                                    ? CompletableFuture.completedFuture(has)
+                                                    : submitHere(
+                                                                    durable.draft(
+                                                                            query.detail()
+                                                                                    .getBytes(
+                                                                                            StandardCharsets
+                                                                                                    .UTF_8)))
+                                                            .thenApply(id -> has));
+            default -> answers.answer(from, query);
+        };
+    }
+
+    /** Completes when this node can tell another whether it has an id. */
+    private CompletableFuture<?> whenDecided(String id, Member asking) {
+        Claim claim = claims.get(id);
+        if (claim != null) {
+            synchronized (claim) {
+                if (claim.storing || cluster.self().node().compareTo(asking.node()) < 0) {
+                    return claim.over;
+                }
+                claim.yielded = true;
+            }
+        }
+        return CompletableFuture.completedFuture(true);
+    }
+}

@@ -1,0 +1,133 @@
+package io.mpreg.engine.rpc.workflow;
+
+import io.mpreg.api.ErrorCode;
+import io.mpreg.api.MpregException;
+import io.mpreg.api.MpregRequestException;
+import io.mpreg.api.Payload;
+import io.mpreg.api.spi.WorkflowFunctions;
+import io.mpreg.engine.gate.ClientContext;
+import io.mpreg.engine.rpc.graph.CommandEnd;
+import io.mpreg.engine.rpc.graph.CommandPlan;
+import io.mpreg.engine.rpc.run.OpenRequest;
+import io.mpreg.wire.Fields;
+import io.mpreg.wire.json.Json;
+import io.mpreg.wire.text.LogText;
+import io.mpreg.wire.transaction.RefusalKind;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * The {@link WorkflowFunctions} of one workflow. One that has to wait ends its try as a full
+ * provider would.
+ */
+record BuiltInSteps(Activations all, Resident resident, ClientContext author) {
+
+    /** Makes one try. The future never fails. */
+    CompletableFuture<CommandEnd> run(CommandPlan step, List<Payload> args) {
+        return all.store
+                .services
+                .peers()
+                .thenCompose(
+                        peers ->
+                                switch (step.command().function()) {
+                                    case WorkflowFunctions.AWAIT -> awaitEnd(peers, text(args, 0));
+                                    case WorkflowFunctions.SIGNAL ->
+                                            deliver(
+                                                    peers,
+                                                    new SentSignal(
+                                                            step.index() == 0
+                                                                    ? resident.id
+                                                                    : resident.id
+                                                                            + ":"
+                                                                            + step.name(),
+                                                            text(args, 0),
+                                                            text(args, 1),
+                                                            args.size() > 2
+                                                                    ? args.get(2)
+                                                                    : Payload.NULL));
+                                    default -> done(args.isEmpty() ? Payload.NULL : args.get(0));
+                                })
+                .exceptionally(
+                        failure -> {
+                            MpregException known = OpenRequest.failure(failure);
+                            return new CommandEnd.Failed(
+                                    RefusalKind.isFinal(
+                                                    known, ErrorCode.FORBIDDEN, ErrorCode.PROTOCOL)
+                                            ? known.code()
+                                            : ErrorCode.PROVIDER_UNREACHABLE,
+                                    String.valueOf(known.getMessage()));
+                        });
+    }
+
+    private static String text(List<Payload> args, int index) {
+        if (index < args.size()
+                && args.get(index).isJson()
+                && Json.parse(args.get(index).bytes()) instanceof String text
+                && text.length() <= Fields.MAX_ID_LENGTH) {
+            return text;
+        }
+        throw MpregRequestException.field("args[" + index + "]", "it must be an id or a name");
+    }
+
+    private CompletableFuture<CommandEnd> awaitEnd(WorkflowPeers peers, String id) {
+        if (id.equals(resident.id)) {
+            throw MpregRequestException.field("args[0]", "a workflow cannot wait for itself");
+        }
+        expect(id);
+        return peers.watch(id, author)
+                .thenCompose(
+                        state -> {
+                            if (state.isEmpty()) {
+                                throw MpregException.of(
+                                        ErrorCode.UNAVAILABLE,
+                                        "workflow '"
+                                                + LogText.of(id)
+                                                + "' has not been submitted, or its result has expired");
+                            }
+                            return state.get().isFinal()
+                                    ? done(Payload.json(Json.write(state.get().name())))
+                                    : waiting();
+                        });
+    }
+
+    private CompletableFuture<CommandEnd> deliver(WorkflowPeers peers, SentSignal signal) {
+        expect(signal.requestId());
+        Duration kept = all.store.services.settings().lifetime();
+        return CompletableFuture.completedFuture(signal)
+                .thenCompose(one -> peers.deliver(one, author))
+                .thenCompose(
+                        delivered -> {
+                            if (!delivered
+                                    && all.store.now(resident) - resident.since
+                                            >= kept.toMillis()) {
+                                throw signal.conflict(
+                                        "it has not asked for it within "
+                                                + kept
+                                                + " (mpreg.rpc.durable-time)");
+                            }
+                            return delivered ? done(Payload.NULL) : waiting();
+                        })
+                .exceptionallyCompose(
+                        failure -> {
+                            MpregException known = OpenRequest.failure(failure);
+                            return RefusalKind.isFinal(known, ErrorCode.PROTOCOL)
+                                    ? peers.bury(signal, String.valueOf(known.getMessage()))
+                                            .thenCompose(stored -> done(Payload.NULL))
+                                    : CompletableFuture.failedFuture(known);
+                        });
+    }
+
+    private void expect(String id) {
+        all.store.services.expectations().add(id, resident, () -> all.hurry(resident));
+    }
+
+    private static CompletableFuture<CommandEnd> done(Payload value) {
+        return CompletableFuture.completedFuture(new CommandEnd.Succeeded(value));
+    }
+
+    private static CompletableFuture<CommandEnd> waiting() {
+        return CompletableFuture.completedFuture(
+                new CommandEnd.Failed(ErrorCode.LIMIT_REACHED, "it waits for another workflow"));
+    }
+}

@@ -1,0 +1,49 @@
+package io.mpreg.engine.rpc.workflow;
+
+import io.mpreg.api.ErrorCode;
+import io.mpreg.api.MpregException;
+import io.mpreg.api.Payload;
+import io.mpreg.wire.bin.BinaryReader;
+import io.mpreg.wire.bin.BinaryWriter;
+import io.mpreg.wire.text.LogText;
+import java.util.Base64;
+import java.util.Map;
+
+/**
+ * A signal on its way to a workflow.
+ *
+ * @param id tells a repeated delivery from a second signal
+ */
+public record SentSignal(String id, String requestId, String name, Payload payload) {
+
+    /** Returns the refusal of a signal that its workflow will never take. */
+    MpregException conflict(String reason) {
+        return MpregException.of(
+                ErrorCode.CONFLICT,
+                "workflow '"
+                        + LogText.of(requestId)
+                        + "' does not take the signal '"
+                        + name
+                        + "': "
+                        + reason,
+                Map.of("requestId", requestId, "signal", name));
+    }
+
+    /** Returns the text that a question to another node carries. */
+    public String toText() {
+        return Base64.getEncoder()
+                .encodeToString(
+                        BinaryWriter.record(
+                                out ->
+                                        out.text(id)
+                                                .text(requestId)
+                                                .text(name)
+                                                .text(payload.contentType())
+                                                .sized(payload.bytes())));
+    }
+
+    public static SentSignal of(String text) {
+        BinaryReader in = BinaryReader.record(Base64.getDecoder().decode(text));
+        return new SentSignal(in.text(), in.text(), in.text(), new Payload(in.text(), in.sized()));
+    }
+}

@@ -1,0 +1,34 @@
+package io.mpreg.engine.rpc.workflow;
+
+import io.mpreg.api.workflow.WorkflowState;
+import io.mpreg.engine.gate.ClientContext;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * The providers and workflows of the whole cluster, as a workflow needs them.
+ *
+ * <p><b>Threads.</b> Thread-safe.
+ */
+public interface WorkflowPeers {
+    /**
+     * Yields a node whose provider still has a try with an idempotency key. It fails unless all
+     * members answer.
+     */
+    CompletableFuture<Optional<String>> stillRuns(String key);
+
+    /** Yields true once a wait has the signal, and false if it comes too early. */
+    CompletableFuture<Boolean> deliver(SentSignal signal, ClientContext by);
+
+    /** Stores a signal as a dead letter. */
+    CompletableFuture<?> bury(SentSignal signal, String reason);
+
+    /** Yields the state of a workflow, whose end is then announced; empty if it is unknown. */
+    CompletableFuture<Optional<WorkflowState>> watch(String requestId, ClientContext by);
+
+    /**
+     * Tells the {@link Expectations} of all nodes that a workflow has begun or ended. It may get
+     * lost.
+     */
+    void announce(String requestId);
+}
