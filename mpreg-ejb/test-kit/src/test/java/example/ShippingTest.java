@@ -95,7 +95,7 @@ public class ShippingTest {
         start(mpreg, "slow");
         for (Object wrong : List.of("yes", new Refund("p1", "late"))) {
             assertEquals(
-                    ErrorCode.CONVERSION,
+                    ErrorCode.BAD_REQUEST,
                     assertThrows(
                                     MpregException.class,
                                     () -> mpreg.rpc().signal("slow", "paid", wrong))

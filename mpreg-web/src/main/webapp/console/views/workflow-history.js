@@ -15,7 +15,12 @@ const subject = (wait) => html`${wait.signal ? "the signal" : "an event on"} ${c
 
 /* The time at which the last predecessor of a step has ended. */
 function reachedAt({ steps, submittedAt }, step) {
-  const ends = steps.filter(({ name }) => step.dependsOn.includes(name)).map(({ call }) => triesOf(call).at(-1)?.endedAt);
+  const before = new Set(step.dependsOn);
+  // A skipped step has no time of its own.
+  for (const skipped of steps.filter(({ call }) => call.state === "SKIPPED").sort((one, other) => other.level - one.level)) {
+    if (before.has(skipped.name)) for (const name of skipped.dependsOn) before.add(name);
+  }
+  const ends = steps.filter(({ name }) => before.has(name)).map(({ call }) => triesOf(call).at(-1)?.endedAt);
   return Math.max(...[submittedAt, ...ends].filter(Boolean).map(Date.parse));
 }
 

@@ -235,6 +235,12 @@ final class PreparedOperations {
                     || dropIfExpired(operations.get(dispatched), age)) {
                 continue;
             }
+            if (operation instanceof DeferredOperation.Call && services.early().isJoining()) {
+                // The server may join only after the startup code that would wait here.
+                return Optional.of(
+                        MpregException.of(
+                                ErrorCode.UNAVAILABLE, "this node has not joined its cluster yet"));
+            }
             try {
                 services.runner()
                         .dispatch(sender, TimeLeft.of(EarlyOperations.unmarked(operation), age));

@@ -70,7 +70,7 @@ public final class SignalShape {
 
     private static MpregException refusal(EventPlan wait, String reason) {
         return MpregException.of(
-                ErrorCode.CONVERSION,
+                ErrorCode.BAD_REQUEST,
                 "the payload does not fit the signal '" + wait.spec().pattern() + "': " + reason,
                 Map.of("field", "payload"));
     }
