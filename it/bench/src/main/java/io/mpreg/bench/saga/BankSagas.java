@@ -68,8 +68,7 @@ final class BankSagas {
                                                                             Ref.to("pay" + step),
                                                                             losesProviders))
                                             .toArray(Command[]::new))
-                            .requestId(id)
-                            .kind("bank");
+                            .requestId(id);
             open.add(id);
             for (int node = i; node < i + 2; node++) {
                 load.submit(

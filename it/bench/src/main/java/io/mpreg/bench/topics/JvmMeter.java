@@ -2,6 +2,7 @@ package io.mpreg.bench.topics;
 
 import com.sun.management.ThreadMXBean;
 import java.lang.management.ManagementFactory;
+import java.util.Arrays;
 
 /** Readings of the heap, and of the calling thread's processor time and allocation. */
 public final class JvmMeter {
@@ -26,5 +27,10 @@ public final class JvmMeter {
     /** Bytes that the calling thread has allocated so far. */
     static long allocated() {
         return THREADS.getCurrentThreadAllocatedBytes();
+    }
+
+    /** Returns the bytes that the live threads have allocated so far. */
+    public static long allocatedByAll() {
+        return Arrays.stream(THREADS.getThreadAllocatedBytes(THREADS.getAllThreadIds())).sum();
     }
 }

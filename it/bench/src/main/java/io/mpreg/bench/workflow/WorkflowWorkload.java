@@ -27,7 +27,8 @@ import java.util.Set;
 
 /**
  * Sagas a second on one node and on three, beside Temporal and three durable sends in a row; the
- * heap and the start of a node with waiting requests; and the lookup of a result.
+ * heap and the start of a node with waiting requests; a backlog; a long chain; and the lookup of a
+ * result.
  */
 public final class WorkflowWorkload implements Workload {
 
@@ -49,7 +50,9 @@ public final class WorkflowWorkload implements Workload {
 
     @Override
     public void measure(Options options, Lines lines) throws Exception {
-        List<String> parts = options.choices("parts", "single", "replicated", "waiting", "results");
+        List<String> parts =
+                options.choices(
+                        "parts", "single", "replicated", "waiting", "results", "backlog", "chain");
         String on = options.choice("on", "liberty", "wildfly");
         int results = options.number("results", options.quick() ? 2_000 : 100_000);
         int rounds = options.number("rounds", options.quick() ? 2 : 5);
@@ -75,6 +78,20 @@ public final class WorkflowWorkload implements Workload {
         }
         if (parts.contains("waiting")) {
             new WaitingPart(servers, single(options, Map.of()), options).measure(lines);
+        }
+        if (parts.contains("backlog")) {
+            int backlog = options.number("backlog", options.quick() ? 2_000 : 100_000);
+            run(
+                    List.of(
+                            single(
+                                    options,
+                                    Map.of(
+                                            "mpreg.rpc.durable-calls",
+                                            Integer.toString(backlog + 100)))),
+                    clients -> new BacklogPart(clients.get(0)).measure(backlog, rounds, on, lines));
+        }
+        if (parts.contains("chain")) {
+            ChainPart.measure(servers.fresh("workflow"), rounds, lines);
         }
         if (parts.contains("results")) {
             String count = Integer.toString(results);
