@@ -412,7 +412,7 @@ test("answers invocations, reports failures, and aborts cancelled ones", async (
   const returns = Object.fromEntries(it.of("rpc.return").map((frame) => [frame.invocation, frame.error]));
   assert.deepEqual(returns.i1, { message: "no", type: "TypeError", supertypes: ["Error"] });
   assert.match(returns.i3.message, /no longer/);
-  assert(!("i2" in returns));
+  assert("i2" in returns, "the node learns that a cancelled function has ended");
   assert.equal(it.of("rpc.progress")[0].percent, 50);
   assert(aborted);
   await assert.rejects(mpreg.register("bad", () => {}), { code: "MPREG-1409" });
@@ -793,7 +793,7 @@ test("reads and changes the federation", async () => {
 test("leaves a stopping node without a failed request", async () => {
   const it = node({ "queue.send": (frame, socket) => frame.payload > 1 && { via: it.sockets.indexOf(socket) } });
   const mpreg = await it.connect();
-  assert.deepEqual(it.seen[0].features, ["leaving", "streams", "shared", "throttle", "atomics", "workflows", "copies", "pull", "selectors", "unused", "redelivered"]);
+  assert.deepEqual(it.seen[0].features, ["leaving", "streams", "shared", "throttle", "atomics", "workflows", "copies", "pull", "selectors", "unused", "signals", "redelivered", "late"]);
   const first = mpreg.send("q", 1);
   it.last().push({ op: "node.leaving" });
   await new Promise((resolve) => mpreg.onState(resolve));

@@ -142,3 +142,13 @@ test("a value that cannot be sent is reported as such", async () => {
   assert.equal((await answerOf(() => 1n)).unsendable, true);
   assert.equal((await answerOf(() => "x".repeat(2000), { frameBytes: 1000 })).unsendable, true);
 });
+
+test("sends a signal, and no wait for one to a node that would take it for data", async () => {
+  const it = current({ "rpc.signal": () => ({ delivered: true }) });
+  assert.equal(await (await it.connect()).workflow("w").signal("paid", { cents: 42 }), true);
+  const [{ requestId, signal, payload }] = it.of("rpc.signal");
+  assert.deepEqual([requestId, signal, payload], ["w", "paid", { cents: 42 }]);
+
+  const older = await node({ hello: () => ({ features: ["workflows"] }) }).connect();
+  await assert.rejects(older.submit([command("a", { args: [ref.signal("paid")] })]), /signals, kinds and conditions/);
+});

@@ -130,7 +130,8 @@ public final class Workloads {
                     WorkloadSpec.of("workflow", WorkflowWorkload::new)
                             .on("liberty", StartMode.BRIEF)
                             .beside("temporal")
-                            .takes("rounds seconds warm-up parts callers waiting restarts heap")
+                            .takes(
+                                    "rounds seconds warm-up parts callers backlog waiting restarts heap")
                             .takes("results port mpreg.*"),
                     WorkloadSpec.of("federation", FederationWorkload::new)
                             .on("liberty", StartMode.BRIEF)

@@ -123,6 +123,12 @@ class EveryOptionArrivesTest {
                         Map.of(
                                 "commands.after",
                                 List.of(event),
+                                "commands.conditions",
+                                List.of(
+                                        new EventDependency.Condition(
+                                                "one.risk",
+                                                EventDependency.Operator.EQUALS,
+                                                "low")),
                                 "commands.retry",
                                 Optional.of(
                                         Retry.attempts(3)
@@ -188,6 +194,8 @@ class EveryOptionArrivesTest {
             return Json.parse(raw.utf8());
         } else if (value instanceof Compensation call) {
             return List.of(call.function(), plain(call.args()), plain(call.kwargs()));
+        } else if (value instanceof EventDependency.Condition test) {
+            return List.of(test.field(), test.operator(), plain(test.operand()));
         } else if (value instanceof Optional<?> optional) {
             return optional.map(EveryOptionArrivesTest::plain);
         } else if (value instanceof List<?> list) {

@@ -2,6 +2,7 @@ package io.mpreg.api.rpc;
 
 import io.mpreg.api.MpregClient;
 import io.mpreg.api.MpregRequestException;
+import io.mpreg.api.spi.ServiceCommands;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
@@ -83,29 +84,20 @@ public final class MpregServices {
                         new Handler(client, api, settings.prefix(), Map.copyOf(methods))));
     }
 
-    /**
-     * Returns the command that a method of a service would run; empty if the object is no proxy of
-     * this class, or the method calls no function.
-     *
-     * @param chosen selects the method
-     * @since 0.4
-     */
-    public static Optional<Command> command(
-            Object service, Predicate<Method> chosen, String name, @Nullable Object... arguments) {
-        return Proxy.isProxyClass(service.getClass())
-                        && Proxy.getInvocationHandler(service) instanceof Handler handler
-                ? handler.methods.entrySet().stream()
-                        .filter(method -> chosen.test(method.getKey()))
-                        .findAny()
-                        .map(method -> method.getValue().command(name, arguments))
-                : Optional.empty();
-    }
-
     private record Handler(
             MpregClient client, Class<?> api, String prefix, Map<Method, ServiceMethod> methods)
-            implements InvocationHandler {
+            implements InvocationHandler, ServiceCommands {
 
         private static final Object[] NONE = {};
+
+        @Override
+        public Optional<Command> command(
+                Predicate<Method> chosen, String name, @Nullable Object... arguments) {
+            return methods.entrySet().stream()
+                    .filter(method -> chosen.test(method.getKey()))
+                    .findAny()
+                    .map(method -> method.getValue().command(name, arguments));
+        }
 
         @Override
         public @Nullable Object invoke(Object proxy, Method method, @Nullable Object[] arguments)

@@ -2,13 +2,14 @@ package io.mpreg.api.workflow;
 
 import io.mpreg.api.MpregRequestException;
 import io.mpreg.api.rpc.Command;
-import io.mpreg.api.rpc.MpregServices;
+import io.mpreg.api.spi.ServiceCommands;
 import java.io.Serializable;
 import java.lang.annotation.Annotation;
 import java.lang.invoke.MethodType;
 import java.lang.invoke.SerializedLambda;
 import java.lang.reflect.InaccessibleObjectException;
 import java.lang.reflect.Method;
+import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -51,7 +52,13 @@ final class MethodReference {
         Object[] arguments = Stream.of(inputs).map(input -> input.argument).toArray();
         return Optional.ofNullable(
                         lambda.getCapturedArgCount() == 1 ? lambda.getCapturedArg(0) : null)
-                .flatMap(service -> MpregServices.command(service, this::is, step, arguments))
+                .flatMap(
+                        service ->
+                                Proxy.isProxyClass(service.getClass())
+                                                && Proxy.getInvocationHandler(service)
+                                                        instanceof ServiceCommands commands
+                                        ? commands.command(this::is, step, arguments)
+                                        : Optional.empty())
                 .orElseThrow(
                         () ->
                                 MpregRequestException.field(

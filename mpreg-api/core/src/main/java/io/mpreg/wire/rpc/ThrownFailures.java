@@ -40,8 +40,8 @@ public final class ThrownFailures {
                     "java.util.concurrent.ExecutionException");
 
     /**
-     * The type of a failure that a timeout has caused, so that the function may have had its
-     * effect.
+     * The type of a failure that a timeout or a broken connection has caused, so that the function
+     * may have had its effect.
      */
     public static final String UNCERTAIN = "UNCERTAIN";
 
@@ -66,7 +66,7 @@ public final class ThrownFailures {
         }
         if (Stream.iterate(thrown, Objects::nonNull, Throwable::getCause)
                 .limit(MAX_WRAPPERS)
-                .anyMatch(ThrownFailures::isTimeout)) {
+                .anyMatch(ThrownFailures::isUnanswered)) {
             types.add(UNCERTAIN);
         }
         if (Outage.of(thrown) == Outage.CALL_REFUSED) {
@@ -90,9 +90,10 @@ public final class ThrownFailures {
     }
 
     /* By the name, which the JDK, JDBC, Fault Tolerance and the HTTP clients have in common. */
-    private static boolean isTimeout(Throwable one) {
+    private static boolean isUnanswered(Throwable one) {
         String name = one.getClass().getName();
         return (name.endsWith("TimeoutException") && !name.endsWith("ConnectTimeoutException"))
+                || name.equals("java.net.SocketException")
                 || (one instanceof MpregException typed
                         && Boolean.TRUE.equals(typed.details().get("uncertain")));
     }

@@ -8,6 +8,9 @@ import jakarta.ejb.ApplicationException;
 import jakarta.ejb.EJBException;
 import jakarta.ejb.EJBTransactionRolledbackException;
 import java.io.IOException;
+import java.net.ConnectException;
+import java.net.SocketException;
+import java.net.SocketTimeoutException;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -78,5 +81,21 @@ class ThrownFailuresTest {
         assertThat(new FunctionFailure(Kind.FAULT, "m", many).types())
                 .hasSize(FunctionFailure.MAX_TYPES)
                 .startsWith("0" + "😀".repeat(FunctionFailure.MAX_TYPE_LENGTH - 1));
+    }
+
+    @Test
+    void onlyACallThatMayHaveArrivedIsUncertain() {
+        assertThat(
+                        List.of(
+                                new SocketTimeoutException(),
+                                new IOException(new SocketException("Connection reset")),
+                                new ConnectException(),
+                                new IOException()))
+                .extracting(
+                        thrown ->
+                                ThrownFailures.of(thrown)
+                                        .types()
+                                        .contains(ThrownFailures.UNCERTAIN))
+                .containsExactly(true, true, false, false);
     }
 }

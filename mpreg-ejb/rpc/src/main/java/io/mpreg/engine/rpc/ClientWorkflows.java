@@ -111,6 +111,9 @@ record ClientWorkflows(KeptCalls durable, @Nullable ClusterRpc cluster, ClientCo
     }
 
     CompletableFuture<Boolean> deliver(SentSignal signal) {
+        if (own().keepsEarlier(signal, caller.permissions())) {
+            return CompletableFuture.completedFuture(false);
+        }
         return ask(
                 signal.requestId(),
                 false,

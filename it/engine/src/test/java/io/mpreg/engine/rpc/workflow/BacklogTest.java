@@ -8,6 +8,7 @@ import io.mpreg.api.rpc.FunctionSpec;
 import io.mpreg.api.workflow.WorkflowQuery;
 import io.mpreg.api.workflow.WorkflowState;
 import io.mpreg.api.workflow.WorkflowStatus;
+import io.mpreg.engine.registry.RegistrySteps;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,6 +18,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Workflows behind slow and silent functions, and repeated submissions. */
@@ -125,5 +127,26 @@ class BacklogTest extends ClusterFixture {
         lab.network().isolate("a");
         assertThatThrownBy(() -> submit("a", "first", echo("step", 1)))
                 .hasMessageContaining("MPREG-1503");
+    }
+
+    @Test
+    void onlyOneSideOfASplitPairAcceptsAnId() {
+        lab = new RegistrySteps(1).form("a", "b");
+        lab.network().isolate("a");
+        lab.pass(30_000);
+
+        submit("a", "first", echo("step", 1));
+        assertThatThrownBy(() -> submit("b", "first", echo("step", 1)))
+                .hasMessageContaining("MPREG-1503");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"a,b", "b,a"})
+    void theLastOfAPairAcceptsAnIdAfterAnOrderlyStop(String stopped, String last) {
+        lab = new RegistrySteps(1).form("a", "b");
+        lab.leave(stopped);
+
+        submit(last, "first", echo("step", 1));
+        assertThat(lab.await(rpc(last).statusAsync("first"))).isPresent();
     }
 }

@@ -21,6 +21,7 @@ import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -195,5 +196,38 @@ class SignalsTest extends ClusterFixture {
             assertThatThrownBy(() -> lab.await(rpc("a").executeAsync(request)))
                     .hasMessageContaining("use submit");
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"1", "3"})
+    void theSignalsOfOneSenderKeepTheirOrder(String replicas) {
+        start("mpreg.queue.replicas", replicas);
+        submit(
+                "a",
+                "w",
+                IntStream.range(0, 6)
+                        .mapToObj(n -> echo("paid" + n, Ref.signal("paid")))
+                        .toArray(Command[]::new));
+        lab.cutPower("a");
+        for (int n = 0; n < 5; n++) {
+            lab.pass(7_000);
+            signal("b", "w", n);
+            signal("b", "later", n);
+        }
+        lab.cutPower("b");
+        lab.start("a", "b");
+        signal("b", "w", 5);
+        submit(
+                "a",
+                "later",
+                IntStream.range(0, 6)
+                        .mapToObj(n -> echo("paid" + n, Ref.signal("paid")))
+                        .toArray(Command[]::new));
+        signal("b", "later", 5);
+        lab.pass(1_000);
+
+        assertThat(steps("later")).containsExactly("0", "1", "2", "3", "4", "5");
+        lab.pass(60_000);
+        assertThat(steps("w")).isEqualTo(steps("later"));
     }
 }

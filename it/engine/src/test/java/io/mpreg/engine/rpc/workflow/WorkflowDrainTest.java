@@ -91,8 +91,8 @@ class WorkflowDrainTest extends WorkflowMoveCases {
 
     @Test
     void anOperatorTakesBackWhatALostNodeMayHaveGot() {
+        // The first has moved, and the others of its batch are on their way.
         beginToMove(96);
-        lab.pass(60);
         lab.crash("b");
         lab.pass(30_000);
         List<String> doubtful =

@@ -17,6 +17,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -205,9 +206,11 @@ final class RequestIds {
         }
     }
 
+    /* Of two halves, the one with the lowest voter counts as the larger. */
     private boolean isMinority(Predicate<String> nodes) {
         Set<String> voters = cluster.standing().voters();
-        return 2 * voters.stream().filter(nodes).count() < voters.size();
+        long lead = 2 * voters.stream().filter(nodes).count() - voters.size();
+        return lead < 0 || (lead == 0 && !voters.isEmpty() && !nodes.test(Collections.min(voters)));
     }
 
     private Holders holders(String id) {

@@ -351,6 +351,11 @@ public final class QueuedCalls implements CallStore {
         return askIfOpen(open -> open.signal(signal, by), false);
     }
 
+    /** Returns whether a signal has to follow one that waits here. */
+    public boolean keepsEarlier(SentSignal signal, Permissions by) {
+        return ifOpen(open -> open.keepsEarlier(signal, by), false);
+    }
+
     /** Returns the state of a request, and has its end announced. */
     public Optional<WorkflowState> watch(String id, Permissions by) {
         return ifOpen(open -> open.queries().watch(id, by), Optional.empty());

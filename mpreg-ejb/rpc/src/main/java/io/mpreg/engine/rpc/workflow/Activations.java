@@ -214,7 +214,9 @@ final class Activations {
     /** Ends the pause of a request that waits for another. */
     void hurry(Resident resident) {
         resident.hurried = true;
-        rouse(resident);
+        if (resident.storing == null) {
+            rouse(resident);
+        }
     }
 
     private void rouse(Resident resident) {

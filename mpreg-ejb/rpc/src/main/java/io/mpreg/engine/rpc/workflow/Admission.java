@@ -30,7 +30,7 @@ final class Admission {
     private final WorkflowServices services;
     private final Map<String, Resident> open = new ConcurrentHashMap<>();
     private final AtomicLong bytes = new AtomicLong();
-    private final AtomicLong signals = new AtomicLong();
+    final KeptSignals signals = new KeptSignals();
 
     Admission(WorkflowStore store, ResultIndex results) {
         this.results = results;
@@ -78,7 +78,7 @@ final class Admission {
     void admit(Resident resident, long extra, UserLimits limits) {
         check(resident.size);
         int maxSignals = Math.max(1, services.settings().maxCalls() / SIGNALS_PART);
-        if (signals(resident) > 0 && signals.get() >= maxSignals) {
+        if (resident.signal != null && signals.count() >= maxSignals) {
             throw MpregLimitException.of(
                     maxSignals
                             + " signals wait for their workflows, which is the limit (a tenth of mpreg.rpc.durable-calls); see 'mpreg workflow ls --kind "
@@ -101,7 +101,9 @@ final class Admission {
     void add(Resident resident) {
         services.memory().add(resident.bytes());
         bytes.addAndGet(resident.size);
-        signals.addAndGet(signals(resident));
+        if (resident.signal != null) {
+            signals.add(resident.signal, resident);
+        }
         open.put(resident.id, resident);
     }
 
@@ -109,7 +111,9 @@ final class Admission {
         if (open.remove(resident.id, resident)) {
             services.memory().release(resident.bytes());
             bytes.addAndGet(-resident.size);
-            signals.addAndGet(-signals(resident));
+            if (resident.signal != null) {
+                signals.remove(resident.signal, resident);
+            }
             services.expectations().forget(resident);
             services.counts().mark(resident, Optional.empty());
             if (resident.limits != null) {
@@ -122,9 +126,5 @@ final class Admission {
     @Nullable Resident findOwn(String id) {
         Resident resident = find(id);
         return resident == null || resident.offered ? null : resident;
-    }
-
-    private static int signals(Resident resident) {
-        return resident.origin.kind().equals(WorkflowFunctions.CARRIER) ? 1 : 0;
     }
 }

@@ -33,6 +33,9 @@ final class Resident {
     final Origin origin;
     final Priority priority;
 
+    /** The line of the signal that it carries; null for any other request. */
+    final KeptSignals.@Nullable Line signal;
+
     /** The size of the request's record. */
     final int size;
 
@@ -102,6 +105,7 @@ final class Resident {
         this.since = call.since();
         this.digest = shortDigest(call.digest());
         this.origin = origin;
+        this.signal = KeptSignals.Line.of(call);
         this.priority = call.request().priority();
         this.size = call.payload().size();
     }
@@ -114,7 +118,7 @@ final class Resident {
     }
 
     long bytes() {
-        return (long) BYTES + id.length();
+        return (signal == null ? 1L : 2L) * BYTES + id.length();
     }
 
     CompletableFuture<Void> stored() {

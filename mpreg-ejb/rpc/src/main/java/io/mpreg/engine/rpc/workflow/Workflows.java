@@ -149,6 +149,12 @@ public final class Workflows {
     private void gone(Resident ended, CompletableFuture<?> removed) {
         open.remove(ended);
         activations.calls.leave(ended);
+        KeptSignals.Line line = ended.signal;
+        if (line != null) {
+            open.signals
+                    .first(line)
+                    .ifPresentOrElse(activations::hurry, () -> services.announce(line.workflow()));
+        }
         if (!doubles.isEmpty()) {
             var unused = removed.thenRun(() -> resumeDouble(ended.id));
         }
@@ -328,11 +334,16 @@ public final class Workflows {
                     "the signal does not fit into a record; see mpreg.journal.segment-size");
         }
         CompletableFuture<Boolean> taken =
-                resident == null
+                resident == null || keepsEarlier(signal, by)
                         ? CompletableFuture.completedFuture(false)
                         : activations.ask(resident, workflow -> workflow.signal(signal, by), false);
         return taken.thenApplyAsync(
                 done -> done || queries.hasEndedWith(signal, by), store::onWorker);
+    }
+
+    /** Returns whether a signal has to follow one that waits in this store. */
+    public boolean keepsEarlier(SentSignal signal, Permissions by) {
+        return open.signals.hasEarlier(signal, by);
     }
 
     Collection<Resident> residents() {
