@@ -279,9 +279,24 @@ public final class Rig implements Closeable {
 
     private void awaitEnd(RigNode node) throws IOException, InterruptedException {
         RunningNode process = process(node);
-        Await.until(
-                () -> "the end of " + node + ", see " + node.spec.log(),
-                () -> ProcessHandle.of(process.pid()).filter(ProcessHandle::isAlive).isEmpty());
+        try {
+            Await.until(
+                    () ->
+                            "the end of "
+                                    + node
+                                    + ", see "
+                                    + node.spec.log()
+                                    + " and threads.txt in its folder",
+                    () -> ProcessHandle.of(process.pid()).filter(ProcessHandle::isAlive).isEmpty());
+        } catch (IllegalStateException hangs) {
+            new ProcessBuilder(
+                            Path.of(System.getProperty("java.home"), "bin", "jstack").toString(),
+                            Long.toString(process.pid()))
+                    .redirectOutput(node.spec.folder().resolve("threads.txt").toFile())
+                    .start()
+                    .waitFor(1, TimeUnit.MINUTES);
+            throw hangs;
+        }
         servers.stop(process);
         if (node.stopping && Files.exists(recording(node))) {
             Files.move(

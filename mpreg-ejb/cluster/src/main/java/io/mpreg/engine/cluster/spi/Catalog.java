@@ -34,7 +34,10 @@ public interface Catalog {
         };
     }
 
-    /** Returns a copy of the entries of a member, which may be this one. */
+    /**
+     * Returns a copy of the entries of a member, which may be this one. It waits for running
+     * watchers, so the caller must hold no lock that one of them takes.
+     */
     Map<String, byte[]> entries(Member owner, String kind);
 
     /** Reports the present entries of the other members, and then each change. */

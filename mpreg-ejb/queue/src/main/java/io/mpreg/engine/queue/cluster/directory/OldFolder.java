@@ -49,6 +49,12 @@ public final class OldFolder {
     /** The forwarding queues that rest until the check. Guarded by this after the start. */
     private final List<LiveQueue> unchecked = new ArrayList<>();
 
+    /**
+     * The catalog entries of all members. The directory reads them under its lock, where it may not
+     * ask the catalog.
+     */
+    private final Set<Map.Entry<Member, String>> announced = ConcurrentHashMap.newKeySet();
+
     private final CompletableFuture<Void> checked = new CompletableFuture<>();
     private volatile CompletableFuture<Void> released = new CompletableFuture<>();
 
@@ -70,10 +76,7 @@ public final class OldFolder {
     void start() {
         context.cluster()
                 .catalog()
-                .watch(
-                        KIND,
-                        (member, key, value) ->
-                                changed.accept(key.substring(key.indexOf(' ') + 1)));
+                .watch(KIND, (member, key, value) -> note(member, key, value != null));
         List<byte[]> stored = notes.recover();
         if (!stored.isEmpty()) {
             BinaryReader last = BinaryReader.record(stored.get(stored.size() - 1));
@@ -177,17 +180,26 @@ public final class OldFolder {
 
     private void announce(LiveQueue queue) {
         context.cluster().catalog().names(KIND).accept(key(queue), held.contains(queue));
-        changed.accept(queue.name());
+        note(context.cluster().self(), key(queue), held.contains(queue));
+    }
+
+    private void note(Member member, String key, boolean isHeld) {
+        if (isHeld) {
+            announced.add(Map.entry(member, key));
+        } else {
+            announced.remove(Map.entry(member, key));
+        }
+        changed.accept(key.substring(key.indexOf(' ') + 1));
     }
 
     /** Returns whether a member holds a queue back. */
     boolean isHeldBy(Member owner, KnownQueue queue) {
-        Map<String, byte[]> keys = context.cluster().catalog().entries(owner, KIND);
-        return queue.ids().stream().anyMatch(id -> keys.containsKey(key(id, queue.name())));
+        return queue.ids().stream()
+                .anyMatch(id -> announced.contains(Map.entry(owner, key(id, queue.name()))));
     }
 
     boolean holdsAny(Member member) {
-        return !context.cluster().catalog().entries(member, KIND).isEmpty();
+        return announced.stream().anyMatch(entry -> entry.getKey().equals(member));
     }
 
     private static boolean delivers(LiveQueue queue) {
