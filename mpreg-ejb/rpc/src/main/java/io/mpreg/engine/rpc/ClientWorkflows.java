@@ -114,6 +114,19 @@ record ClientWorkflows(KeptCalls durable, @Nullable ClusterRpc cluster, ClientCo
         if (own().keepsEarlier(signal, caller.permissions())) {
             return CompletableFuture.completedFuture(false);
         }
+        return cluster == null
+                ? offer(signal)
+                : cluster.requests()
+                        .keepEarlier(signal, caller)
+                        .thenComposeAsync(
+                                waits ->
+                                        waits
+                                                ? CompletableFuture.completedFuture(false)
+                                                : offer(signal),
+                                durable.services().host().platform().workers());
+    }
+
+    private CompletableFuture<Boolean> offer(SentSignal signal) {
         return ask(
                 signal.requestId(),
                 false,

@@ -13,6 +13,7 @@ import io.mpreg.api.spi.WorkflowFunctions;
 import io.mpreg.api.transaction.DeferredOperation;
 import io.mpreg.api.transaction.DeferredOperations;
 import io.mpreg.api.transaction.TransactionWork;
+import io.mpreg.api.workflow.WorkflowInfo;
 import io.mpreg.api.workflow.WorkflowQuery;
 import io.mpreg.api.workflow.WorkflowState;
 import java.time.Clock;
@@ -229,5 +230,32 @@ class SignalsTest extends ClusterFixture {
         assertThat(steps("later")).containsExactly("0", "1", "2", "3", "4", "5");
         lab.pass(60_000);
         assertThat(steps("w")).isEqualTo(steps("later"));
+    }
+
+    @Test
+    void aSignalDoesNotPassOneThatWaitsOnAnotherNode() {
+        start();
+        submit("a", "w", PAID, echo("again", Ref.signal("paid")));
+        lab.cutPower("a");
+        lab.pass(5_000);
+        signal("b", "w", 1);
+        lab.node("b").departure().drain();
+        lab.pass(90_000);
+        lab.node("b").departure().resume();
+        lab.start("a");
+        assertThat(steps("w")).containsExactly("WAITING", "PENDING");
+        assertThat(
+                        lab.blocking(
+                                        () ->
+                                                rpc("c").workflows(
+                                                                WorkflowQuery.all()
+                                                                        .kind("mpreg.signal")))
+                                .workflows())
+                .extracting(WorkflowInfo::node)
+                .containsExactly("c");
+
+        assertThat(signal("b", "w", 2)).isFalse();
+        lab.pass(60_000);
+        assertThat(steps("w")).containsExactly("1", "2");
     }
 }

@@ -93,6 +93,8 @@ final class QueryAnswers implements Questions.Handler<RequestQuery, Fields> {
                             durable.watch(id, by)
                                     .<Map<String, ?>>map(state -> Map.of("state", state.name()))
                                     .orElse(NO));
+            case EARLIER_SIGNAL ->
+                    now(durable.keepsEarlier(SentSignal.of(query.detail()), by) ? YES : NO);
             case TAKE_OVER -> now(durable.has(id) ? YES : NO);
             case STORED ->
                     durable.repeat(id, query.detail(), caller)

@@ -2,6 +2,7 @@ package io.mpreg.engine.rpc.cluster;
 
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
+import io.mpreg.api.Payload;
 import io.mpreg.api.rpc.CommandProgress;
 import io.mpreg.api.rpc.RpcResult;
 import io.mpreg.api.workflow.WorkflowState;
@@ -236,6 +237,17 @@ public final class RemoteRequests {
     public CompletableFuture<Optional<WorkflowState>> watch(String requestId, ClientContext by) {
         return anywhere(new RequestQuery(Kind.WATCH, requestId, by))
                 .thenApply(answer -> answer.choice("state", WorkflowState.class));
+    }
+
+    /** Yields whether a signal has to follow one that another member keeps. */
+    public CompletableFuture<Boolean> keepEarlier(SentSignal signal, ClientContext by) {
+        SentSignal bare =
+                new SentSignal(signal.id(), signal.requestId(), signal.name(), Payload.NULL);
+        return holderOf(
+                        new RequestQuery(
+                                Kind.EARLIER_SIGNAL, signal.id(), by.caller(), bare.toText()),
+                        silent -> {})
+                .thenApply(Optional::isPresent);
     }
 
     /** Yields the first other member whose answer is not empty. */

@@ -49,6 +49,8 @@ record RequestQuery(Kind kind, String id, Caller caller, String detail) {
         SKIP,
         SIGNAL,
         WATCH,
+        /** Whether a signal has to follow one that the node keeps. */
+        EARLIER_SIGNAL,
         /** Stores the request in the detail, if the node has its listener. */
         TAKE_OVER
     }
