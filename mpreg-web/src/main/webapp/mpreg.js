@@ -158,7 +158,7 @@ export const ref = Object.freeze({
   /** The payload of the first message on a topic pattern. @param {string} pattern @param {EventOptions} [options] */
   event: (pattern, options) => eventRef(undefined, pattern, options),
   /** The payload of a signal to this workflow. @param {string} name @param {EventOptions} [options] */
-  signal: (name, { field, timeoutMs } = {}) => ({ $signal: name, field, timeoutMs }),
+  signal: (name, { field, timeoutMs } = {}) => ({ $event: name, type: "SIGNAL", field, timeoutMs }),
   /** The payload of a queue's message: `ref.queue("payments", "completed")`. @param {string} queue @param {string} [event] @param {EventOptions} [options] */
   queue: (queue, event, options) => eventRef("QUEUE_MESSAGE", `${escaped(named(queue, "queue"))}.${segment(event)}`, options),
   /** The next value of a cache entry; null if it goes. @param {string} region @param {string} key @param {EventOptions} [options] */
@@ -432,7 +432,7 @@ function workflowDemandOf({ commands, onEnd }) {
 
 /* Returns the first field of a workflow or a search that a node of 0.3.0 would ignore or misread. */
 function signalDemandOf({ commands = [], ...options }) {
-  const waits = (value) => value instanceof Object && !("$lit" in value) && ("$signal" in value || Object.values(value).some(waits));
+  const waits = (value) => value instanceof Object && !("$lit" in value) && ("$signal" in value || ("$event" in value && value.type === "SIGNAL") || Object.values(value).some(waits));
   const index = commands.findIndex((command) => command?.when != null || waits([command?.args, command?.kwargs]));
   const field = index >= 0 ? `commands[${index}]` : ["kind", "from", "until"].find((name) => options[name] != null);
   return field ? { field, feature: "signals", what: "signals, kinds and conditions" } : undefined;

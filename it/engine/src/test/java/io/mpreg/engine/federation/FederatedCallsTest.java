@@ -243,4 +243,27 @@ class FederatedCallsTest extends FederationFixture {
         assertThat(world.client("a").rpc().result(id).orElseThrow().result("x").as(String.class))
                 .isEqualTo("c");
     }
+
+    @Test
+    void anUndoWaitsForATryThatStillRunsInAnotherCluster() {
+        MpregClient a = chain(PRICES);
+        List<String> effects = new ArrayList<>();
+        CompletableFuture<Boolean> database = new CompletableFuture<>();
+        provide("b", call -> database.thenApply(any -> effects.add("late book")));
+        provide("a", FunctionSpec.named("unbook"), call -> effects.add("unbook"));
+        world.await(
+                a.rpc()
+                        .submitAsync(
+                                RpcRequest.inOrder(
+                                        TOTAL.timeout(Duration.ofSeconds(1))
+                                                .compensate("unbook"))));
+        world.advance(200);
+        provide("a", call -> effects.add("book"));
+
+        world.advance(200_000);
+        database.complete(true);
+        world.advance(70_000);
+
+        assertThat(effects).containsExactly("late book", "book", "unbook");
+    }
 }

@@ -59,10 +59,14 @@ public final class NewerFields {
                                         has(
                                                 command.fields().get(name),
                                                 object ->
-                                                        object.containsKey(
-                                                                signal
-                                                                        ? RefForm.SIGNAL
-                                                                        : RefForm.EVENT)));
+                                                        object.containsKey(RefForm.EVENT)
+                                                                && EventDependency.Type.SIGNAL
+                                                                                .name()
+                                                                                .equals(
+                                                                                        object.get(
+                                                                                                RefForm
+                                                                                                        .TYPE))
+                                                                        == signal));
     }
 
     private static Optional<String> ofWorkflows(Fields request) {

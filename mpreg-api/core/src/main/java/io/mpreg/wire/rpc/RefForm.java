@@ -1,11 +1,9 @@
 package io.mpreg.wire.rpc;
 
-import io.mpreg.api.rpc.EventDependency;
 import io.mpreg.api.rpc.Ref;
 import io.mpreg.wire.Millis;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.Optional;
 
 /** The JSON form of a reference inside arguments. */
 public final class RefForm {
@@ -28,9 +26,8 @@ public final class RefForm {
             return Map.of(REF, ref.path());
         }
         Map<String, Object> object = new LinkedHashMap<>();
-        boolean signal = ref.type().equals(Optional.of(EventDependency.Type.SIGNAL));
-        object.put(signal ? SIGNAL : EVENT, ref.event().get());
-        ref.type().filter(any -> !signal).ifPresent(type -> object.put(TYPE, type.name()));
+        object.put(EVENT, ref.event().get());
+        ref.type().ifPresent(type -> object.put(TYPE, type.name()));
         if (!ref.path().isEmpty()) {
             object.put(FIELD, ref.path());
         }

@@ -24,7 +24,13 @@ final class SessionOperations {
 
     /** The features of a client that a session heeds in JSON too. */
     private static final Set<String> IN_JSON =
-            Set.of(Feature.LEAVING, Feature.RECEIPTS, Feature.REDELIVERED, Feature.LATE);
+            Set.of(
+                    Feature.LEAVING,
+                    Feature.RECEIPTS,
+                    Feature.REDELIVERED,
+                    Feature.LATE,
+                    Feature.WORKFLOWS,
+                    Feature.SIGNALS);
 
     private SessionOperations() {}
 

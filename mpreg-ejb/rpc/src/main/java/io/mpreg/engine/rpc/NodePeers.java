@@ -4,8 +4,9 @@ import io.mpreg.api.Headers;
 import io.mpreg.api.workflow.WorkflowState;
 import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.rpc.cluster.ClusterRpc;
+import io.mpreg.engine.rpc.cluster.LateTries;
 import io.mpreg.engine.rpc.durable.KeptCalls;
-import io.mpreg.engine.rpc.provider.RunningSteps;
+import io.mpreg.engine.rpc.provider.StepQuery;
 import io.mpreg.engine.rpc.workflow.SentSignal;
 import io.mpreg.engine.rpc.workflow.WorkflowPeers;
 import java.util.Map;
@@ -14,17 +15,11 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /** The peers of the workflows of a node, which may be alone. */
-record NodePeers(KeptCalls durable, RunningSteps steps, @Nullable ClusterRpc cluster)
+record NodePeers(KeptCalls durable, LateTries tries, @Nullable ClusterRpc cluster)
         implements WorkflowPeers {
     @Override
-    public CompletableFuture<Optional<String>> stillRuns(String key) {
-        if (steps.has(key)) {
-            return CompletableFuture.completedFuture(
-                    Optional.of(durable.services().host().node().node()));
-        }
-        return cluster == null
-                ? CompletableFuture.completedFuture(Optional.empty())
-                : cluster.members().stillRuns(key);
+    public CompletableFuture<Optional<String>> stillRuns(StepQuery step) {
+        return tries.anywhere(step);
     }
 
     @Override

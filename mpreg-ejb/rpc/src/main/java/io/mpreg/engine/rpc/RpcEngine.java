@@ -22,6 +22,7 @@ import io.mpreg.engine.route.Router;
 import io.mpreg.engine.rpc.await.EventWaitRegistry;
 import io.mpreg.engine.rpc.cluster.ClusterRpc;
 import io.mpreg.engine.rpc.cluster.FederatedRpc;
+import io.mpreg.engine.rpc.cluster.LateTries;
 import io.mpreg.engine.rpc.collect.CollectedTopics;
 import io.mpreg.engine.rpc.collect.LiveCollectors;
 import io.mpreg.engine.rpc.durable.CallQueue;
@@ -162,7 +163,7 @@ public final class RpcEngine implements AutoCloseable {
                         kept.services()
                                 .workflows()
                                 .peers()
-                                .complete(new NodePeers(kept, providers.steps(), cluster)));
+                                .complete(new NodePeers(kept, lateTries(), cluster)));
     }
 
     private KeptCalls durable() {
@@ -297,7 +298,12 @@ public final class RpcEngine implements AutoCloseable {
 
     /** Returns the port for calls between clusters. */
     public ForeignCalls foreignCalls() {
-        return new FederatedRpc(host, providers, requests.resultCache());
+        return new FederatedRpc(host, providers, requests.resultCache(), lateTries());
+    }
+
+    private LateTries lateTries() {
+        return new LateTries(
+                host.node().node(), providers, cluster == null ? null : cluster.members());
     }
 
     /** Publishes the end of every command from now on, even if its request has progress off. */

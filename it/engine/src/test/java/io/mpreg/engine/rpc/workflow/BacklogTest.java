@@ -79,7 +79,7 @@ class BacklogTest extends ClusterFixture {
         lab.pass(70_000);
         WorkflowStatus.Call call = status("w").step("step").call();
         assertThat(call.inDoubt() && call.stuck()).isTrue();
-        assertThat(call.error().orElseThrow()).contains("still runs on node 'b'");
+        assertThat(call.error().orElseThrow()).contains("may still run at node 'b'");
         assertThat(call.tries().get(0).error().orElseThrow()).contains("MPREG-1004");
         rpc("c").skip("w", "step");
         lab.pass(300);

@@ -44,21 +44,53 @@ class LateTryTest {
                                             .compensate("unbook"),
                                     Command.of("fail", "mpreg.fail")));
             try {
-                await().until(
-                                () ->
-                                        rpc.status(id)
-                                                .orElseThrow()
-                                                .step("book")
-                                                .compensation()
-                                                .orElseThrow()
-                                                .error()
-                                                .orElse("")
-                                                .contains("still runs"));
+                awaitWaitingUndo(rpc, id);
             } finally {
                 database.complete(true);
             }
             await().until(() -> rpc.result(id).isPresent());
             assertThat(effects).endsWith("book", "book", "unbook");
         }
+    }
+
+    @Test
+    void theUndoWaitsForAClientThatHasLostItsConnection(@TempDir Path data) {
+        try (ThreadedNode node = ThreadedNode.withClients(data)) {
+            CompletableFuture<Boolean> begun = new CompletableFuture<>();
+            RpcClient rpc = node.direct.rpc();
+            node.bridged
+                    .rpc()
+                    .register(
+                            FunctionSpec.named("book"),
+                            call -> {
+                                begun.complete(true);
+                                return new CompletableFuture<>();
+                            });
+            rpc.register(FunctionSpec.named("unbook"), call -> true);
+            String id =
+                    rpc.submit(
+                            RpcRequest.inOrder(
+                                    Command.of("book", "book").compensate("unbook"),
+                                    Command.of("fail", "mpreg.fail")));
+            await().until(begun::isDone);
+
+            node.bridged.close();
+            rpc.register(FunctionSpec.named("book"), call -> true);
+
+            awaitWaitingUndo(rpc, id);
+        }
+    }
+
+    private static void awaitWaitingUndo(RpcClient rpc, String id) {
+        await().until(
+                        () ->
+                                rpc.status(id)
+                                        .orElseThrow()
+                                        .step("book")
+                                        .compensation()
+                                        .orElseThrow()
+                                        .error()
+                                        .orElse("")
+                                        .contains("may still run"));
     }
 }

@@ -15,9 +15,9 @@ import io.mpreg.engine.admin.inquiry.Row;
 import io.mpreg.engine.gate.Action;
 import io.mpreg.wire.json.Json;
 import io.mpreg.wire.json.RawJson;
-import io.mpreg.wire.rpc.CallReader;
 import io.mpreg.wire.rpc.ResultForm;
 import io.mpreg.wire.rpc.RpcForms;
+import io.mpreg.wire.rpc.SignalShorthand;
 import io.mpreg.wire.rpc.WorkflowForms;
 import java.util.List;
 import java.util.Locale;
@@ -88,7 +88,7 @@ final class WorkflowResource {
                 .perform(
                         "rpc.submit",
                         fields -> {
-                            RpcRequest call = CallReader.request(fields);
+                            RpcRequest call = SignalShorthand.read(fields);
                             String id = in.await(rpc(in).submitAsync(call).toCompletableFuture());
                             return new Row().with("requestId", id);
                         });

@@ -65,6 +65,10 @@ public final class PendingReply implements Outgoing {
         affectsBreaker = false;
     }
 
+    public SessionCore session() {
+        return session;
+    }
+
     /** Marks the reply as the start of a receiver, whose pushes must follow it. */
     public void announcesReceiver() {
         announces = true;

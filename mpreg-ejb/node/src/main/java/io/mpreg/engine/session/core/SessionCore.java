@@ -373,6 +373,11 @@ public final class SessionCore {
                                 : Integer.MAX_VALUE));
     }
 
+    /** Returns whether the client has named its features, and one is not among them. */
+    public boolean lacks(String feature) {
+        return !features.isEmpty() && !supports(feature);
+    }
+
     public boolean supports(String feature) {
         return features.contains(feature);
     }

@@ -22,11 +22,13 @@ import io.mpreg.engine.session.core.PendingReply;
 import io.mpreg.engine.session.core.WireValues;
 import io.mpreg.wire.Fields;
 import io.mpreg.wire.bin.CallCodec;
+import io.mpreg.wire.bin.Feature;
 import io.mpreg.wire.json.Json;
 import io.mpreg.wire.json.JsonException;
 import io.mpreg.wire.rpc.CallReader;
 import io.mpreg.wire.rpc.ResultForm;
 import io.mpreg.wire.rpc.RpcForms;
+import io.mpreg.wire.rpc.SignalShorthand;
 import io.mpreg.wire.rpc.WorkflowForms;
 import java.util.Collection;
 import java.util.List;
@@ -68,7 +70,15 @@ public final class CallOperations {
 
     private static void call(RpcClient rpc, Fields fields, PendingReply answer) {
         CompletableFuture<RpcResult> running =
-                rpc.executeAsync(CallReader.request(fields)).toCompletableFuture();
+                rpc.executeAsync(
+                                fields.choice(
+                                                        "delivery",
+                                                        Guarantee.class,
+                                                        Guarantee.FIRE_AND_FORGET)
+                                                == Guarantee.FIRE_AND_FORGET
+                                        ? CallReader.request(fields)
+                                        : workflow(fields, answer))
+                        .toCompletableFuture();
         answer.onAbandon(() -> running.cancel(false));
         answer.okWhenDone(running, result -> WireValues.fields(ResultForm.of(result)));
     }
@@ -128,7 +138,7 @@ public final class CallOperations {
 
     private static void submit(RpcClient rpc, Fields fields, PendingReply answer) {
         answer.okWhenDone(
-                rpc.submitAsync(CallReader.request(fields)), id -> new Object[] {"requestId", id});
+                rpc.submitAsync(workflow(fields, answer)), id -> new Object[] {"requestId", id});
     }
 
     private static void result(SessionRpc rpc, Fields fields, PendingReply answer) {
@@ -141,7 +151,7 @@ public final class CallOperations {
     }
 
     private static void explain(RpcClient rpc, Fields fields, PendingReply answer) {
-        answer.ok(WireValues.fields(RpcForms.PLAN.json(rpc.explain(CallReader.request(fields)))));
+        answer.ok(WireValues.fields(RpcForms.PLAN.json(rpc.explain(workflow(fields, answer)))));
     }
 
     private static void list(RpcClient rpc, Fields fields, PendingReply answer) {
@@ -150,5 +160,12 @@ public final class CallOperations {
         } catch (MpregException e) {
             throw fields.invalid("pattern", String.valueOf(e.getMessage()));
         }
+    }
+
+    /* A released client does not quote data that looks like a signal. */
+    private static RpcRequest workflow(Fields fields, PendingReply answer) {
+        return answer.session().lacks(Feature.SIGNALS)
+                ? CallReader.request(fields)
+                : SignalShorthand.read(fields);
     }
 }

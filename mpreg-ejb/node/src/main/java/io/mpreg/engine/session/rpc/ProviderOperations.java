@@ -44,9 +44,10 @@ public final class ProviderOperations {
 
     private final SessionCore session;
 
-    /** The action for the end of each step that its client runs beyond its cancellation. */
-    private final Map<Long, Runnable> overdue = new ConcurrentHashMap<>();
+    /** A step that its client runs beyond its cancellation, and the action for its end. */
+    private record Overdue(RemoteInvocation invocation, Runnable end) {}
 
+    private final Map<Long, Overdue> overdue = new ConcurrentHashMap<>();
     private final Map<String, RemoteFunction> providers = new ConcurrentHashMap<>();
     private final Map<Long, RemoteInvocation> running = new ConcurrentHashMap<>();
     private final Consumer<CorrelationTracker.Ended<Long>> recordHealth;
@@ -64,27 +65,28 @@ public final class ProviderOperations {
         finishing.addByHand("rpc.progress", REGISTER, READER, ProviderOperations::progress);
     }
 
-    /**
-     * Notes a cancelled step whose client will say when its function has ended, as all Java clients
-     * do.
-     */
-    void awaitLateAnswer(long number, RelayedCall call) {
+    /** Notes a cancelled step. All Java clients say when its function has ended. */
+    void awaitLateAnswer(RemoteInvocation invocation, RelayedCall call) {
         if (session.supports(Feature.LATE)
                 || session.supports(Feature.CALLS)
                 || session.permissions().caller().origin() != Caller.Origin.REMOTE) {
-            call.goesOn().ifPresent(end -> overdue.put(number, end));
+            call.goesOn()
+                    .ifPresent(
+                            end -> overdue.put(invocation.number(), new Overdue(invocation, end)));
             if (overdue.size() > MAX_OVERDUE) {
                 session.close(
                         CloseCode.GOING_AWAY,
                         "more than " + MAX_OVERDUE + " cancelled invocations have had no answer");
             }
+        } else {
+            invocation.assumeRunning();
         }
     }
 
     void answeredLate(long number) {
-        Runnable end = overdue.isEmpty() ? null : overdue.remove(number);
-        if (end != null) {
-            end.run();
+        Overdue step = overdue.isEmpty() ? null : overdue.remove(number);
+        if (step != null) {
+            step.end.run();
         }
     }
 
@@ -266,6 +268,7 @@ public final class ProviderOperations {
                 invocation.lost();
             }
         }
+        overdue.values().forEach(step -> step.invocation.assumeRunning());
         overdue.keySet().forEach(this::answeredLate);
     }
 }

@@ -17,6 +17,7 @@ import io.mpreg.wire.bin.Feature;
 import io.mpreg.wire.bin.InvokeCodec;
 import io.mpreg.wire.json.JsonWriter;
 import io.mpreg.wire.rpc.RpcForms;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -43,6 +44,7 @@ final class RemoteInvocation implements Outgoing {
     private final Map<String, Value> kwargs;
     private final CompletableFuture<Payload> result = new CompletableFuture<>();
     private final int size;
+    private final Duration timeout;
     private final @Nullable RelayedCall relay;
     private volatile String provider = "";
 
@@ -59,6 +61,7 @@ final class RemoteInvocation implements Outgoing {
         if (relay != null) {
             relay.relayed(Optional.empty());
         }
+        this.timeout = context.timeLeft();
         this.args = context.args();
         this.kwargs = context.kwargs();
         this.size =
@@ -127,7 +130,7 @@ final class RemoteInvocation implements Outgoing {
         }
         // Before it leaves the running ones, so that an answer finds it in one place or both.
         if (atClient && relay != null) {
-            providers.awaitLateAnswer(number, relay);
+            providers.awaitLateAnswer(this, relay);
         }
         if (!providers.ended(this, CorrelationTracker.Outcome.CANCELLED)) {
             providers.answeredLate(number);
@@ -137,8 +140,16 @@ final class RemoteInvocation implements Outgoing {
         }
     }
 
+    /** Holds back the undo of a step whose end the client will not report. */
+    void assumeRunning() {
+        if (relay != null) {
+            relay.assumeRunning(timeout);
+        }
+    }
+
     /** Fails the invocation because the provider's connection has ended. */
     void lost() {
+        assumeRunning();
         fail(
                 MpregException.of(
                         ErrorCode.PROVIDER_UNREACHABLE,

@@ -70,7 +70,10 @@ public final class ClusterRpc {
         moves.afterHandOver(submissions.ids()::handedOver);
         members =
                 new WorkflowMembers(
-                        cluster, providers.steps(), durable.services().workflows().expectations());
+                        cluster,
+                        providers.steps(),
+                        durable.services().workflows().expectations(),
+                        host.platform().clock());
         durable.checkNewerFields(members::checkAllKnow);
         this.stores = new ClusterStores(cluster, durable.own(), replicated, moves);
         listing = new ClusterListing(cluster, replicated);

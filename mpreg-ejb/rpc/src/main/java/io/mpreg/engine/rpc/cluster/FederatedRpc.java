@@ -17,6 +17,7 @@ import io.mpreg.engine.rpc.provider.Invocation;
 import io.mpreg.engine.rpc.provider.Provider;
 import io.mpreg.engine.rpc.provider.ProviderSelector;
 import io.mpreg.engine.rpc.provider.Providers;
+import io.mpreg.engine.rpc.provider.StepQuery;
 import io.mpreg.engine.rpc.run.RequestMemory;
 import io.mpreg.engine.rpc.spi.ForeignCalls;
 import io.mpreg.engine.rpc.spi.ResultCache;
@@ -50,9 +51,11 @@ public final class FederatedRpc implements ForeignCalls {
     private final Providers providers;
     private final ProviderSelector selector;
     private final ResultCache cache;
+    private final LateTries tries;
     private final AtomicInteger serving = new AtomicInteger();
 
-    public FederatedRpc(RpcHost host, Providers providers, ResultCache cache) {
+    public FederatedRpc(RpcHost host, Providers providers, ResultCache cache, LateTries tries) {
+        this.tries = tries;
         this.host = host;
         this.providers = providers;
         this.cache = cache;
@@ -107,7 +110,9 @@ public final class FederatedRpc implements ForeignCalls {
                         far.description(),
                         far.parameters(),
                         far.result());
-        Provider provider = new ForeignProvider(host, FunctionDescriptor.of(spec), reach, carrier);
+        Provider provider =
+                new ForeignProvider(
+                        host, FunctionDescriptor.of(spec), reach, carrier, providers.steps());
         providers.list(provider);
         return () -> providers.unlist(provider);
     }
@@ -128,6 +133,10 @@ public final class FederatedRpc implements ForeignCalls {
                     host.settings().maxRequests());
         }
         List<String> wanted = List.of(frame.provider().split("\n", -1));
+        if (wanted.contains(ForeignProvider.STILL_RUNS)) {
+            answerStillRuns(asLocal(sent, function, caller.caller()), outcome);
+            return () -> {};
+        }
         CommandPlan.Requirements required =
                 new CommandPlan.Requirements(
                         function,
@@ -139,6 +148,31 @@ public final class FederatedRpc implements ForeignCalls {
         Served served = new Served(required, asLocal(sent, function, caller.caller()), outcome);
         served.start(call.size());
         return served::finish;
+    }
+
+    /* A value says that a try may still run, and the node of the answer says where. */
+    private void answerStillRuns(Invocation step, Outcome outcome) {
+        Duration grace = Duration.ofNanos(step.deadline() - host.platform().clock().nanos());
+        var unused =
+                tries.inThisCluster(
+                                new StepQuery(
+                                        step.requestId(),
+                                        step.command(),
+                                        step.function(),
+                                        step.principal(),
+                                        grace))
+                        .exceptionally(unanswered -> Optional.of("*"))
+                        .thenAccept(
+                                node -> {
+                                    AttemptEnd end =
+                                            node.isPresent()
+                                                    ? new AttemptEnd.Returned(Payload.NULL)
+                                                    : new AttemptEnd.Lost("no try runs", false);
+                                    outcome.ended(
+                                            new AttemptCodec.End(0, 0, end, null, node.orElse(""))
+                                                    .write()
+                                                    .toBytes());
+                                });
     }
 
     /* The request id keeps the idempotency keys of different clusters and their users apart. */

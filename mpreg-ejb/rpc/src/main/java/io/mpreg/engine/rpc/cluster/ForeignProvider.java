@@ -1,7 +1,9 @@
 package io.mpreg.engine.rpc.cluster;
 
+import io.mpreg.api.Headers;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.Payload;
+import io.mpreg.api.Priority;
 import io.mpreg.engine.route.Reach;
 import io.mpreg.engine.rpc.provider.Attempt;
 import io.mpreg.engine.rpc.provider.AttemptEnd;
@@ -9,10 +11,20 @@ import io.mpreg.engine.rpc.provider.FunctionDescriptor;
 import io.mpreg.engine.rpc.provider.Invocation;
 import io.mpreg.engine.rpc.provider.Provider;
 import io.mpreg.engine.rpc.provider.ProviderHealth;
+import io.mpreg.engine.rpc.provider.RunningSteps;
+import io.mpreg.engine.rpc.provider.StepQuery;
 import io.mpreg.engine.rpc.spi.ForeignCalls;
 import io.mpreg.engine.rpc.spi.RpcHost;
 import io.mpreg.engine.time.Clock;
+import io.mpreg.engine.time.Timers;
 import io.mpreg.wire.bin.BinaryReader;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
@@ -25,6 +37,16 @@ import java.util.stream.Collectors;
  */
 final class ForeignProvider implements Provider {
 
+    /**
+     * The resource that turns a call into the question whether an earlier try still runs. No
+     * provider has it, so a gateway of 0.3.0 runs nothing, and answers no.
+     */
+    static final String STILL_RUNS = "node:?running";
+
+    private static final Duration ANSWER_TIME = Duration.ofSeconds(30);
+
+    private final RunningSteps steps;
+    private final Timers timers;
     private final String id;
     private final FunctionDescriptor descriptor;
     private final Reach reach;
@@ -37,7 +59,10 @@ final class ForeignProvider implements Provider {
             RpcHost host,
             FunctionDescriptor descriptor,
             Reach reach,
-            ForeignCalls.Carrier carrier) {
+            ForeignCalls.Carrier carrier,
+            RunningSteps steps) {
+        this.steps = steps;
+        this.timers = host.platform().timers();
         this.id = host.ulids().next().toString();
         this.descriptor = descriptor;
         this.reach = reach;
@@ -48,12 +73,65 @@ final class ForeignProvider implements Provider {
 
     @Override
     public void invoke(Attempt attempt) {
+        send(attempt, descriptor.spec().resources());
+    }
+
+    /** Yields the node of that cluster that may still run a try. Without an answer, any may. */
+    CompletableFuture<Optional<String>> stillRuns(StepQuery step) {
+        CompletableFuture<Boolean> runs = new CompletableFuture<>();
+        Invocation question =
+                new Invocation(
+                        step.requestId(),
+                        step.step(),
+                        step.function(),
+                        step.requestId(),
+                        step.principal(),
+                        Set.of(),
+                        false,
+                        false,
+                        List.of(),
+                        Map.of(),
+                        Priority.NORMAL,
+                        clock.nanos() + RunningSteps.grace(step.timeout()).toNanos(),
+                        Headers.NONE,
+                        false,
+                        false);
+        Attempt attempt =
+                new Attempt(
+                        question,
+                        new Attempt.Listener() {
+                            @Override
+                            public void progressed(double percent, String text) {}
+
+                            @Override
+                            public void attemptEnded(Invocation asked, AttemptEnd end) {
+                                // A cluster that denies the function, or no longer has it, must not
+                                // block the undo.
+                                runs.complete(
+                                        end instanceof AttemptEnd.Lost lost
+                                                ? lost.started()
+                                                : !(end instanceof AttemptEnd.Denied));
+                            }
+                        });
+        Timers.Timer timer = timers.schedule(ANSWER_TIME, () -> runs.complete(true));
+        send(attempt, Set.of(STILL_RUNS));
+        return runs.thenApply(
+                yes -> {
+                    Timers.cancel(timer);
+                    attempt.cancel();
+                    return yes
+                            ? Optional.of(Objects.requireNonNullElse(attempt.node(), node()))
+                            : Optional.empty();
+                });
+    }
+
+    private void send(Attempt attempt, Set<String> resources) {
         Invocation invocation = attempt.invocation();
         // In place of a provider's id, the frame has the version and the resources that were
         // chosen.
         String wanted =
                 descriptor.spec().version()
-                        + descriptor.spec().resources().stream()
+                        + resources.stream()
                                 .map(resource -> '\n' + resource)
                                 .collect(Collectors.joining());
         Payload frame =
@@ -72,6 +150,7 @@ final class ForeignProvider implements Provider {
         attempt.onCancel(
                 () -> {
                     call.close();
+                    call.assumeRunning();
                     cancel.run();
                 });
     }
@@ -80,8 +159,16 @@ final class ForeignProvider implements Provider {
         private final Attempt attempt;
         private final AtomicBoolean closed = new AtomicBoolean();
 
+        private final Duration timeout;
+
         Call(Attempt attempt) {
             this.attempt = attempt;
+            this.timeout = Duration.ofNanos(attempt.deadline() - clock.nanos());
+        }
+
+        /* The link may be down, or the call on its way, when the undo is due. */
+        void assumeRunning() {
+            steps.assumeRunning(attempt.invocation(), timeout, timers);
         }
 
         void close() {
@@ -109,6 +196,9 @@ final class ForeignProvider implements Provider {
         @Override
         public void failed(MpregException error, boolean started) {
             close();
+            if (started) {
+                assumeRunning();
+            }
             String text =
                     error.getMessage()
                             + (started

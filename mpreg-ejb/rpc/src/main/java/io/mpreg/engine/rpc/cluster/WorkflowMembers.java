@@ -9,12 +9,17 @@ import io.mpreg.engine.cluster.spi.Lane;
 import io.mpreg.engine.cluster.spi.Member;
 import io.mpreg.engine.cluster.spi.MemberQuestion;
 import io.mpreg.engine.rpc.provider.RunningSteps;
+import io.mpreg.engine.rpc.provider.StepQuery;
 import io.mpreg.engine.rpc.workflow.Expectations;
+import io.mpreg.engine.time.Clock;
 import io.mpreg.wire.form.FieldTypes;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.stream.Stream;
 
@@ -34,8 +39,18 @@ public final class WorkflowMembers {
                     .in(Lane.CALLS);
 
     private final Cluster cluster;
+    private final Clock clock;
 
-    WorkflowMembers(Cluster cluster, RunningSteps steps, Expectations expectations) {
+    /** The time of the latest loss of each node, in nanoseconds. */
+    private final Map<String, Long> lostAt = new ConcurrentHashMap<>();
+
+    WorkflowMembers(Cluster cluster, RunningSteps steps, Expectations expectations, Clock clock) {
+        this.clock = clock;
+        cluster.onLost(
+                member -> {
+                    lostAt.keySet().retainAll(cluster.standing().nodes());
+                    lostAt.put(member.node(), clock.nanos());
+                });
         this.cluster = cluster;
         cluster.questions().answer(RUNNING, steps::has);
         cluster.onFrame(
@@ -72,8 +87,11 @@ public final class WorkflowMembers {
                         });
     }
 
-    /** Yields a member that has a try with an idempotency key. It fails if one does not answer. */
-    public CompletableFuture<Optional<String>> stillRuns(String key) {
+    /**
+     * Yields a node that has a try of a step, or was lost so lately that it may. It fails if a
+     * member does not answer.
+     */
+    public CompletableFuture<Optional<String>> stillRuns(StepQuery step) {
         Set<String> nodes = new ConcurrentSkipListSet<>();
         return cluster.standing()
                 .whenCurrent()
@@ -83,14 +101,29 @@ public final class WorkflowMembers {
                                         others(true).toList(),
                                         member ->
                                                 cluster.questions()
-                                                        .ask(member, RUNNING, key)
+                                                        .ask(member, RUNNING, step.key())
                                                         .thenApply(
                                                                 runs ->
                                                                         runs
                                                                                 && nodes.add(
                                                                                         member
                                                                                                 .node()))))
-                .thenApply(all -> nodes.stream().findFirst());
+                .thenApply(
+                        all ->
+                                nodes.stream()
+                                        .findFirst()
+                                        .or(() -> lostWithin(RunningSteps.grace(step.timeout()))));
+    }
+
+    private Optional<String> lostWithin(Duration time) {
+        return cluster.standing().missing().stream()
+                .sorted()
+                .filter(
+                        node -> {
+                            Long lost = lostAt.get(node);
+                            return lost != null && clock.nanos() - lost < time.toNanos();
+                        })
+                .findFirst();
     }
 
     /** Tells the members that a workflow has begun or ended. */

@@ -20,8 +20,6 @@ final class EventReferences implements TemplateParser.Events {
 
     private static final Set<String> FIELDS =
             Set.of(RefForm.EVENT, RefForm.TYPE, RefForm.FIELD, RefForm.TIMEOUT);
-    private static final Set<String> OF_A_SIGNAL =
-            Set.of(RefForm.SIGNAL, RefForm.FIELD, RefForm.TIMEOUT);
 
     private record Source(EventDependency.Type type, String pattern) {}
 
@@ -87,10 +85,9 @@ final class EventReferences implements TemplateParser.Events {
      * @throws io.mpreg.api.MpregRequestException if its type or timeout is invalid
      */
     static @Nullable Ref read(String place, Map<?, ?> object) {
-        boolean signal = object.containsKey(RefForm.SIGNAL);
-        if (!(JsonPart.open(object.get(signal ? RefForm.SIGNAL : RefForm.EVENT))
-                        instanceof String pattern)
-                || !(signal ? OF_A_SIGNAL : FIELDS).containsAll(object.keySet())) {
+
+        if (!(JsonPart.open(object.get(RefForm.EVENT)) instanceof String pattern)
+                || !FIELDS.containsAll(object.keySet())) {
             return null;
         }
         Map<Object, @Nullable Object> opened = new HashMap<>();
@@ -102,9 +99,7 @@ final class EventReferences implements TemplateParser.Events {
         return new Ref(
                 path,
                 Optional.of(pattern),
-                signal
-                        ? Optional.of(EventDependency.Type.SIGNAL)
-                        : fields.choice(RefForm.TYPE, EventDependency.Type.class),
+                fields.choice(RefForm.TYPE, EventDependency.Type.class),
                 fields.timeout(RefForm.TIMEOUT));
     }
 }

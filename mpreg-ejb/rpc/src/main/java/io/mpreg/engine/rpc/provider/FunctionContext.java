@@ -208,6 +208,11 @@ final class FunctionContext implements RpcContext, RelayedCall {
     }
 
     @Override
+    public void assumeRunning(Duration timeout) {
+        provider.steps.assumeRunning(invocation, timeout, provider.timers);
+    }
+
+    @Override
     public boolean hasRequestHeaders() {
         return !invocation.headers().values().isEmpty();
     }

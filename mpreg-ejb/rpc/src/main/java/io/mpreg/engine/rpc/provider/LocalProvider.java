@@ -38,7 +38,7 @@ final class LocalProvider implements Provider {
     private final ProviderHealth health;
     final Gatherer<FunctionRun.Successors> successors;
     final RunningSteps steps;
-    private final Timers timers;
+    final Timers timers;
     private volatile boolean closed;
 
     LocalProvider(

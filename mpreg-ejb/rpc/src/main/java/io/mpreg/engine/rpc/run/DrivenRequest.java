@@ -195,7 +195,7 @@ public final class DrivenRequest extends OpenRequest {
     }
 
     @Override
-    Duration timeOf(Command command) {
+    public Duration timeOf(Command command) {
         Duration own = super.timeOf(command);
         boolean bounded = request.timeout().isPresent() || command.timeout().isEmpty();
         return bounded && timeout.compareTo(own) < 0 ? timeout : own;

@@ -1,6 +1,7 @@
 package io.mpreg.engine.rpc.spi;
 
 import io.mpreg.api.rpc.CommandOutcome;
+import java.time.Duration;
 import java.util.Optional;
 
 /** The engine's side of an invocation that a session passes on to its client. */
@@ -25,4 +26,7 @@ public interface RelayedCall {
      * its end; empty for any other call.
      */
     Optional<Runnable> goesOn();
+
+    /** Notes that the client may go on with a step, and will not report its end. */
+    void assumeRunning(Duration timeout);
 }

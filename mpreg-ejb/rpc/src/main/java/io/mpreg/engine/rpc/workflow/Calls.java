@@ -19,6 +19,7 @@ import io.mpreg.engine.rpc.history.StepState;
 import io.mpreg.engine.rpc.history.Verdicts;
 import io.mpreg.engine.rpc.history.Waits;
 import io.mpreg.engine.rpc.history.WorkflowView;
+import io.mpreg.engine.rpc.provider.StepQuery;
 import io.mpreg.engine.rpc.run.DrivenRequest;
 import io.mpreg.engine.rpc.run.OpenRequest;
 import io.mpreg.engine.rpc.run.RequestMemory;
@@ -209,15 +210,22 @@ final class Calls {
     }
 
     private void whenAlone(CommandPlan plan, CommandPlan step, Runnable start) {
+        StepQuery query =
+                new StepQuery(
+                        resident.id,
+                        step.name(),
+                        step.command().function(),
+                        call.caller().caller().principal(),
+                        request().timeOf(step.command()));
         var unused =
                 services.peers()
-                        .thenCompose(peers -> peers.stillRuns(resident.id + ":" + step.name()))
+                        .thenCompose(peers -> peers.stillRuns(query))
                         .handle(
                                 (node, failure) ->
                                         failure == null
                                                 ? node.map(
                                                         id ->
-                                                                "an earlier try of the step still runs on node '"
+                                                                "an earlier try of the step may still run at node '"
                                                                         + id
                                                                         + "'")
                                                 : Optional.of(

@@ -2,6 +2,7 @@ package io.mpreg.engine.rpc.workflow;
 
 import io.mpreg.api.workflow.WorkflowState;
 import io.mpreg.engine.gate.ClientContext;
+import io.mpreg.engine.rpc.provider.StepQuery;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
@@ -15,7 +16,7 @@ public interface WorkflowPeers {
      * Yields a node whose provider still has a try with an idempotency key. It fails unless all
      * members answer.
      */
-    CompletableFuture<Optional<String>> stillRuns(String key);
+    CompletableFuture<Optional<String>> stillRuns(StepQuery step);
 
     /** Yields true once a wait has the signal, and false if it comes too early. */
     CompletableFuture<Boolean> deliver(SentSignal signal, ClientContext by);
