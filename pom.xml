@@ -103,6 +103,8 @@
     <hibernate.version>7.4.17.Final</hibernate.version>
     <bucket4j.version>8.21.0</bucket4j.version>
     <spring.version>7.1.0</spring.version>
+    <pooled-jms.version>3.1.9</pooled-jms.version>
+    <spring-boot.version>4.0.0</spring-boot.version>
     <testng.version>7.12.0</testng.version>
     <jmh.version>1.37</jmh.version>
     <jnats.version>2.21.5</jnats.version>

@@ -99,5 +99,11 @@
       <version>${spring.version}</version>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>org.messaginghub</groupId>
+      <artifactId>pooled-jms</artifactId>
+      <version>${pooled-jms.version}</version>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 </project>

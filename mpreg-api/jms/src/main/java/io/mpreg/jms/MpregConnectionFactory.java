@@ -30,6 +30,8 @@ import jakarta.jms.XAQueueConnectionFactory;
 import jakarta.jms.XATopicConnection;
 import jakarta.jms.XATopicConnectionFactory;
 import java.io.Serializable;
+import javax.naming.Reference;
+import javax.naming.Referenceable;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -58,6 +60,7 @@ public final class MpregConnectionFactory
                 TopicConnectionFactory,
                 XAQueueConnectionFactory,
                 XATopicConnectionFactory,
+                Referenceable,
                 Serializable {
 
     private static final long serialVersionUID = 1L;
@@ -273,5 +276,15 @@ public final class MpregConnectionFactory
     public XAJMSContext createXAContext(@Nullable String name, @Nullable String secret) {
         OpenSessions sessions = JmsErrors.callUnchecked(() -> connect(name, secret));
         return new MpregXaContext(new MpregXaConnection(sessions, Domain.BOTH));
+    }
+
+    /** Returns a reference that JNDI can store if this factory can be serialized. */
+    @Override
+    public Reference getReference() {
+        return new Reference(
+                getClass().getName(),
+                new FactoryReferences.Address(this),
+                FactoryReferences.class.getName(),
+                null);
     }
 }

@@ -321,7 +321,14 @@ final class RemoteConsumer<T> implements Consumer, DistantConsumer, Restorable {
     private void fail(MpregException why) {
         if (quit()) {
             ended.accept(id, this);
-            LOG.log(System.Logger.Level.WARNING, "the node has ended {0}: {1}", name(), why);
+            // The owner of a pull consumer learns it from its next take.
+            LOG.log(
+                    operation.equals(ConsumerForms.CONSUME)
+                            ? System.Logger.Level.WARNING
+                            : System.Logger.Level.DEBUG,
+                    "the node has ended {0}: {1}",
+                    name(),
+                    why);
             finished.completeExceptionally(why);
         }
     }

@@ -21,9 +21,6 @@ import java.lang.reflect.Method;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,6 +36,7 @@ final class Activation {
     private static final System.Logger LOG = System.getLogger(Activation.class.getName());
     private static final Duration RETRY = Duration.ofSeconds(1);
 
+    private final BeanName place;
     private final String name;
     private final Settings settings;
     private final BeanSettings kind;
@@ -62,8 +60,8 @@ final class Activation {
             SharedClients clients,
             CurrentTransaction transaction)
             throws JMSException, NoSuchMethodException {
-        // WildFly gives all beans of an adapter the same activation name.
-        this.name = endpoints.getEndpointClass().getName();
+        this.place = BeanName.of(endpoints);
+        this.name = place.type();
         this.settings = settings;
         this.kind = BeanSettings.of(settings);
         this.destination = BeanLookups.destination(settings, kind);
@@ -92,26 +90,29 @@ final class Activation {
                         receivers.add(
                                 Receiver.Kind.MESSAGE_DRIVEN_BEAN, name + ".onMessage(Message)"));
         receivers.start(
-                application(endpoints).orElse(login.application()),
+                place.application().isEmpty() ? login.application() : place.application(),
                 scope.threads().forClient(),
                 this::clientForReport);
     }
 
-    /* Open Liberty names the application in the activation, and WildFly in the class loader. */
-    private static Optional<String> application(MessageEndpointFactory endpoints) {
-        return Stream.of(
-                        Pattern.compile("deployment\\.(.+?)\\.(?:[ew]ar|jar)(?:\\..*)?")
-                                .matcher(
-                                        String.valueOf(
-                                                endpoints
-                                                        .getEndpointClass()
-                                                        .getClassLoader()
-                                                        .getName())),
-                        Pattern.compile("([^#]+)#.*")
-                                .matcher(String.valueOf(endpoints.getActivationName())))
-                .filter(Matcher::matches)
-                .map(name -> name.group(1))
-                .findFirst();
+    /**
+     * Returns whether both would take the same default subscription, although they are two beans.
+     */
+    boolean collidesWith(Activation other) {
+        return place.equals(other.place)
+                && !(kind.shared() && other.kind.shared())
+                && hasDefaultSubscription()
+                && other.hasDefaultSubscription()
+                && settings.text("clientId").equals(other.settings.text("clientId"))
+                && bean.login().equals(other.bean.login());
+    }
+
+    private boolean hasNamedSubscription() {
+        return destination.isTopic() && (kind.durable() || kind.shared());
+    }
+
+    private boolean hasDefaultSubscription() {
+        return hasNamedSubscription() && settings.text("subscriptionName").isEmpty();
     }
 
     /** Brings the state of the consumer up to date, and returns the client if its node is there. */
@@ -205,13 +206,16 @@ final class Activation {
     private Source source() throws JMSException {
         Sources sources = new Sources(scope, settings.text("clientId"));
         String selector = settings.text("messageSelector");
-        if (!destination.isTopic() || !(kind.durable() || kind.shared())) {
+        if (!hasNamedSubscription()) {
             return sources.of(destination, selector, false);
         }
         String subscription = settings.text("subscriptionName");
         return sources.shared(
                 destination,
-                subscription.isEmpty() ? name : subscription,
+                subscription.isEmpty()
+                        ? sources.inherit(
+                                destination, name, place.subscription(), selector, kind.durable())
+                        : subscription,
                 selector,
                 kind.durable());
     }

@@ -2,6 +2,7 @@ package io.mpreg.jms.adapter;
 
 import io.mpreg.api.spi.MpregNode;
 import io.mpreg.api.spi.NodeRegistry;
+import io.mpreg.jms.error.JmsErrors;
 import io.mpreg.jms.link.LocalLink;
 import jakarta.jms.JMSException;
 import jakarta.resource.spi.ActivationSpec;
@@ -43,6 +44,13 @@ final class Activations {
     void add(MessageEndpointFactory endpoints, ActivationSpec spec, Activation activation)
             throws JMSException {
         remove(endpoints, spec);
+        if (active.values().stream().anyMatch(activation::collidesWith)) {
+            activation.close();
+            throw JmsErrors.badRequest(
+                    "subscriptionName: two beans of "
+                            + endpoints.getEndpointClass().getName()
+                            + " in one module would share the messages of one subscription; give each a name");
+        }
         active.put(new Key(endpoints, spec), activation);
         tried = new WeakReference<>(null);
         CompletableFuture<Optional<JMSException>> attempt = activation.open();

@@ -1,5 +1,6 @@
 package io.mpreg.jms.adapter;
 
+import io.mpreg.api.spi.Advice;
 import io.mpreg.jms.connection.MpregConnection;
 import io.mpreg.jms.connection.OpenSessions;
 import io.mpreg.jms.context.MpregContext;
@@ -196,7 +197,15 @@ public final class ServerConnectionFactory
         return JmsErrors.callUnchecked(
                 () -> {
                     int own = granted(mode);
-                    return new MpregContext(connect(user, password, Domain.BOTH), own);
+                    return new MpregContext(connect(user, password, Domain.BOTH), own) {
+                        @Override
+                        public JMSContext createContext(int other) {
+                            // A refusal would break applications that ran on 0.3.0.
+                            Advice.warn(
+                                    "Jakarta Messaging forbids JMSContext.createContext in a server, and other providers refuse it; use the factory");
+                            return super.createContext(other);
+                        }
+                    };
                 });
     }
 

@@ -4,12 +4,22 @@ import io.mpreg.jms.message.MpregMessage;
 import jakarta.jms.ConnectionMetaData;
 import java.util.Collections;
 import java.util.Enumeration;
+import java.util.Objects;
 
 /** The versions of the specification and of this provider. */
 public final class ProviderMetaData implements ConnectionMetaData {
 
-    private static final int MAJOR = 0;
-    private static final int MINOR = 1;
+    /** Classes outside a jar have no version. */
+    private static final String VERSION =
+            Objects.requireNonNullElse(
+                    ProviderMetaData.class.getPackage().getImplementationVersion(), "0.0");
+
+    private static int part(int index) {
+        String[] parts = VERSION.split("\\D+", -1);
+        return index < parts.length && parts[index].matches("\\d{1,9}")
+                ? Integer.parseInt(parts[index])
+                : 0;
+    }
 
     @Override
     public String getJMSVersion() {
@@ -33,17 +43,17 @@ public final class ProviderMetaData implements ConnectionMetaData {
 
     @Override
     public String getProviderVersion() {
-        return MAJOR + "." + MINOR;
+        return VERSION;
     }
 
     @Override
     public int getProviderMajorVersion() {
-        return MAJOR;
+        return part(0);
     }
 
     @Override
     public int getProviderMinorVersion() {
-        return MINOR;
+        return part(1);
     }
 
     @Override

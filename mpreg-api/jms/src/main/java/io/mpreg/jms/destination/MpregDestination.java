@@ -1,5 +1,6 @@
 package io.mpreg.jms.destination;
 
+import io.mpreg.api.spi.Advice;
 import io.mpreg.jms.error.JmsErrors;
 import jakarta.jms.Destination;
 import jakarta.jms.InvalidDestinationException;
@@ -28,6 +29,15 @@ public abstract sealed class MpregDestination implements Destination, Serializab
             implements Serializable {
 
         static Name of(String given, boolean topic) {
+            ForeignNames.meaning(given, topic)
+                    .ifPresent(
+                            meaning ->
+                                    Advice.warn(
+                                            meaning,
+                                            "MPREG takes the name '"
+                                                    + given
+                                                    + "' literally. Elsewhere it is "
+                                                    + meaning));
             String escaped = topic ? NameEscape.topic(given) : NameEscape.queue(given);
             return new Name(
                     given,

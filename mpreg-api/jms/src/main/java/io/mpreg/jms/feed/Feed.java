@@ -43,6 +43,7 @@ public final class Feed {
     private final Source source;
     private final MpregDestination destination;
     private final DeliveryKeeper keeper;
+    final GroupHolders groups;
 
     /** The number of listeners that may each have a delivery at one time. */
     private final int listeners;
@@ -57,6 +58,7 @@ public final class Feed {
     private @Nullable CompletableFuture<?> openTake;
     private boolean started;
     private boolean taking;
+    private boolean handedOver;
     private int lent;
     private int returning;
     private long generation;
@@ -69,13 +71,15 @@ public final class Feed {
             Source source,
             MpregDestination destination,
             DeliveryKeeper keeper,
+            GroupHolders groups,
             int listeners) {
+        this.groups = groups;
         this.scope = scope;
         this.source = source;
         this.destination = destination;
         this.keeper = keeper;
         this.listeners = listeners;
-        this.consumer = source.open();
+        this.consumer = groups.take(source).orElseGet(source::open);
     }
 
     Source source() {
@@ -109,6 +113,9 @@ public final class Feed {
                 if (got.isPresent()) {
                     Received received = new Received(this, got.get(), keeper);
                     if (isCurrent(turn)) {
+                        if (got.get().headers().get("JMSXGroupID").isPresent()) {
+                            groups.received(received);
+                        }
                         return received;
                     }
                     rewind(List.of(received), Refusal.release());
@@ -397,9 +404,16 @@ public final class Feed {
     void close() {
         closed = true;
         stop();
-        Waits.despiteInterrupt(consumer::close);
+        if (!handOver()) {
+            Waits.despiteInterrupt(consumer::close);
+        }
         synchronized (this) {
             Waits.until(this, () -> !taking && returning == 0);
         }
+    }
+
+    private synchronized boolean handOver() {
+        handedOver = handedOver || (!taking && groups.keep(source, consumer));
+        return handedOver;
     }
 }

@@ -27,6 +27,7 @@ public final class Inbox {
     private final Handover handover;
     private final Dispatcher dispatcher;
     private final DeliveryKeeper keeper;
+    private final GroupHolders groups = new GroupHolders();
 
     // Guarded by this.
     private final Set<Feed> feeds = new LinkedHashSet<>();
@@ -46,7 +47,7 @@ public final class Inbox {
     public Feed open(Source source, MpregDestination destination) throws JMSException {
         Feed feed;
         try {
-            feed = new Feed(scope, source, destination, keeper, 1);
+            feed = new Feed(scope, source, destination, keeper, groups, 1);
         } catch (RuntimeException e) {
             source.close();
             throw e;
@@ -169,6 +170,7 @@ public final class Inbox {
         synchronized (this) {
             Waits.until(this, () -> receivers == 0);
         }
+        groups.close();
     }
 
     /** The conversion of a message to the result of a receive. */

@@ -73,7 +73,14 @@ public final class ListenerPool {
             Supplier<PooledListener> listeners) {
         Feed feed;
         try {
-            feed = new Feed(scope, source, destination, new DeliveryKeeper(scope.threads()), size);
+            feed =
+                    new Feed(
+                            scope,
+                            source,
+                            destination,
+                            new DeliveryKeeper(scope.threads()),
+                            new GroupHolders(),
+                            size);
         } catch (RuntimeException e) {
             source.close();
             throw e;

@@ -67,6 +67,7 @@ public final class Received {
      */
     public boolean acknowledgeNow() {
         lease.end();
+        feed.groups.settled(this);
         return Waits.result(delivery.ack()) || isDropped();
     }
 
@@ -92,6 +93,7 @@ public final class Received {
 
     private CompletableFuture<Boolean> settle(Supplier<CompletionStage<Boolean>> how) {
         lease.end();
+        feed.groups.settled(this);
         try {
             return how.get().toCompletableFuture().exceptionally(Received::unsettled);
         } catch (MpregException e) {

@@ -40,7 +40,6 @@ final class JmsHeaders {
     private static final Set<String> TAKEN =
             Set.of(
                     Headers.CORRELATION_ID,
-                    Headers.PRINCIPAL,
                     CORRELATION_ID,
                     TIMESTAMP,
                     PRIORITY,
@@ -54,7 +53,10 @@ final class JmsHeaders {
 
     /** Returns whether the header of that name is no property. */
     static boolean isTaken(String name) {
-        return name.startsWith("mpreg.") || TAKEN.contains(name);
+        return name.startsWith("mpreg.")
+                || TAKEN.contains(name)
+                || name.strip().equalsIgnoreCase(Headers.PRINCIPAL)
+                || name.strip().equalsIgnoreCase(Headers.ROLES);
     }
 
     /** Returns whether the provider sets that property on receipt, whatever the sender says. */

@@ -70,11 +70,12 @@ public final class OutgoingMessage {
         if (!body.itemTypes().isEmpty()) {
             headers.put(JmsHeaders.ITEM_TYPES, body.itemTypes());
         }
-        putTerms(terms, headers);
+        SendTerms used = ForeignProperties.apply(own, to.isTopic(), terms, headers);
+        putTerms(used, headers);
         putFields(own, headers);
         own.properties().values().forEach((name, value) -> putProperty(name, value, headers));
-        stamp(message, to, terms);
-        return new OutgoingMessage(target, terms, body.payload(), Headers.ofTyped(headers));
+        stamp(message, to, used);
+        return new OutgoingMessage(target, used, body.payload(), Headers.ofTyped(headers));
     }
 
     /* A field that has its default is left out. */
@@ -162,16 +163,18 @@ public final class OutgoingMessage {
 
     /** Returns the message for a queue, with the queue's default guarantee. */
     public QueueMessage toQueueMessage() {
+        Optional<String> dedupeId =
+                headers.get(ForeignProperties.DUPLICATE_ID).filter(id -> !id.isEmpty());
         return new QueueMessage(
                 payload,
                 Optional.empty(),
                 headers,
                 Optional.of(terms.id()),
-                Guarantee.AT_LEAST_ONCE,
+                dedupeId.isPresent() ? Guarantee.EXACTLY_ONCE : Guarantee.AT_LEAST_ONCE,
                 rank(),
                 Duration.ZERO,
                 timeToLive(),
-                Optional.empty(),
+                dedupeId,
                 orderingKey(),
                 1,
                 deliverAt());

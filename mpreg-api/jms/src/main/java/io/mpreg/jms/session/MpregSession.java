@@ -174,7 +174,10 @@ public class MpregSession implements QueueSession, TopicSession {
     @Override
     public void setMessageListener(@Nullable MessageListener listener) throws JMSException {
         state.checkOpen();
-        throw withoutSessionPools();
+        // A pool clears the listener of each session that it gets back.
+        if (listener != null) {
+            throw withoutSessionPools();
+        }
     }
 
     @Override

@@ -1,8 +1,11 @@
 package io.mpreg.jms.session;
 
+import io.mpreg.api.ErrorCode;
 import io.mpreg.api.Guarantee;
+import io.mpreg.api.MpregException;
 import io.mpreg.api.jta.TransactionMode;
 import io.mpreg.api.queue.QueueMessage;
+import io.mpreg.api.queue.temporary.TemporaryQueue;
 import io.mpreg.api.topic.Publication;
 import io.mpreg.api.topic.TopicClient;
 import io.mpreg.api.transaction.DeferredOperation;
@@ -58,6 +61,8 @@ record Sender(ConnectionScope scope, Sources sources, SessionWork work, AsyncSen
             DeferredOperation operation = deferred(to, outgoing);
             if (early) {
                 operation = EarlyOperations.mark(operation, sources.createdType());
+            } else if (!to.isTopic()) {
+                checkQueue(operation);
             }
             if (transacted) {
                 work.defer(operation);
@@ -95,6 +100,25 @@ record Sender(ConnectionScope scope, Sources sources, SessionWork work, AsyncSen
                     message,
                     outgoing.weight(),
                     listener);
+        }
+    }
+
+    /* A missing queue would fail the whole commit. Other refusals may be over by then. */
+    private void checkQueue(DeferredOperation send) {
+        String queue = send.target();
+        if (scope.known().contains(queue)) {
+            return;
+        }
+        try {
+            scope.client().transactions().check(send);
+        } catch (MpregException e) {
+            if (e.code() == ErrorCode.NOT_FOUND) {
+                throw e;
+            }
+            return;
+        }
+        if (sources.createdType().isEmpty() && !TemporaryQueue.isTemporary(queue)) {
+            scope.known().add(queue);
         }
     }
 

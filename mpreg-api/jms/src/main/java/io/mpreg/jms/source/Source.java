@@ -22,6 +22,11 @@ public interface Source {
         return false;
     }
 
+    /** Returns whether it is a queue by its name, whose consumer can serve an equal source. */
+    default boolean isPlainQueue() {
+        return false;
+    }
+
     /** Removes whatever lives only as long as the consumer, which is closed by then. */
     default void close() {}
 

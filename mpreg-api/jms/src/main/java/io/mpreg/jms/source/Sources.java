@@ -2,9 +2,11 @@ package io.mpreg.jms.source;
 
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
+import io.mpreg.api.Payload;
 import io.mpreg.api.queue.QueueClient;
 import io.mpreg.api.queue.QueueSpec;
 import io.mpreg.api.queue.QueueType;
+import io.mpreg.api.queue.pull.PullConsumer;
 import io.mpreg.api.queue.temporary.TemporaryQueue;
 import io.mpreg.jms.destination.MpregDestination;
 import io.mpreg.jms.error.JmsErrors;
@@ -99,7 +101,20 @@ public final class Sources {
             return counted(from, new PlainSubscription(scope, interest(from, selector, noLocal)));
         }
         create(name);
-        return counted(from, () -> Source.pull(scope.queues(), scope.consumerOf(name), selector));
+        return counted(from, new PlainQueue(scope, name, selector));
+    }
+
+    private record PlainQueue(ConnectionScope scope, String name, String selector)
+            implements Source {
+        @Override
+        public PullConsumer<Payload> open() {
+            return Source.pull(scope.queues(), scope.consumerOf(name), selector);
+        }
+
+        @Override
+        public boolean isPlainQueue() {
+            return true;
+        }
     }
 
     /** Returns the source of the only consumer of a durable subscription. */
@@ -119,6 +134,22 @@ public final class Sources {
             throws JMSException {
         Interest interest = interest(topic, selector, false);
         return counted(topic, new NamedSubscription(scope, named(durable, name), true, interest));
+    }
+
+    /**
+     * Returns the name under which a bean subscribes: its own, or the former one if it inherits
+     * that subscription.
+     */
+    public String inherit(
+            MpregDestination topic, String former, String own, String selector, boolean durable)
+            throws JMSException {
+        return named(durable, former)
+                        .passesTo(
+                                named(durable, own),
+                                interest(topic, selector, false),
+                                scope.client())
+                ? former
+                : own;
     }
 
     /** Deletes a durable subscription. */

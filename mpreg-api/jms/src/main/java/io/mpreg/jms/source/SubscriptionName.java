@@ -7,6 +7,8 @@ import io.mpreg.api.Registration;
 import io.mpreg.api.lock.FencedLock;
 import io.mpreg.api.queue.ConsumerSpec;
 import io.mpreg.api.queue.QueueClient;
+import io.mpreg.api.queue.QueueSpec;
+import io.mpreg.api.spi.Advice;
 import io.mpreg.jms.error.JmsErrors;
 import jakarta.jms.JMSException;
 import java.time.Duration;
@@ -48,6 +50,40 @@ record SubscriptionName(boolean durable, String clientId, String name) {
     List<String> queues(QueueClient queues) {
         String prefix = stem() + '.';
         return queues.list().stream().filter(queue -> queue.startsWith(prefix)).toList();
+    }
+
+    /**
+     * Returns whether this shared subscription belongs to an heir. 0.3.0 named a bean's
+     * subscription after its class alone. The first bean that asks for the same messages keeps it,
+     * and an empty queue records that, so that the same class in another application gets its own.
+     */
+    @SuppressWarnings("try") // the lock is only held
+    boolean passesTo(SubscriptionName heir, Interest interest, MpregClient client) {
+        String claims = stem() + "=kept-by-";
+        String claim = claims + StoredNames.digest(heir.name);
+        QueueClient queues = client.queues();
+        if (queues.list().stream().noneMatch(queue -> queue.startsWith(stem()))) {
+            return false;
+        }
+        try (FencedLock held = lock(client)) {
+            List<String> all = queues.list();
+            if (all.stream().anyMatch(queue -> queue.startsWith(claims))) {
+                return all.contains(claim);
+            }
+            if (all.contains(queue(true, interest)) && heir.queues(queues).isEmpty()) {
+                queues.create(QueueSpec.named(claim));
+                return true;
+            }
+        }
+        queues(queues)
+                .forEach(
+                        queue ->
+                                Advice.warn(
+                                        heir
+                                                + " does not continue queue '"
+                                                + queue
+                                                + "' of the same class; delete that unless another bean reads it"));
+        return false;
     }
 
     /**

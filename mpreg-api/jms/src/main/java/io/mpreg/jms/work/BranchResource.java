@@ -48,7 +48,16 @@ public final class BranchResource implements XAResource {
 
     @Override
     public void start(Xid xid, int flags) throws XAException {
-        open.start(id(xid), flags);
+        BranchId id = id(xid);
+        Prepared before = last.get();
+        // Another resource may have decided it.
+        if (flags == TMNOFLAGS
+                && before != null
+                && before.id.equals(id)
+                && List.of(recover(TMSTARTRSCAN)).contains(id)) {
+            throw XaErrors.of(XAException.XAER_DUPID, "branch " + id + " is prepared");
+        }
+        open.start(id, flags);
     }
 
     @Override

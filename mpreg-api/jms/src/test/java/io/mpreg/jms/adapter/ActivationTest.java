@@ -371,4 +371,44 @@ class ActivationTest {
         resources[0].commit(xid, false);
         awaitEmpty();
     }
+
+    private FakeBean durable(String name) throws Exception {
+        FakeBean made = new FakeBean();
+        made.name = name;
+        spec.setDestinationType("Topic");
+        spec.setSubscriptionDurability("Durable");
+        adapter.endpointActivation(made, spec);
+        adapter.activations().catchUp();
+        return made;
+    }
+
+    @Test
+    void aDurableBeanKeepsTheSubscriptionOfItsClassAndAnotherApplicationGetsItsOwn()
+            throws Exception {
+        MpregTopic topic = new MpregTopic("orders");
+        try (JMSContext released =
+                new MpregConnectionFactory(node.client("test")).createContext()) {
+            released.createSharedDurableConsumer(topic, bean.getEndpointClass().getName());
+        }
+        adapter.endpointDeactivation(durable("shop-1.0#shop-1.0.war#Audit"), spec);
+        send(topic, "old");
+
+        FakeBean other = durable("desk#desk.war#Audit");
+        FakeBean first = durable("shop-1.1-SNAPSHOT#shop-1.1-SNAPSHOT.war#Audit");
+        send(topic, "new");
+
+        await().untilAsserted(
+                        () -> {
+                            assertThat(first.got).containsExactlyInAnyOrder("old", "new");
+                            assertThat(other.got).containsExactly("new");
+                        });
+    }
+
+    @Test
+    void twoDurableBeansOfOneClassInOneModuleNeedNames() throws Exception {
+        durable("shop#shop.war#Audit");
+
+        assertThatThrownBy(() -> durable("shop#shop.war#Archive"))
+                .hasMessageContaining("subscriptionName");
+    }
 }

@@ -29,6 +29,7 @@ final class FakeBean implements MessageEndpointFactory {
     final AtomicInteger endpoints = new AtomicInteger();
     final AtomicInteger refusals = new AtomicInteger();
 
+    volatile String name = "shop#shop.war#Billing";
     volatile boolean unavailable;
     volatile int maxEndpoints = Integer.MAX_VALUE;
     volatile Consumer<String> body = text -> {};
@@ -63,7 +64,7 @@ final class FakeBean implements MessageEndpointFactory {
 
     @Override
     public String getActivationName() {
-        return "shop/Billing";
+        return name;
     }
 
     @Override

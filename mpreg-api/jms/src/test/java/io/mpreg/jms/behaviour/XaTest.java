@@ -250,4 +250,13 @@ class XaTest extends ProviderCase {
     private static Ulid id(Message sent) throws JMSException {
         return Ulid.parse(sent.getJMSMessageID().substring("ID:".length()));
     }
+
+    @Test
+    void aPreparedBranchCannotBeginAgain() throws Exception {
+        send(ORDERS, "a");
+        XAResource resource = bill(xaContext(Way.REMOTE), XID);
+        resource.prepare(XID);
+
+        assertFails(XAException.XAER_DUPID, () -> resource.start(XID, XAResource.TMNOFLAGS));
+    }
 }

@@ -61,7 +61,14 @@ final class MessageFields implements Filterable {
                             name,
                             Math.max(0, Math.min(HIGHEST_PRIORITY, NORMAL_PRIORITY + priority)));
             case "JMSDeliveryMode" -> header(name, "PERSISTENT");
-            default -> header(name, null);
+            case Headers.PRINCIPAL -> header(name, null);
+            // The node removes the other spellings, so Jakarta Messaging renames such a property.
+            default ->
+                    header(
+                            name.equalsIgnoreCase(Headers.PRINCIPAL)
+                                    ? "mpreg.jms.property." + name
+                                    : name,
+                            null);
         };
     }
 

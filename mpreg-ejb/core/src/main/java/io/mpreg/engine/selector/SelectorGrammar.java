@@ -282,6 +282,7 @@ final class SelectorGrammar {
     private Term name(String given) {
         // A sender can set a header of that name, but not the principal.
         String name = given.equals("JMSXUserID") ? Headers.PRINCIPAL : given;
+        ForeignSelectors.checkName(name);
         slots.putIfAbsent(name, slots.size());
         checkLimit(slots.size(), MAX_NAMES, "different names");
         return new Term(new PropertyExpression(name), Type.HEADER, tokens.peek().start());

@@ -6,6 +6,7 @@ import java.io.StringReader;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.apache.activemq.artemis.selector.strict.SimpleCharStream;
 import org.apache.activemq.artemis.selector.strict.StrictParserConstants;
 import org.apache.activemq.artemis.selector.strict.StrictParserTokenManager;
@@ -50,6 +51,14 @@ final class SelectorTokens {
         this.field = field;
         if (text.length() > MAX_LENGTH) {
             throw error(MAX_LENGTH, "it is longer than " + MAX_LENGTH + " characters; shorten it");
+        }
+        Optional<String> foreign = ForeignSelectors.syntax(text);
+        if (foreign.isPresent()) {
+            throw error(
+                    0,
+                    "'"
+                            + foreign.get()
+                            + "' is an extension of ActiveMQ or Artemis; select by typed headers, and put a name with a hyphen in double quotes");
         }
         String plain = plain(text);
         StrictParserTokenManager lexer =
