@@ -34,6 +34,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import javax.cache.Cache;
 import javax.cache.CacheManager;
@@ -496,6 +497,37 @@ class ClusterTest {
             here.inTransaction(session -> session.find(Shop.class, 17L).city = "Oslo");
             assertThat(shopsInRome(there)).isEmpty();
             assertThat(warnings.lines()).isEmpty();
+        }
+    }
+
+    @Test
+    void noEntityStaysStaleWhenOneNodeUpdatesWhileAnotherLoads(@TempDir Path folder)
+            throws Exception {
+        try (LogLines quiet = new LogLines("org.hibernate", line -> {});
+                SessionFactory here = hibernate(0, folder);
+                SessionFactory there = hibernate(1, folder)) {
+            List<Long> ids = LongStream.range(1_000, 1_400).boxed().toList();
+            here.inTransaction(
+                    session ->
+                            session.createNativeMutationQuery(
+                                            "insert into Shop (id, city) select x, 'Oslo' from system_range(1000, 1399)")
+                                    .executeUpdate());
+
+            for (long id : ids) {
+                CompletableFuture<?> load =
+                        CompletableFuture.runAsync(
+                                () -> there.inTransaction(session -> session.find(Shop.class, id)));
+                here.inTransaction(session -> session.find(Shop.class, id).city = "Bern");
+                load.join();
+            }
+
+            assertThat(ids)
+                    .filteredOn(
+                            id ->
+                                    !there.fromTransaction(
+                                                    session -> session.find(Shop.class, id).city)
+                                            .equals("Bern"))
+                    .isEmpty();
         }
     }
 }

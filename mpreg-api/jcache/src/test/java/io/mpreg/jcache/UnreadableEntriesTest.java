@@ -332,4 +332,20 @@ class UnreadableEntriesTest extends OneNodeCase {
 
         assertRefused(cache, "contain each other");
     }
+
+    @Test
+    @Tag("slow")
+    void removeAllAlsoRemovesWhatThisServerCannotRead() throws Exception {
+        Cache<Object, Object> writer =
+                application(
+                        compiled(
+                                "library.jar",
+                                "public boolean equals(Object o) { return o instanceof Item; } public int hashCode() { return 1; }"));
+        writer.put("value", item(writer));
+        writer.put(item(writer), "key");
+
+        application(folder).removeAll();
+
+        assertThat(writer).isEmpty();
+    }
 }

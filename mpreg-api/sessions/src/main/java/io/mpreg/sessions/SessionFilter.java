@@ -33,8 +33,13 @@ final class SessionFilter implements Filter {
         } else {
             chain.doFilter(request, response);
         }
-        if (!request.isAsyncStarted()) {
+        if (request.isAsyncStarted()) {
+            return;
+        }
+        if (request.getDispatcherType() == DispatcherType.FORWARD) {
             write.run();
+        } else {
+            write.last();
         }
     }
 }

@@ -1,5 +1,7 @@
 package io.mpreg.sessions;
 
+import io.mpreg.api.spi.Advice;
+import io.mpreg.api.spi.RepeatedPuts;
 import io.mpreg.client.ErrorWatch;
 import jakarta.servlet.DispatcherType;
 import jakarta.servlet.http.HttpServletRequest;
@@ -22,6 +24,9 @@ record SessionWrite(HttpServletRequest request, HttpServletResponse response) im
     /** The attribute of a request that has failed for its session. Its error page must not. */
     private static final String FAILED = "io.mpreg.sessions.failed";
 
+    /** The attribute with the {@link RepeatedPuts} of all dispatches of a request. */
+    private static final String PUTS = "io.mpreg.sessions.puts";
+
     private static final System.Logger LOG = System.getLogger(SessionWrite.class.getName());
 
     private static final ClassValue<Optional<Method>> SYNC =
@@ -37,11 +42,52 @@ record SessionWrite(HttpServletRequest request, HttpServletResponse response) im
                 }
             };
 
+    /**
+     * Writes the session in the middle of a request. Liberty then forgets which attributes the
+     * request has touched, so they are read again: the application may still change them.
+     */
     @Override
     public void run() {
+        last();
         HttpSession session = session();
-        Method sync = session == null ? null : SYNC.get(session.getClass()).orElse(null);
-        if (sync == null || isReportingFailure()) {
+        if (session != null) {
+            try {
+                String prefix = session.getId() + ".";
+                for (String key : puts().keys()) {
+                    if (key.startsWith(prefix)) {
+                        session.getAttribute(key.substring(prefix.length()));
+                    }
+                }
+            } catch (IllegalStateException e) {
+                LOG.log(System.Logger.Level.DEBUG, "another request has ended the session", e);
+            }
+        }
+    }
+
+    /** Writes the session at the end of a request. */
+    void last() {
+        HttpSession session = session();
+        if (session != null && !isReportingFailure()) {
+            puts().during(() -> write(session));
+        }
+    }
+
+    private RepeatedPuts puts() {
+        if (request.getAttribute(PUTS) instanceof RepeatedPuts known) {
+            return known;
+        }
+        RepeatedPuts puts = new RepeatedPuts();
+        request.setAttribute(PUTS, puts);
+        return puts;
+    }
+
+    private void write(HttpSession session) {
+        Method sync = SYNC.get(session.getClass()).orElse(null);
+        if (sync == null) {
+            Advice.warn(
+                    "sessions of "
+                            + session.getClass().getName()
+                            + " have no sync(), so they are stored only after the response; see docs/reference/platforms.md");
             return;
         }
         Throwable failure;

@@ -42,7 +42,7 @@ final class WritingRequest extends HttpServletRequestWrapper {
         @Override
         public void complete() {
             try {
-                session.run();
+                session.last();
             } finally {
                 target.complete();
             }

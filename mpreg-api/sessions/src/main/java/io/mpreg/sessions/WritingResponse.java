@@ -33,6 +33,29 @@ final class WritingResponse extends HttpServletResponseWrapper {
         super.sendRedirect(location);
     }
 
+    /** Overrides a method of Servlet 6.1, as do the next two. */
+    public void sendRedirect(String location, int status) throws IOException {
+        sendRedirect(location, status, true);
+    }
+
+    public void sendRedirect(String location, boolean clearBuffer) throws IOException {
+        sendRedirect(location, SC_FOUND, clearBuffer);
+    }
+
+    public void sendRedirect(String location, int status, boolean clearBuffer) throws IOException {
+        session.run();
+        try {
+            HttpServletResponse.class
+                    .getMethod("sendRedirect", String.class, int.class, boolean.class)
+                    .invoke(getResponse(), location, status, clearBuffer);
+        } catch (ReflectiveOperationException e) {
+            if (e.getCause() instanceof RuntimeException refusal) {
+                throw refusal;
+            }
+            throw e.getCause() instanceof IOException failure ? failure : new IOException(e);
+        }
+    }
+
     @Override
     public void sendError(int status) throws IOException {
         session.run();

@@ -184,6 +184,18 @@ class HttpSessionsIT {
         assertThat(visitor.ask(1, "visit")).isEqualTo("3 30");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"flush", "page"})
+    @Order(1)
+    void aChangeAfterAnEarlyWriteIsStored(String end) throws Exception {
+        Visitor visitor = new Visitor("shop");
+        visitor.ask(0, "visit");
+
+        visitor.ask(0, end + "?late");
+
+        assertThat(visitor.ask(1, "items")).isEqualTo("21");
+    }
+
     @Test
     @Order(2)
     void anInvalidationReachesBothServers() throws Exception {

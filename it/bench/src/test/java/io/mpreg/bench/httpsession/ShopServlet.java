@@ -37,6 +37,13 @@ public class ShopServlet extends HttpServlet {
                         }
                         later.complete();
                     });
+        } else if (request.getParameter("late") != null) {
+            Basket basket = (Basket) request.getSession().getAttribute("basket");
+            visit(request, response);
+            basket.items++;
+        } else if (request.getPathInfo().equals("/items")) {
+            response.getWriter()
+                    .print(((Basket) request.getSession().getAttribute("basket")).items);
         } else {
             visit(request, response);
         }

@@ -3,6 +3,7 @@ package io.mpreg.jcache.cache;
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.MpregUnavailableException;
+import io.mpreg.api.spi.RepeatedPuts;
 import io.mpreg.jcache.codec.EntryCodec;
 import io.mpreg.jcache.entry.BulkOperations;
 import io.mpreg.jcache.entry.Draft;
@@ -189,7 +190,7 @@ public final class MpregJCache<K, V> implements Cache<K, V> {
 
     @Override
     public void put(K key, V value) {
-        run(() -> updates.put(key, codec.checked(value)));
+        RepeatedPuts.once(key, value, () -> run(() -> updates.put(key, codec.checked(value))));
     }
 
     @Override
@@ -240,6 +241,7 @@ public final class MpregJCache<K, V> implements Cache<K, V> {
 
     @Override
     public boolean remove(K key) {
+        RepeatedPuts.removed(key);
         return call(() -> updates.remove(key));
     }
 
@@ -268,10 +270,7 @@ public final class MpregJCache<K, V> implements Cache<K, V> {
 
     @Override
     public void removeAll() {
-        EntryIterator<K, V> all = new EntryIterator<>(updates, this::checkOpen);
-        while (all.hasNext()) {
-            run(() -> bulk.removeAll(all.nextKeys(BulkOperations.BATCH)));
-        }
+        run(() -> new EntryIterator<>(updates, this::checkOpen).removeRest(bulk));
     }
 
     @Override

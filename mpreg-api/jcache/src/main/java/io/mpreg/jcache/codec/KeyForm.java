@@ -128,7 +128,7 @@ final class KeyForm {
         } else if (type.getPackageName().equals("java.time") || value instanceof Locale) {
             return term(type.getName(), value.toString());
         }
-        return null;
+        return JdkKeys.text(value).map(text -> term(type.getName(), text)).orElse(null);
     }
 
     private String byTrial(Part part, Object value, Trial trial) {

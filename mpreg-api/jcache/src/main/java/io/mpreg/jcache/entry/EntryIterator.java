@@ -54,7 +54,7 @@ public final class EntryIterator<K, V> implements Iterator<Cache.Entry<K, V>> {
     @Override
     public boolean hasNext() {
         checkOpen.run();
-        while (next == null && (values.hasNext() || !names.isEmpty() || !lastPage)) {
+        while (next == null && hasMore()) {
             CacheErrors.run(this::advance);
         }
         return next != null;
@@ -101,13 +101,34 @@ public final class EntryIterator<K, V> implements Iterator<Cache.Entry<K, V>> {
         return new MpregEntry<>(found.key, found.value);
     }
 
-    /** Returns up to a number of further keys. They count as no reads. */
-    public List<K> nextKeys(int limit) {
+    /**
+     * Removes the remaining entries, also those that cannot be read here. They count as no reads.
+     */
+    public void removeRest(BulkOperations<K, V> bulk) {
         List<K> keys = new ArrayList<>();
-        while (keys.size() < limit && hasNext()) {
-            keys.add(take().key);
+        while (hasMore()) {
+            checkOpen.run();
+            if (!values.hasNext()) {
+                advance();
+                continue;
+            }
+            Map.Entry<String, Value> entry = values.next();
+            K key = updates.codec.keyOf(entry.getKey(), entry.getValue().payload());
+            if (key != null && updates.codec.key(key).name().equals(entry.getKey())) {
+                keys.add(key);
+            } else {
+                updates.removeNamed(entry.getKey());
+            }
+            if (keys.size() == BulkOperations.BATCH) {
+                bulk.removeAll(keys);
+                keys.clear();
+            }
         }
-        return keys;
+        bulk.removeAll(keys);
+    }
+
+    private boolean hasMore() {
+        return values.hasNext() || !names.isEmpty() || !lastPage;
     }
 
     @Override

@@ -47,6 +47,7 @@ public final class EntryUpdates<K, V> implements AutoCloseable {
     final EarlyChanges early;
     private final CacheListeners<K, V> listeners;
     private final Lifetimes lifetimes;
+    private final HibernateEntries hibernate = new HibernateEntries();
     private final boolean plainWrites;
 
     /** Creates the updates of a cache, and its loader, writer and expiry policy. */
@@ -80,6 +81,7 @@ public final class EntryUpdates<K, V> implements AutoCloseable {
     /** Decodes a payload that the application reads, and counts the read. */
     @Nullable V read(StoredKey key, @Nullable Payload payload, long start) {
         V value = codec.decode(key, payload);
+        hibernate.read(key, payload, value);
         if (value != null && !lifetimes.isEternal()) {
             accessed(key, Objects.requireNonNull(payload));
         }
@@ -112,6 +114,10 @@ public final class EntryUpdates<K, V> implements AutoCloseable {
 
     /** Writes a value, whatever the entry has. */
     public void put(K key, V value) {
+        if (HibernateEntries.includes(value)) {
+            runUnconditionally(key, store.writesThrough(), hibernate.put(value));
+            return;
+        }
         if (!isPlain()) {
             runUnconditionally(key, store.writesThrough(), draft -> draft.put(value));
             return;
@@ -138,6 +144,19 @@ public final class EntryUpdates<K, V> implements AutoCloseable {
     /** Removes an entry without decoding it. */
     Draft<K, V> removal(K key) {
         return runUnconditionally(key, store.writesThrough(), Draft::remove);
+    }
+
+    /** Removes an entry whose key cannot be read, and so cannot be passed to the writer. */
+    void removeNamed(String name) {
+        CacheClient region = link.region();
+        if (isEarly()) {
+            early.apply(region, name, EntryChange.remove(), false);
+        } else if (isPlain()) {
+            region.remove(name);
+            region.awaitPeers();
+        } else {
+            region.apply(name, EntryChange.remove());
+        }
     }
 
     /** Returns whether a put or removal needs nothing of the entry before it. */
