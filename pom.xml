@@ -105,6 +105,8 @@
     <spring.version>7.1.0</spring.version>
     <pooled-jms.version>3.1.9</pooled-jms.version>
     <spring-boot.version>4.0.0</spring-boot.version>
+    <lombok.version>1.18.42</lombok.version>
+    <jackson-annotations.version>2.20</jackson-annotations.version>
     <testng.version>7.12.0</testng.version>
     <jmh.version>1.37</jmh.version>
     <jnats.version>2.21.5</jnats.version>

@@ -2,12 +2,14 @@ package io.mpreg.client;
 
 import io.mpreg.api.codec.ApplicationCodec;
 import io.mpreg.api.codec.Codecs;
+import io.mpreg.api.codec.Compatibility;
 import io.mpreg.api.spi.Identity;
 import io.mpreg.client.connection.ClientSettings;
 import io.mpreg.client.leader.LeaderConnector;
 import io.mpreg.client.link.BridgeConnector;
 import io.mpreg.client.link.Connector;
 import io.mpreg.client.link.WebSocketConnector;
+import java.util.Objects;
 import java.util.Optional;
 
 /**
@@ -56,7 +58,17 @@ public final class MpregClients {
                         threads,
                         options.codec()
                                 .<ApplicationCodec>map(ApplicationCodec.Unbound::new)
-                                .orElseGet(() -> Codecs.standard(loader())))
+                                .orElseGet(
+                                        () ->
+                                                Codecs.compatible(
+                                                        Codecs.standard(loader()),
+                                                        Compatibility.of(
+                                                                System.getProperty(
+                                                                        Compatibility.KEY,
+                                                                        Objects.requireNonNullElse(
+                                                                                System.getenv(
+                                                                                        "MPREG_CLIENT_COMPATIBILITY"),
+                                                                                ""))))))
                 .start();
     }
 

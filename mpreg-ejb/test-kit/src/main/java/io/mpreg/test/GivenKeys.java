@@ -2,6 +2,8 @@ package io.mpreg.test;
 
 import io.mpreg.api.MpregConfigException;
 import io.mpreg.api.cdi.config.ApplicationSettings;
+import io.mpreg.api.cdi.node.Application;
+import io.mpreg.api.codec.Compatibility;
 import io.mpreg.config.NodeConfiguration;
 import io.mpreg.engine.system.NodeSettings;
 import java.util.ArrayList;
@@ -38,6 +40,12 @@ final class GivenKeys {
         this.read = read;
         this.member = member;
         keys.putIfAbsent(ID, id);
+        keys.computeIfAbsent(
+                Compatibility.KEY,
+                key ->
+                        Application.configuration()
+                                .apply(key)
+                                .orElseGet(() -> System.getProperty(key)));
     }
 
     /** Returns the keys of one node of a cluster. A key that it reads counts as read here. */
@@ -106,5 +114,13 @@ final class GivenKeys {
         if (!problems.isEmpty()) {
             throw MpregConfigException.of(problems);
         }
+    }
+
+    /**
+     * Returns the release for which the test was written. A system property sets it for a whole
+     * build.
+     */
+    Compatibility compatibility() {
+        return Compatibility.of(own(Compatibility.KEY).orElse(""));
     }
 }

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 final class NodeProcess {
     private final VirtualPlatform shared;
     private final GivenKeys keys;
-    private final TestCodec codec = new TestCodec();
+    private final TestCodec codec;
     private final ThreadedGroup group;
     private final LocalNode node;
     private final HandlerWatch watch;
@@ -44,6 +44,7 @@ final class NodeProcess {
             OpenFailures failures) {
         this.shared = shared;
         this.keys = keys;
+        codec = new TestCodec(keys.compatibility());
         // Upkeep keeps its pace, because members take a late round for a fault.
         Platform platform =
                 new Platform(shared.time(), this::schedule, this::execute, ObservedWorkers::daemon);

@@ -5,17 +5,27 @@ import io.mpreg.api.cdi.node.Application;
 import io.mpreg.api.cdi.payload.SuppliedCodec;
 import io.mpreg.api.codec.ApplicationCodec;
 import io.mpreg.api.codec.Codecs;
+import io.mpreg.api.codec.Compatibility;
 import java.lang.reflect.Type;
 import org.jspecify.annotations.Nullable;
 
 /** The codec of a test's own client, which follows the codec that the test's beans supply. */
 final class TestCodec implements ApplicationCodec {
-    private volatile ApplicationCodec codec = Codecs.standard(Application.contextLoader());
+    private volatile ApplicationCodec codec;
+
+    TestCodec(Compatibility release) {
+        codec = Codecs.compatible(Codecs.standard(Application.contextLoader()), release);
+    }
+
+    @Override
+    public Compatibility compatibility() {
+        return codec.compatibility();
+    }
 
     synchronized void follow(BeanContainer beans) {
         SuppliedCodec supplied = beans.bean(SuppliedCodec.class);
         if (supplied.isPresent()) {
-            codec = supplied.replacing(codec);
+            codec = Codecs.compatible(supplied.replacing(codec), compatibility());
         }
     }
 

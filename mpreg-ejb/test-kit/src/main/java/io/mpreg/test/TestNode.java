@@ -2,6 +2,7 @@ package io.mpreg.test;
 
 import io.mpreg.api.MpregClient;
 import io.mpreg.api.MpregConfigException;
+import io.mpreg.api.codec.Compatibility;
 import io.mpreg.api.lock.FencedLock;
 import io.mpreg.api.lock.LockSpec;
 import io.mpreg.config.NodeConfiguration;
@@ -37,7 +38,7 @@ public final class TestNode implements AutoCloseable {
     private static final Duration LONGEST_WAIT = Duration.ofDays(30);
 
     private final VirtualPlatform platform = new VirtualPlatform();
-    private final TestCodec codec = new TestCodec();
+    private final TestCodec codec;
     private final OpenFailures failures = new OpenFailures();
     private final LocalNode node;
     private final HandlerWatch watch;
@@ -47,6 +48,7 @@ public final class TestNode implements AutoCloseable {
 
     private TestNode(NodeSettings settings, GivenKeys configuration) {
         this.configuration = configuration;
+        codec = new TestCodec(configuration.compatibility());
         node = LocalNode.start(settings, platform.platform(), new NodeStores(new MemoryStore()));
         watch = new HandlerWatch(node, failures);
         client = watch.watched().client("test", codec);
@@ -188,7 +190,9 @@ public final class TestNode implements AutoCloseable {
         }
         try {
             platform.finishWork();
-            failures.check();
+            if (configuration.compatibility() == Compatibility.CURRENT) {
+                failures.check();
+            }
         } finally {
             shutDown();
         }

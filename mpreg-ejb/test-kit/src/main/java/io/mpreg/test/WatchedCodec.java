@@ -1,6 +1,7 @@
 package io.mpreg.test;
 
 import io.mpreg.api.Payload;
+import io.mpreg.api.codec.Compatibility;
 import io.mpreg.api.codec.ValueCodec;
 import java.lang.reflect.Type;
 import java.util.function.BiConsumer;
@@ -35,5 +36,10 @@ record WatchedCodec(ValueCodec codec) implements ValueCodec {
             listener.onFailure().accept(payload, e);
             throw e;
         }
+    }
+
+    @Override
+    public Compatibility compatibility() {
+        return codec.compatibility();
     }
 }

@@ -22,6 +22,7 @@ import io.mpreg.api.cdi.payload.SuppliedCodec;
 import io.mpreg.api.cdi.security.MethodGuard;
 import io.mpreg.api.cdi.transaction.ApplicationTransactions;
 import io.mpreg.api.cdi.transaction.RetriedCalls;
+import io.mpreg.api.codec.Compatibility;
 import io.mpreg.api.jta.MpregTransactions;
 import io.mpreg.api.jta.TransactionMode;
 import io.mpreg.api.lock.MpregElected;
@@ -316,11 +317,18 @@ public class MpregExtension implements Extension {
 
     private void checkPayloads(AfterDeploymentValidation validation) {
         try {
+            boolean lenient =
+                    Compatibility.of(configuration.get().apply(Compatibility.KEY).orElse(""))
+                            == Compatibility.V0_2;
             codec.rules()
                     .map(payloads::check)
                     .orElse(List.of())
                     .forEach(
-                            text -> validation.addDeploymentProblem(new DeploymentException(text)));
+                            lenient
+                                    ? MpregExtension::warn
+                                    : text ->
+                                            validation.addDeploymentProblem(
+                                                    new DeploymentException(text)));
         } catch (MpregConfigException e) {
             validation.addDeploymentProblem(e);
         }

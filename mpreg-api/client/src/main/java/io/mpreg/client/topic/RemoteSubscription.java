@@ -311,7 +311,7 @@ final class RemoteSubscription<T> implements Subscription, Restorable {
         try {
             return listener.decode(message);
         } catch (RuntimeException e) {
-            decodingError = UnreadablePayload.error(e);
+            decodingError = UnreadablePayload.waits(e) ? UnreadablePayload.error(e) : null;
             undecoded++;
             if (warnings.allows()) {
                 LOG.log(
@@ -320,7 +320,7 @@ final class RemoteSubscription<T> implements Subscription, Restorable {
                         name(),
                         LogText.of(message.topic()),
                         undecoded,
-                        LogText.message(decodingError));
+                        LogText.message(UnreadablePayload.error(e)));
             }
             return null;
         }

@@ -36,6 +36,11 @@ public interface ApplicationCodec extends ValueCodec, AutoCloseable {
         }
 
         @Override
+        public Compatibility compatibility() {
+            return codec.compatibility();
+        }
+
+        @Override
         public void close() {
             // Nothing to release.
         }

@@ -58,6 +58,17 @@ public final class Codecs {
         return jsonb(application).orElseGet(() -> new ApplicationCodec.Unbound(plain()));
     }
 
+    /**
+     * Returns a codec whose clients behave as those of a release did.
+     *
+     * @since 0.4
+     */
+    public static ApplicationCodec compatible(ApplicationCodec codec, Compatibility release) {
+        return release == Compatibility.CURRENT || codec.compatibility() == release
+                ? codec
+                : new CompatibleCodec(codec);
+    }
+
     private static Optional<ApplicationCodec> jsonb(ClassLoader application) {
         Thread thread = Thread.currentThread();
         ClassLoader before = thread.getContextClassLoader();

@@ -49,6 +49,15 @@ public abstract class JsonCodec implements ValueCodec {
     /** Encodes a value as UTF-8 JSON. */
     protected abstract byte[] write(Object value);
 
+    /**
+     * Encodes a value for {@link Compatibility#V0_2}.
+     *
+     * @since 0.4
+     */
+    protected byte[] writeCompatibly(Object value) {
+        return write(value);
+    }
+
     /** Decodes a non-null JSON value. */
     protected abstract @Nullable Object read(byte[] utf8, Type type);
 

@@ -4,6 +4,7 @@ import io.mpreg.api.codec.mapping.ForeignObjects;
 import io.mpreg.api.codec.mapping.KeyRules;
 import io.mpreg.api.codec.mapping.MappingRules;
 import io.mpreg.api.codec.mapping.PlainRules;
+import io.mpreg.api.codec.mapping.Subtypes;
 import io.mpreg.api.codec.mapping.TreeReader;
 import io.mpreg.api.codec.mapping.TreeWriter;
 import io.mpreg.wire.json.Json;
@@ -15,6 +16,14 @@ final class PlainCodec extends JsonCodec {
 
     static final PlainCodec INSTANCE = new PlainCodec(new PlainRules());
     static final PlainCodec KEYS = new PlainCodec(new KeyRules());
+
+    private static final MappingRules UNTAGGED =
+            new PlainRules() {
+                @Override
+                protected Subtypes subtypes(Class<?> type) {
+                    return Subtypes.NONE;
+                }
+            };
 
     private final MappingRules rules;
     private final TreeReader reader;
@@ -29,6 +38,11 @@ final class PlainCodec extends JsonCodec {
     @Override
     protected byte[] write(Object value) {
         return Json.write(TreeWriter.write(value, rules));
+    }
+
+    @Override
+    protected byte[] writeCompatibly(Object value) {
+        return Json.write(TreeWriter.write(value, UNTAGGED));
     }
 
     @Override

@@ -24,4 +24,13 @@ public interface ValueCodec {
     /** Decodes a payload; JSON null becomes null. */
     @SuppressWarnings("TypeParameterUnusedInFormals") // the Type argument determines T
     <T> @Nullable T decode(Payload payload, Type type);
+
+    /**
+     * Returns the release whose behaviour the clients with this codec get.
+     *
+     * @since 0.4
+     */
+    default Compatibility compatibility() {
+        return Compatibility.CURRENT;
+    }
 }

@@ -30,6 +30,9 @@ public final class EntryOrigin {
     private static final int SHAPE_AT = PREFIX.length() + TypeFingerprint.LENGTH;
     private static final int CALL_AT = SHAPE_AT + TypeFingerprint.LENGTH;
 
+    /** The origin of a reader that takes an entry of any shape. */
+    public static final String ANY = typePart(Object.class);
+
     private static final ClassValue<String> OF_CLASS =
             new ClassValue<>() {
                 @Override

@@ -3,6 +3,7 @@ package io.mpreg.wire.queue;
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.Payload;
+import io.mpreg.api.codec.Compatibility;
 import io.mpreg.api.queue.Refusal;
 import io.mpreg.wire.json.Json;
 import io.mpreg.wire.json.JsonException;
@@ -33,7 +34,16 @@ public final class UnreadablePayload {
 
     /** Returns the rejection for a codec's failure. */
     public static Refusal refusal(RuntimeException failure) {
-        return refusal(error(failure));
+        // Without the colon after its code, the queue takes it for an ordinary dead letter.
+        return waits(failure)
+                ? refusal(error(failure))
+                : refusal(error(failure).replaceFirst(": ", " - "));
+    }
+
+    /** Returns whether the message waits for another version, as it does since 0.3.0. */
+    public static boolean waits(RuntimeException failure) {
+        return !(failure instanceof MpregException known
+                && known.details().containsKey(Compatibility.KEY));
     }
 
     /** Returns the rejection for an {@link #error}. */

@@ -1,8 +1,10 @@
 package io.mpreg.wire.rpc;
 
 import io.mpreg.api.Guarantee;
+import io.mpreg.api.Headers;
 import io.mpreg.api.MpregRequestException;
 import io.mpreg.api.Priority;
+import io.mpreg.api.codec.Compatibility;
 import io.mpreg.api.codec.ValueCodec;
 import io.mpreg.api.rpc.Command;
 import io.mpreg.api.rpc.EventDependency;
@@ -61,8 +63,12 @@ public final class CallWriter {
         if (request.progress()) {
             object.put("progress", progress(request.progressOptions()));
         }
-        if (!request.headers().values().isEmpty()) {
-            object.put("headers", request.headers().values());
+        Headers headers =
+                codec.compatibility() == Compatibility.V0_2
+                        ? request.headers().with(Compatibility.KEY, "0.2")
+                        : request.headers();
+        if (!headers.values().isEmpty()) {
+            object.put("headers", headers.values());
         }
         flag(object, "cacheable", request.cacheable());
         if (request.delivery() != Guarantee.FIRE_AND_FORGET) {

@@ -407,7 +407,9 @@ class RoundTripTest {
                             value);
                 }
             }
-            assertThat(log.with("")).as(name).isEmpty();
+            assertThat(log.with(""))
+                    .as(name)
+                    .allMatch(line -> name.equals("fluent") && line.contains("may be private"));
             assertThat(provider.with("")).as(name).hasSizeLessThan(name.equals("nan") ? 2 : 1);
         }
         assertThat(PayloadProblem.of(field.getGenericType(), new PlainRules())).isEmpty();

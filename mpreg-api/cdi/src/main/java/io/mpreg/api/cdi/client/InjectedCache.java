@@ -23,7 +23,9 @@ import io.mpreg.api.cache.WarmUp;
 import io.mpreg.api.cdi.node.AttachedNode;
 import io.mpreg.api.cdi.node.NodeTracker;
 import io.mpreg.api.cdi.transaction.CacheWork;
+import io.mpreg.api.codec.Compatibility;
 import io.mpreg.api.transaction.DeferredOperation.Scope;
+import io.mpreg.wire.cache.EntryOrigin;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
@@ -86,17 +88,17 @@ final class InjectedCache implements CacheClient {
 
     @Override
     public Optional<Value> getFitting(String key, String origin) {
-        return cache().getFitting(key, origin);
+        return cache().getFitting(key, reader(origin));
     }
 
     @Override
     public Map<String, Value> getAllFitting(Collection<String> keys, String origin) {
-        return cache().getAllFitting(keys, origin);
+        return cache().getAllFitting(keys, reader(origin));
     }
 
     @Override
     public boolean containsFitting(String key, String origin) {
-        return cache().containsFitting(key, origin);
+        return cache().containsFitting(key, reader(origin));
     }
 
     @Override
@@ -106,7 +108,8 @@ final class InjectedCache implements CacheClient {
 
     @Override
     public <T> @Nullable T getOrLoad(
-            String key, Class<T> type, CacheLoader<T> loader, PutOptions options) {
+            String key, Class<T> type, CacheLoader<T> loader, PutOptions given) {
+        PutOptions options = EntryOrigin.mark(given, reader(EntryOrigin.in(given.tags())));
         Optional<CacheWork> work = joining.cacheWork();
         return work.isPresent()
                 ? work.get().getOrLoad(cache(), key, type, loader, options)
@@ -298,5 +301,13 @@ final class InjectedCache implements CacheClient {
             joining.transactions().deferInvalidation(region, scope, selector);
         }
         return joins;
+    }
+
+    /* 0.2.0 converted an entry of a changed type as far as it fitted. */
+    private String reader(String origin) {
+        return node.application().settings().compatibility() == Compatibility.V0_2
+                        && !EntryOrigin.hasCall(origin)
+                ? EntryOrigin.ANY
+                : origin;
     }
 }

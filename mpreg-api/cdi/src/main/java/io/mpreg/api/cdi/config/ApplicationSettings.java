@@ -3,6 +3,7 @@ package io.mpreg.api.cdi.config;
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregConfigException;
 import io.mpreg.api.MpregException;
+import io.mpreg.api.codec.Compatibility;
 import io.mpreg.api.jta.TransactionMode;
 import io.mpreg.client.Credentials;
 import io.mpreg.client.RemoteOptions;
@@ -36,7 +37,8 @@ public record ApplicationSettings(
         Duration patience,
         Duration maxRunTime,
         TransactionSettings transactions,
-        IdentitySettings identity) {
+        IdentitySettings identity,
+        Compatibility compatibility) {
 
     /**
      * The {@code ws://}, {@code wss://}, {@code tcp://} or {@code tls://} addresses of nodes, tried
@@ -77,6 +79,12 @@ public record ApplicationSettings(
      */
     public static final String SCHEDULES_OFF = "mpreg.client.schedules-off";
 
+    /**
+     * {@code 0.2} gives the application the behaviour of that release. See {@code
+     * docs/upgrade.md#keep-the-old-behaviour}.
+     */
+    static final String COMPATIBILITY = "mpreg.client.compatibility";
+
     /** All configuration keys of a client. */
     public static final KnownKeys KEYS =
             new KnownKeys(
@@ -91,6 +99,7 @@ public record ApplicationSettings(
                             PATIENCE,
                             MAX_RUN_TIME,
                             SCHEDULES_OFF,
+                            COMPATIBILITY,
                             TransactionSettings.MODE,
                             TransactionSettings.OUTBOX,
                             TransactionSettings.TAKEOVER,
@@ -129,7 +138,13 @@ public record ApplicationSettings(
                     "the client's configuration is wrong: " + String.join("; ", reading.problems),
                     Map.of("problems", List.copyOf(reading.problems)));
         }
-        return new ApplicationSettings(remote, patience, maxRunTime, transactions, identity);
+        return new ApplicationSettings(
+                remote,
+                patience,
+                maxRunTime,
+                transactions,
+                identity,
+                Compatibility.of(reading.text(COMPATIBILITY).orElse("")));
     }
 
     /** Returns the keys that are set but have no effect, because they need {@value #URL}. */
@@ -141,7 +156,8 @@ public record ApplicationSettings(
                                 remote.isEmpty()
                                         && !key.equals(PATIENCE)
                                         && !key.equals(MAX_RUN_TIME)
-                                        && !key.equals(SCHEDULES_OFF))
+                                        && !key.equals(SCHEDULES_OFF)
+                                        && !key.equals(COMPATIBILITY))
                 .filter(key -> !TransactionSettings.KEYS.contains(key))
                 .filter(key -> !IdentitySettings.KEYS.contains(key))
                 .filter(key -> parser.text(key).isPresent())

@@ -87,7 +87,12 @@ public record Application(
 
     /** Returns this application with a replacement for its codec. */
     public Application withCodec(UnaryOperator<ApplicationCodec> replace) {
-        return new Application(name, settings, threads, context, replace.apply(codec));
+        return new Application(
+                name,
+                settings,
+                threads,
+                context,
+                Codecs.compatible(replace.apply(codec), settings.compatibility()));
     }
 
     /** Opens a further connection, to one of the configured URLs. The caller closes it. */

@@ -68,7 +68,12 @@ public final class JdbcOutbox {
                         dataSource,
                         this::runApart,
                         new EnlistmentCheck(inbox, application.context(), trial)::isOutsideJta);
-        this.relay = new OutboxRelay(database, table, threads::millis);
+        this.relay =
+                new OutboxRelay(
+                        database,
+                        table,
+                        threads::millis,
+                        node.application().settings().compatibility());
         this.loop = new RelayLoop(application.context(), this::step);
         this.monitor = node.monitor("outbox", new OutboxMonitor(database, table));
         this.nextRelease = threads.millis();

@@ -5,6 +5,7 @@ import io.mpreg.api.MpregException;
 import io.mpreg.api.MpregStorageException;
 import io.mpreg.api.Ulid;
 import io.mpreg.api.cdi.outbox.OutboxRow.Head;
+import io.mpreg.api.codec.Compatibility;
 import io.mpreg.api.spi.Identity;
 import io.mpreg.api.transaction.DeferredOperation;
 import io.mpreg.wire.transaction.RefusalKind;
@@ -44,6 +45,7 @@ final class OutboxRelay {
     private final OutboxTable table;
     private final LongSupplier millis;
     private final KeyOrder order;
+    private final Compatibility release;
     private final Set<String> held = new HashSet<>();
     private Set<String> heldBefore = Set.of();
 
@@ -60,7 +62,8 @@ final class OutboxRelay {
      *
      * @param millis a monotonic clock
      */
-    OutboxRelay(Database database, OutboxTable table, LongSupplier millis) {
+    OutboxRelay(Database database, OutboxTable table, LongSupplier millis, Compatibility release) {
+        this.release = release;
         this.database = database;
         this.table = table;
         this.millis = millis;
@@ -152,7 +155,8 @@ final class OutboxRelay {
                 setAside(connection, row.head, row.damage().get());
                 continue;
             }
-            long age = now - row.operation().id().millis();
+            // In 0.2.0, delays and lifetimes began with the relay.
+            long age = release == Compatibility.V0_2 ? 0 : now - row.operation().id().millis();
             if (TimeLeft.isExpired(row.operation(), age)) {
                 finished.add(row);
             } else {

@@ -14,6 +14,7 @@ import io.mpreg.api.cdi.config.TransactionSettings;
 import io.mpreg.api.cdi.fake.MemoryNode;
 import io.mpreg.api.cdi.fake.Partial;
 import io.mpreg.api.codec.Codecs;
+import io.mpreg.api.codec.Compatibility;
 import io.mpreg.api.queue.Consumer;
 import io.mpreg.api.rpc.FunctionSpec;
 import io.mpreg.client.ClientThreads;
@@ -95,7 +96,8 @@ class NodeTrackerTest {
                                             Duration.ofMillis(1),
                                             Duration.ofMinutes(30),
                                             TransactionSettings.DEFAULTS,
-                                            IdentitySettings.NONE),
+                                            IdentitySettings.NONE,
+                                            Compatibility.CURRENT),
                                     threads,
                                     Runnable::run,
                                     Codecs.standard(getClass().getClassLoader())));

@@ -4,9 +4,11 @@ import io.mpreg.api.codec.ApplicationCodec;
 import io.mpreg.api.codec.JsonCodec;
 import io.mpreg.api.codec.mapping.ForeignObjects;
 import io.mpreg.api.codec.mapping.GenericTypes;
+import io.mpreg.api.codec.mapping.Subtypes;
 import io.mpreg.api.codec.mapping.TreeReader;
 import io.mpreg.api.codec.mapping.TreeWriter;
 import io.mpreg.wire.json.Json;
+import io.mpreg.wire.json.JsonException;
 import io.mpreg.wire.json.JsonShape;
 import io.mpreg.wire.json.JsonTokens;
 import io.mpreg.wire.json.Utf8;
@@ -86,6 +88,15 @@ public final class JsonbCodec extends JsonCodec implements ApplicationCodec {
     }
 
     @Override
+    protected byte[] writeCompatibly(Object value) {
+        try {
+            return Utf8.ofJson(jsonb.toJson(value));
+        } catch (RuntimeException | StackOverflowError refusedThen) {
+            return write(value);
+        }
+    }
+
+    @Override
     protected @Nullable Object read(byte[] utf8, Type type) {
         Object value = convert(utf8, type);
         foreign.check(utf8, type);
@@ -99,7 +110,15 @@ public final class JsonbCodec extends JsonCodec implements ApplicationCodec {
                         key -> limits.reads(key) ? Optional.of(shapes.of(key)) : Optional.empty());
         if (shape.isPresent()) {
             // JSON-B silently truncates numbers that do not fit, so check them first.
-            JsonTokens fitted = Json.fitted(utf8, shape.get());
+            JsonTokens fitted;
+            try {
+                fitted = Json.fitted(utf8, shape.get());
+            } catch (JsonException e) {
+                if (!e.place().endsWith(Subtypes.KEY)) {
+                    throw e;
+                }
+                return reader.read(tree(utf8, type), type);
+            }
             try {
                 return provider.read(fitted, type);
             } catch (RuntimeException | StackOverflowError e) {

@@ -3,6 +3,7 @@ package io.mpreg.api.codec.jsonb;
 import io.mpreg.api.Ulid;
 import io.mpreg.api.codec.mapping.Converter;
 import io.mpreg.api.codec.mapping.GenericTypes;
+import io.mpreg.api.codec.mapping.SqlDates;
 import io.mpreg.wire.json.Json;
 import io.mpreg.wire.json.Scalars;
 import io.mpreg.wire.json.Utf8;
@@ -147,6 +148,13 @@ final class JsonbConverters {
                                                 .isAssignableFrom(raw)
                                         ? provided
                                         : adapter)
+                .or(
+                        () ->
+                                Optional.of(
+                                                new Converter(
+                                                        null,
+                                                        SqlDates.around(provided.step(), writing)))
+                                        .filter(any -> raw == Date.class))
                 .or(() -> isProvided(raw, writing) ? Optional.of(provided) : Optional.empty());
     }
 

@@ -7,11 +7,13 @@ import java.lang.reflect.Modifier;
 import java.lang.reflect.RecordComponent;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** The field, getters and setters that share a property name, found by the rules of JSON-B. */
@@ -27,6 +29,12 @@ final class Accessors {
 
     /** The lowest class that declares a part of the property. */
     final Class<?> owner;
+
+    /**
+     * The field behind a getter of another spelling, such as {@code isPaid} behind {@code
+     * isPaid()}. JSON-B does not see it.
+     */
+    private @Nullable Field respelled;
 
     private Accessors(String name, Class<?> owner) {
         this.name = name;
@@ -71,7 +79,41 @@ final class Accessors {
                                         && (found.fields.get(0).getModifiers()
                                                         & (Modifier.STATIC | Modifier.TRANSIENT))
                                                 != 0);
+        all.values().forEach(one -> one.findField(all.values()));
         return all;
+    }
+
+    private void findField(Collection<Accessors> all) {
+        Method getter = getter();
+        if (getter != null && fields.isEmpty()) {
+            Pattern spellings =
+                    Pattern.compile("(?:is|m?_|m(?=\\p{Lu}))?(?i:" + Pattern.quote(name) + ")_?");
+            List<Field> found =
+                    all.stream()
+                            .filter(
+                                    other ->
+                                            other.getters.isEmpty()
+                                                    && other.setters.isEmpty()
+                                                    && spellings.matcher(other.name).matches())
+                            .map(other -> other.fields.get(0))
+                            .filter(field -> !Modifier.isPublic(field.getModifiers()))
+                            .toList();
+            respelled = found.size() == 1 ? found.get(0) : null;
+        }
+    }
+
+    /** Returns the field that holds the property, in any spelling. */
+    @Nullable Field storage() {
+        return respelled != null ? respelled : field();
+    }
+
+    /** Returns the name of the property that a field or a constructor's parameter stands for. */
+    static String propertyOf(String field, Map<String, Accessors> all) {
+        return all.values().stream()
+                .filter(one -> one.respelled != null && one.respelled.getName().equals(field))
+                .map(one -> one.name)
+                .findFirst()
+                .orElse(field);
     }
 
     private static @Nullable String propertyName(Method method) {

@@ -14,6 +14,7 @@ import java.lang.reflect.Type;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -90,7 +91,7 @@ public final class ClassModel {
                                             style(member, true, rules),
                                             true));
         }
-        creator = object ? findCreator(rules) : container();
+        creator = object ? findCreator(members, rules) : container();
         if (creator != null) {
             creator.trySetAccessible();
             addParameters(creator, members, rules);
@@ -103,6 +104,7 @@ public final class ClassModel {
         if (!setters.stream().allMatch(Property::inferred)) {
             setters.stream().filter(Property::inferred).forEach(readOnly::add);
             setters.removeAll(readOnly);
+            readOnly.removeIf(property -> addFiller(property, members));
         }
         rules.arrange(type, written);
     }
@@ -136,9 +138,10 @@ public final class ClassModel {
                 || parameters.stream().anyMatch(taken -> taken.name().equals(style.name()))) {
             return;
         }
-        Field field = member.field();
-        Member visible = rules.visible(member.owner, member.setter(), field);
-        if (visible != null && (field == null || !Modifier.isFinal(field.getModifiers()))) {
+        Field named = member.field();
+        Field field = member.storage();
+        Member visible = rules.visible(member.owner, member.setter(), named);
+        if (visible != null && (named == null || !Modifier.isFinal(named.getModifiers()))) {
             add(setters, member.name, visible, style, false);
         } else if (field != null
                 && isWritten(member.name, field.getType())
@@ -193,7 +196,7 @@ public final class ClassModel {
         return properties.stream().anyMatch(property -> property.javaName().equals(javaName));
     }
 
-    private @Nullable Executable findCreator(MappingRules rules) {
+    private @Nullable Executable findCreator(Map<String, Accessors> members, MappingRules rules) {
         Executable chosen = rules.creator(type);
         if (chosen != null || isAbstract()) {
             return chosen;
@@ -212,7 +215,7 @@ public final class ClassModel {
                 .or(
                         () ->
                                 all.stream()
-                                        .filter(this::takesProperties)
+                                        .filter(one -> takesProperties(one, members))
                                         .max(
                                                 Comparator.comparingInt(
                                                         Constructor::getParameterCount)))
@@ -229,9 +232,13 @@ public final class ClassModel {
                                 .toArray());
     }
 
-    private boolean takesProperties(Constructor<?> candidate) {
+    private boolean takesProperties(Constructor<?> candidate, Map<String, Accessors> members) {
         return Arrays.stream(candidate.getParameters())
-                .allMatch(parameter -> isWritten(parameter.getName(), parameter.getType()));
+                .allMatch(
+                        parameter ->
+                                isWritten(
+                                        Accessors.propertyOf(parameter.getName(), members),
+                                        parameter.getType()));
     }
 
     private @Nullable Executable container() {
@@ -252,8 +259,10 @@ public final class ClassModel {
         boolean chosen = rules.creator(type) != null;
         RecordComponent[] components = isCanonical(from) ? type.getRecordComponents() : null;
         for (int i = 0; i < all.length; i++) {
-            String name =
+            String given =
                     components == null ? rules.parameterName(from, i) : components[i].getName();
+            String name =
+                    !chosen || namesFields(from) ? Accessors.propertyOf(given, members) : given;
             Type declared =
                     components == null
                             ? all[i].getParameterizedType()
@@ -270,10 +279,40 @@ public final class ClassModel {
                     chosen
                             ? new Property.Style(own.name(), own.nulls(), merged.converters())
                             : merged;
-            boolean inferred = !chosen && (components == null || !own.name().equals(style.name()));
+            boolean inferred =
+                    !name.equals(given)
+                            || (!chosen
+                                    && (components == null || !own.name().equals(style.name())));
             parameters.add(
                     new Property(name, GenericTypes.canonical(declared), from, style, inferred));
         }
+    }
+
+    /* Lombok lists the names of the fields there, not those of the properties. */
+    private static boolean namesFields(Executable creator) {
+        return Arrays.stream(creator.getAnnotations())
+                .anyMatch(
+                        one ->
+                                one.annotationType()
+                                        .getName()
+                                        .equals("java.beans.ConstructorProperties"));
+    }
+
+    /**
+     * Lets a collection or map without a setter be filled through its getter, as in JAXB's classes.
+     */
+    private boolean addFiller(Property property, Map<String, Accessors> members) {
+        Class<?> raw = GenericTypes.raw(property.type());
+        Method getter = Objects.requireNonNull(members.get(property.javaName())).getter();
+        return getter != null
+                && (Collection.class.isAssignableFrom(raw) || Map.class.isAssignableFrom(raw))
+                && setters.add(
+                        new Property(
+                                property.javaName(),
+                                property.type(),
+                                getter,
+                                property.style(),
+                                true));
     }
 
     /** Returns the mapped class, which for a proxy is its superclass. */

@@ -99,6 +99,8 @@ public abstract class MappingRules {
         if ((model.kind() == TypeKind.OBJECT || model.kind() == TypeKind.FOREIGN)
                 && isNew(type.getName())) {
             PayloadProblem.of(type, this).forEach(problem -> warn(SENT, problem.text()));
+            Disclosures.of(type, this)
+                    .forEach(text -> warn("a member is sent that may be private", text));
         }
     }
 

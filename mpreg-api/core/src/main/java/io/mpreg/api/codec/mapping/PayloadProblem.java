@@ -97,13 +97,7 @@ public record PayloadProblem(String text, boolean unreadable, boolean unwritable
                     model.type().getName()
                             + " has no member that can be set; add setters, or make it a record");
         }
-        for (Property property : model.readOnly()) {
-            losses.add(
-                    model.type().getName()
-                            + "."
-                            + property.javaName()
-                            + " is read-only, so a receiver drops its value; add a public setter, or a private one with @JsonbTransient if that is intended");
-        }
+        model.readOnly().forEach(property -> losses.add(property.readOnly(model.type())));
         for (Class<?> one : model.subtypes().cases().values()) {
             Converter converter = rules.converter(one, true);
             Type form = converter == null || converter.target() == null ? one : converter.target();

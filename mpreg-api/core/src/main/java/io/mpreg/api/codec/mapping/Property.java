@@ -1,9 +1,13 @@
 package io.mpreg.api.codec.mapping;
 
+import io.mpreg.api.ErrorCode;
+import io.mpreg.api.spi.Advice;
 import java.lang.reflect.Field;
 import java.lang.reflect.Member;
 import java.lang.reflect.Method;
 import java.lang.reflect.Type;
+import java.util.Collection;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -48,8 +52,49 @@ public record Property(String javaName, Type type, Member member, Style style, b
                         field.set(to, value);
                         return null;
                     }
-                    return ((Method) member).invoke(to, value);
+                    Method method = (Method) member;
+                    if (method.getParameterCount() == 0) {
+                        fill(to, value);
+                        return null;
+                    }
+                    return method.invoke(to, value);
                 };
         set.run(owner);
+    }
+
+    @SuppressWarnings({
+        "unchecked",
+        "ReferenceEquality"
+    }) // a getter that copies returns another instance
+    private void fill(Object owner, @Nullable Object value) {
+        Object target = get(owner);
+        if (value == null || value.equals(target)) {
+            return;
+        }
+        try {
+            if (target instanceof Collection<?> items && target == get(owner)) {
+                items.clear();
+                ((Collection<Object>) items).addAll((Collection<?>) value);
+            } else if (target instanceof Map<?, ?> map && target == get(owner)) {
+                map.clear();
+                ((Map<Object, Object>) map).putAll((Map<?, ?>) value);
+            } else {
+                warnOfDrop();
+            }
+        } catch (UnsupportedOperationException immutable) {
+            warnOfDrop();
+        }
+    }
+
+    private void warnOfDrop() {
+        Advice.warn(ErrorCode.CONVERSION.id() + ": " + readOnly(member.getDeclaringClass()));
+    }
+
+    /** Returns the warning for a property that cannot be set. */
+    String readOnly(Class<?> owner) {
+        return owner.getName()
+                + "."
+                + javaName
+                + " is read-only, so a receiver drops its value; add a public setter, or a private one with @JsonbTransient if that is intended";
     }
 }

@@ -87,10 +87,12 @@ record ScalarForm(Class<?> type, Converter.Step<Object> write, Converter.Step<Ob
                             TimeZone.class,
                             TimeZone::getID,
                             text -> TimeZone.getTimeZone(ZoneId.of(text, ZoneId.SHORT_IDS))),
-                    text(
+                    form(
                             Date.class,
                             date -> iso(date.toInstant(), ZoneId.of("UTC")),
-                            text -> Date.from(zoned(text).toInstant())),
+                            SqlDates.around(
+                                    tree -> Date.from(zoned(string(tree, Date.class)).toInstant()),
+                                    false)),
                     text(
                             Calendar.class,
                             time -> iso(time.toInstant(), time.getTimeZone().toZoneId()),

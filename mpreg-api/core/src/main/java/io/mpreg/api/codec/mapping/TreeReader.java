@@ -13,6 +13,7 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.EnumSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -219,7 +220,7 @@ public final class TreeReader {
                         map.put(entry.getKey(), entry.getValue());
                     });
         } else {
-            fields(tree, type)
+            withoutTag(fields(tree, type), valueType)
                     .forEach(
                             (name, item) ->
                                     map.put(
@@ -229,6 +230,20 @@ public final class TreeReader {
                                             field(name.toString(), item, valueType, member)));
         }
         return map;
+    }
+
+    /* The name of a sealed type's case is no entry of a map that cannot hold it. */
+    private Map<?, ?> withoutTag(Map<?, ?> fields, Type valueType) {
+        try {
+            if (fields.get(Subtypes.KEY) instanceof String name) {
+                value(name, valueType, Converter.Lookup.NONE);
+            }
+            return fields;
+        } catch (JsonException unfit) {
+            Map<?, ?> rest = new LinkedHashMap<>(fields);
+            rest.remove(Subtypes.KEY);
+            return rest;
+        }
     }
 
     private Map.Entry<?, ?> entry(@Nullable Object tree, Type type, Converter.Lookup member) {

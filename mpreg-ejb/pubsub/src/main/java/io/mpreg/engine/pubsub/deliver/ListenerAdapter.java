@@ -426,7 +426,7 @@ public final class ListenerAdapter {
 
     /** Reports a message that is skipped because it cannot be read. */
     private void unreadable(UnifiedMessage message, RuntimeException e) {
-        decodingError = UnreadablePayload.error(e);
+        decodingError = UnreadablePayload.waits(e) ? UnreadablePayload.error(e) : null;
         shared.events.unreadable.increment();
         String code = e instanceof MpregException known ? known.code().id() : "MPREG-2002";
         if (shared.events.warnings.allows()) {

@@ -5,6 +5,7 @@ import io.mpreg.api.MpregException;
 import io.mpreg.api.MpregRequestException;
 import io.mpreg.api.Payload;
 import io.mpreg.api.Value;
+import io.mpreg.api.codec.Compatibility;
 import io.mpreg.api.rpc.Ref;
 import io.mpreg.api.spi.Literal;
 import io.mpreg.engine.gate.ClientContext;
@@ -181,7 +182,11 @@ final class TemplateParser {
             }
             return reference(command, place, path);
         }
-        Ref event = EventReferences.read(place, map);
+        // To 0.2.0, an object with these fields was data.
+        boolean data =
+                caller.codec().compatibility() == Compatibility.V0_2
+                        && (map.containsKey(RefForm.TYPE) || map.containsKey(RefForm.TIMEOUT));
+        Ref event = data ? null : EventReferences.read(place, map);
         if (event != null) {
             return event(command, place, event);
         }

@@ -2,6 +2,7 @@ package io.mpreg.engine.rpc.history;
 
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.Payload;
+import io.mpreg.api.codec.Compatibility;
 import io.mpreg.api.rpc.RpcRequest;
 import io.mpreg.engine.rpc.graph.CommandEnd;
 import io.mpreg.engine.rpc.graph.CommandPlan;
@@ -11,7 +12,10 @@ import io.mpreg.engine.rpc.spi.RpcSettings;
 import io.mpreg.wire.Payloads;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 
@@ -67,15 +71,60 @@ public final class Waits {
 
     /** Returns the time at which an open wait ends by itself. */
     public long expiry(int event) {
-        if (plan(event).isSignal() && !isCollecting(event)) {
+        if ((plan(event).isSignal() || isCompatible()) && !isCollecting(event)) {
             CommandPlan command = history.plan(plan(event).command());
-            return plan(event).spec().timeout().isPresent() && isReached(command)
+            return (plan(event).spec().timeout().isPresent() || !plan(event).isSignal())
+                            && isReached(command)
                     ? after(reachedAt(command), timeout(event))
                     : NEVER;
         }
         return isCollecting(event)
                 ? after(history.arrivals(event).get(0).fact().at(), plan(event).spec().batchTime())
                 : after(history.since, timeout(event));
+    }
+
+    /* 0.2.0 began a request anew when a provider was away, so that time counted against nothing. */
+    private boolean isCompatible() {
+        return request.headers().get(Compatibility.KEY).isPresent();
+    }
+
+    /**
+     * Returns the part of the request's timeout that a command has left, where that limits all its
+     * commands together.
+     */
+    public Optional<Duration> timeLeft(CommandPlan command) {
+        if (!isCompatible() || !history.isCommand(command.index())) {
+            return Optional.empty();
+        }
+        Map<Integer, Long> used = new HashMap<>();
+        history.ended().stream()
+                .sorted(Comparator.comparingInt(CommandPlan::level))
+                .forEach(
+                        done ->
+                                used.put(
+                                        done.index(),
+                                        usedBefore(done, used)
+                                                + (long)
+                                                        Objects.requireNonNull(
+                                                                        history.outcome(
+                                                                                done.index()))
+                                                                .tries()
+                                                                .durationMs()));
+        return request.timeout()
+                .map(
+                        whole ->
+                                Duration.ofMillis(
+                                        Math.max(
+                                                1,
+                                                RpcSettings.bounded(whole).toMillis()
+                                                        - usedBefore(command, used))));
+    }
+
+    private static long usedBefore(CommandPlan command, Map<Integer, Long> used) {
+        return command.dependencies().stream()
+                .mapToLong(other -> used.getOrDefault(other, 0L))
+                .max()
+                .orElse(0);
     }
 
     private Duration timeout(int event) {

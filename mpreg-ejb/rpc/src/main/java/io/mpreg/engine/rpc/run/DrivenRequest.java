@@ -14,7 +14,9 @@ import io.mpreg.engine.rpc.provider.Provider;
 import io.mpreg.engine.rpc.spi.RpcSettings;
 import io.mpreg.engine.time.Timers;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -41,6 +43,7 @@ public final class DrivenRequest extends OpenRequest {
 
     private Timers.@Nullable Timer heartbeatTimer;
     private boolean released;
+    private final Map<String, Duration> limits = new HashMap<>();
 
     DrivenRequest(
             RequestServices services,
@@ -117,6 +120,11 @@ public final class DrivenRequest extends OpenRequest {
             plan.events().forEach(event -> events.resolved(graph.events().get(event).name(), run));
         }
         run.start(arguments, services.clock().nanos());
+    }
+
+    /** Gives a call only a part of the request's timeout. */
+    public void limit(CommandPlan plan, Duration left) {
+        limits.put(plan.command().name(), left);
     }
 
     /** Cancels the try of a call. */
@@ -198,7 +206,8 @@ public final class DrivenRequest extends OpenRequest {
     public Duration timeOf(Command command) {
         Duration own = super.timeOf(command);
         boolean bounded = request.timeout().isPresent() || command.timeout().isEmpty();
-        return bounded && timeout.compareTo(own) < 0 ? timeout : own;
+        Duration limit = limits.getOrDefault(command.name(), timeout);
+        return bounded && limit.compareTo(own) < 0 ? limit : own;
     }
 
     @Override

@@ -3,6 +3,7 @@ package io.mpreg.engine.rpc.run;
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.Headers;
 import io.mpreg.api.MpregException;
+import io.mpreg.api.codec.Compatibility;
 import io.mpreg.api.rpc.Command;
 import io.mpreg.api.rpc.CommandOutcome;
 import io.mpreg.api.rpc.CommandStatus;
@@ -59,7 +60,11 @@ public abstract sealed class OpenRequest permits SingleCall, GraphRequest, Drive
         this.caller = caller;
         this.identity = services.identities().apply(request, caller);
         this.request = request;
-        Headers given = request.headers().without(Headers.PRINCIPAL).without(Headers.ROLES);
+        Headers given =
+                request.headers()
+                        .without(Headers.PRINCIPAL)
+                        .without(Headers.ROLES)
+                        .without(Compatibility.KEY);
         this.span =
                 services.host()
                         .monitor()

@@ -185,6 +185,7 @@ final class Calls {
             return Optional.of(new CommandEnd.Failed(e.code(), String.valueOf(e.getMessage())));
         }
         DrivenRequest driven = request();
+        waits.timeLeft(plan).ifPresent(left -> driven.limit(plan, left));
         RequestMemory memory = new RequestMemory(services.host().requestMemory());
         memory.add(arguments.weight());
         running.put(
