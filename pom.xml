@@ -107,6 +107,7 @@
     <spring-boot.version>4.0.0</spring-boot.version>
     <lombok.version>1.18.42</lombok.version>
     <jackson-annotations.version>2.20</jackson-annotations.version>
+    <quartz.version>2.3.2</quartz.version>
     <testng.version>7.12.0</testng.version>
     <jmh.version>1.37</jmh.version>
     <jnats.version>2.21.5</jnats.version>

@@ -31,6 +31,7 @@ final class Attributes {
                     "topic",
                     "durable",
                     "group",
+                    "group.id",
                     "selector",
                     "prefetch",
                     "failure-strategy",
@@ -119,6 +120,11 @@ final class Attributes {
                 isInherited(value)
                         && (find(INCOMING, name).isPresent() || find(OUTGOING, name).isPresent());
         if (ofAnotherChannel || ofOtherDirection) {
+            return;
+        }
+        Optional<String> kafka = KafkaAttributes.remedy(bare(name));
+        if (kafka.isPresent()) {
+            problem(name + " is Kafka's; " + kafka.get());
             return;
         }
         problem(

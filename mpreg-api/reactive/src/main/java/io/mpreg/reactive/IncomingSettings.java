@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.eclipse.microprofile.config.Config;
@@ -60,9 +61,24 @@ record IncomingSettings(String description, Origin origin, Type type, int prefet
         Attributes attributes = Attributes.incoming(config);
         Origin origin;
         if (!attributes.isTopic("keep one. To collect a topic in a queue, name that in durable")) {
+            attributes.refuse(
+                    "group.id",
+                    "needs a topic; Kafka takes the channel's name, so set topic here and on the sending channel");
             origin = queue(attributes);
         } else if (attributes.text("durable").isPresent()) {
+            attributes.refuse("group.id", "says the same as durable; keep one");
             origin = durable(attributes, attributes.text("durable").orElseThrow());
+        } else if (attributes.text("group.id").isPresent()) {
+            // A group of Kafka has a position in each topic.
+            origin =
+                    durable(
+                            attributes,
+                            NodeConventions.escape(
+                                    attributes.text("group.id").orElseThrow()
+                                            + "@"
+                                            + String.join(
+                                                    "+",
+                                                    new TreeSet<>(List.of(patterns(attributes))))));
         } else {
             origin = topics(attributes);
         }

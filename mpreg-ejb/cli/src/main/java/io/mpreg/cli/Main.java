@@ -111,6 +111,7 @@ public final class Main {
                 return commands.get(commands.size() - 1).getCommandSpec().exitCodeOnInvalidInput();
             }
         }
+        FileArguments.check(parsed);
         return new CommandLine.RunLast().execute(parsed);
     }
 

@@ -99,7 +99,7 @@ class CoordinationCommandsTest extends ScriptedNode {
     void aScheduleIsPutWithTheGivenFieldsAlone() {
         replies.addAll(List.of("{'created':true}", "{'created':false}"));
         assertThat(run("schedule", "put", "s", "--cron", "0 3 * * *", "--queue", "q").out())
-                .isEqualTo("Created s.");
+                .matches("Created s. Next due: \\w+day [\\d-]+ 03:00:00 UTC.");
         assertThat(run("schedule put s [1.50] --every 1m --topic t --missed all".split(" ")).out())
                 .isEqualTo("Replaced s.");
         assertThat(requests.get(0)).contains("{\"cron\":\"0 3 * * *\",\"queue\":\"q\"}");

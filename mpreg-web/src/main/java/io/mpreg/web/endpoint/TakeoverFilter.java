@@ -114,10 +114,15 @@ public class TakeoverFilter extends HttpFilter {
 
     /**
      * Returns the Connection header of the response. Without {@code close}, Liberty resumes HTTP
-     * after the WebSocket ends. The JDK's client refuses that value, but closes connections itself.
+     * after the WebSocket ends. The JDK, WebKit and OkHttp refuse that value, so only clients that
+     * are known to take it get it. MPREG's own has no user agent.
      */
     static String connection(String userAgent) {
-        return userAgent.startsWith("Java-http-client") ? "Upgrade" : "Upgrade, close";
+        return userAgent.isEmpty()
+                        || userAgent.contains("Chrome/")
+                        || userAgent.contains("Firefox/")
+                ? "Upgrade, close"
+                : "Upgrade";
     }
 
     private static String header(HttpServletRequest request, String name) {

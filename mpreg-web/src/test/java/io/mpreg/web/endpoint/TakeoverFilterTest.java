@@ -8,6 +8,7 @@ import java.lang.reflect.Proxy;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class TakeoverFilterTest {
@@ -77,7 +78,13 @@ class TakeoverFilterTest {
     @Test
     void hasTheServerCloseTheConnectionAfterTheWebSocket() {
         assertThat(TakeoverFilter.connection("")).isEqualTo("Upgrade, close");
-        assertThat(TakeoverFilter.connection("Java-http-client/17.0.9")).isEqualTo("Upgrade");
+        assertThat(
+                        Stream.of(
+                                        "Java-http-client/17.0.9",
+                                        "okhttp/4.12.0",
+                                        "Mozilla/5.0 AppleWebKit/605.1.15 Safari/605.1.15")
+                                .map(TakeoverFilter::connection))
+                .containsOnly("Upgrade");
     }
 
     @Test

@@ -8,7 +8,8 @@ import java.util.Objects;
 /**
  * A request for a lock.
  *
- * @param name 1 to 200 letters, digits and any of {@code . _ - : / @ % + =}
+ * @param name 1 to 200 letters, digits and any of {@code . _ - : / @ % + =}; other characters are
+ *     percent-encoded
  * @param ttl the time for which the lock outlasts its last renewal: 100 ms to 24 hours. A longer
  *     one survives longer pauses and elections, and blocks others for longer after a crash
  * @param waitFor the time to wait while another holds the lock
@@ -26,7 +27,8 @@ public record LockSpec(String name, Duration ttl, Duration waitFor) {
      * @throws MpregRequestException naming the wrong field
      */
     public LockSpec {
-        NameGrammar.checkName("lock", Objects.requireNonNull(name, "name"));
+        name = NameGrammar.escape(Objects.requireNonNull(name, "name"));
+        NameGrammar.checkName("lock", name);
         if (ttl.compareTo(MIN_TTL) < 0 || ttl.compareTo(MAX_TTL) > 0) {
             throw MpregRequestException.field("ttlMs", "it must be from 100 ms to 24 hours");
         }

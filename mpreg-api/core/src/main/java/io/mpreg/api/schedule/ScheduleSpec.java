@@ -1,6 +1,7 @@
 package io.mpreg.api.schedule;
 
 import io.mpreg.api.MpregRequestException;
+import io.mpreg.api.spi.Advice;
 import io.mpreg.wire.Fields;
 import io.mpreg.wire.cron.Cron;
 import io.mpreg.wire.name.NameGrammar;
@@ -141,7 +142,7 @@ public record ScheduleSpec(
             throw MpregRequestException.field("cron", "give either cron or everyMs");
         }
         if (cron.isPresent()) {
-            Cron.parse(cron.get(), zone);
+            Cron.parse(cron.get(), zone).warning().ifPresent(Advice::warn);
         } else if (every.get().compareTo(SHORTEST) < 0 || every.get().compareTo(LONGEST) > 0) {
             throw MpregRequestException.field("everyMs", "it must be from 100 ms to ten years");
         } else if (!zone.equals(DEFAULT_ZONE)) {

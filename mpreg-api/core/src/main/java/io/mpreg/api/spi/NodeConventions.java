@@ -68,4 +68,13 @@ public final class NodeConventions {
     public static String forLog(String text) {
         return LogText.message(text);
     }
+
+    /**
+     * Percent-encodes the characters that the name of a queue may not have.
+     *
+     * @since 0.4
+     */
+    public static String escape(String name) {
+        return NameGrammar.escape(name);
+    }
 }

@@ -6,7 +6,6 @@ import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
-import java.time.Month;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.time.temporal.ChronoUnit;
@@ -14,6 +13,7 @@ import java.time.zone.ZoneOffsetTransition;
 import java.time.zone.ZoneRules;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeSet;
 
 /**
@@ -42,21 +42,29 @@ public final class Cron {
     private final long seconds;
     private final long minutes;
     private final long hours;
-    private final long days;
+    private final CronDays days;
     private final long months;
-    private final long weekdays;
+    private final CronDays weekdays;
+    private final String text;
     private final boolean eitherDay;
     private final boolean periodic;
     private final ZoneRules zone;
 
-    private Cron(String[] fields, ZoneRules zone) {
+    private Cron(String text, ZoneRules zone) {
+        String[] given = text.split(" ", -1);
+        String[] fields = given.length == 5 ? ("0 " + text).split(" ", -1) : given;
+        this.text = text;
         this.seconds = CronField.SECOND.parse(fields[0]);
         this.minutes = CronField.MINUTE.parse(fields[1]);
         this.hours = CronField.HOUR.parse(fields[2]);
-        this.days = CronField.DAY_OF_MONTH.parse(fields[3]);
+        this.days = CronDays.parse(CronField.DAY_OF_MONTH, fields[3]);
         this.months = CronField.MONTH.parse(fields[4]);
-        this.weekdays = CronField.DAY_OF_WEEK.parse(fields[5]);
-        this.eitherDay = !isOpen(fields[3]) && !isOpen(fields[5]);
+        this.weekdays = CronDays.parse(CronField.DAY_OF_WEEK, fields[5]);
+        this.eitherDay =
+                !isOpen(fields[3])
+                        && !isOpen(fields[5])
+                        && days.counted().isEmpty()
+                        && weekdays.counted().isEmpty();
         this.periodic = hours == EVERY_HOUR || isOpen(fields[1]) || fields[1].contains("/");
         this.zone = zone;
     }
@@ -68,32 +76,43 @@ public final class Cron {
      *     due, and for {@code zone} if the zone is unknown
      */
     public static Cron parse(String expression, String zone) {
-        Cron cron = new Cron(fields(expression), zoneOf(zone).getRules());
+        Cron cron = new Cron(normalized(expression), zoneOf(zone).getRules());
         if (!cron.isEverDue()) {
             throw wrong(expression, "is never due, because none of its months has such a day");
         }
         return cron;
     }
 
-    private static String[] fields(String expression) {
+    /** Returns a warning if another scheduler would read the expression differently. */
+    public Optional<String> warning() {
+        return CronDialects.otherMeaning(text, eitherDay)
+                .map(meaning -> "the cron expression '" + text + "' " + meaning);
+    }
+
+    private static String normalized(String expression) {
         if (expression.length() > MAX_LENGTH) {
             throw wrong(expression, "has more than " + MAX_LENGTH + " characters");
         }
         String text = expression.replaceAll("[\\s\\p{Z}]+", " ").strip().toUpperCase(Locale.ROOT);
+        text = text.replaceAll(" ?, ?", ",");
+        Optional<String> foreign = CronDialects.refusal(text);
+        if (foreign.isPresent()) {
+            throw wrong(expression, foreign.get());
+        }
         if (text.startsWith("@") && !WORDS.containsKey(text)) {
             String known = String.join(", ", new TreeSet<>(WORDS.keySet()));
             throw wrong(expression, "is none of " + known.toLowerCase(Locale.ROOT));
         }
-        text = WORDS.getOrDefault(text, text).replaceAll(" ?, ?", ",");
+        text = WORDS.getOrDefault(text, text);
         int count = text.isEmpty() ? 0 : text.split(" ", -1).length;
-        if (count != 5 && count != 6) {
+        if (count < 5 || count > 7) {
             throw wrong(
                     expression,
                     "needs five fields (minute, hour, day of month, month, day of week), or six"
                             + " with the second first, but has "
                             + count);
         }
-        return (count == 5 ? "0 " + text : text).split(" ", -1);
+        return text;
     }
 
     /** Returns the zone of an id, whose case does not matter. */
@@ -121,15 +140,11 @@ public final class Cron {
         return field.startsWith("*") || field.startsWith("?");
     }
 
-    /* Every date falls on every day of the week in some year. */
+    /* Within these 28 years, every date falls on every day of the week. */
     private boolean isEverDue() {
-        for (Month month : Month.values()) {
-            if (has(months, month.getValue())
-                    && (eitherDay || Long.numberOfTrailingZeros(days) <= month.maxLength())) {
-                return true;
-            }
-        }
-        return false;
+        return LocalDate.of(2000, 1, 1)
+                .datesUntil(LocalDate.of(2028, 1, 1))
+                .anyMatch(date -> has(months, date.getMonthValue()) && matches(date));
     }
 
     /** Returns the first due time after an instant. */
@@ -181,12 +196,9 @@ public final class Cron {
     }
 
     private boolean matches(LocalDate date) {
-        boolean day =
-                has(days, date.getDayOfMonth())
-                        || (has(days, CronField.LAST_DAY)
-                                && date.getDayOfMonth() == date.lengthOfMonth());
-        boolean weekday = has(weekdays, date.getDayOfWeek().getValue() % 7);
-        return eitherDay ? day || weekday : day && weekday;
+        return eitherDay
+                ? days.has(date) || weekdays.has(date)
+                : days.has(date) && weekdays.has(date);
     }
 
     private static boolean has(long values, int value) {

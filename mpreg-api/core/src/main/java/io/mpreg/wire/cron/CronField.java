@@ -104,7 +104,7 @@ enum CronField {
         return text.matches("[0-9]{1,4}") ? Integer.parseInt(text) : -1;
     }
 
-    private MpregRequestException wrong(String fault) {
+    MpregRequestException wrong(String fault) {
         return MpregRequestException.field(
                 "cron", "the " + name().toLowerCase(Locale.ROOT).replace('_', ' ') + " " + fault);
     }

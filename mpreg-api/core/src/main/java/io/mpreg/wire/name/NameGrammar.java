@@ -1,6 +1,8 @@
 package io.mpreg.wire.name;
 
 import io.mpreg.api.MpregRequestException;
+import java.nio.charset.StandardCharsets;
+import java.util.HexFormat;
 
 /**
  * The grammars of the names of queues and of regions of the cache.
@@ -53,6 +55,31 @@ public final class NameGrammar {
                             + name
                             + "' is not a letter, a digit or one of . _ - : / @ % + =");
         }
+    }
+
+    /**
+     * Percent-encodes the characters that the name of a lock or counter may not have. A valid name
+     * stays as it is.
+     */
+    public static String escape(String name) {
+        String text = name;
+        for (int at = NameCharacters.firstInvalid(text, QUEUE_SIGNS);
+                at >= 0 && text.length() <= 4 * MAX_QUEUE_LENGTH;
+                at = NameCharacters.firstInvalid(text, QUEUE_SIGNS)) {
+            int c = text.codePointAt(at);
+            if (Character.getType(c) == Character.SURROGATE) {
+                break;
+            }
+            text =
+                    text.substring(0, at)
+                            + HexFormat.of()
+                                    .withPrefix("%")
+                                    .withUpperCase()
+                                    .formatHex(
+                                            Character.toString(c).getBytes(StandardCharsets.UTF_8))
+                            + text.substring(at + Character.charCount(c));
+        }
+        return text;
     }
 
     /**

@@ -77,12 +77,12 @@ class CronTest {
                     """
                     ''              | UTC         | cron | but has 0
                     * * * *         | UTC         | cron | but has 4
-                    0 0 0 * * * 2030| UTC         | cron | but has 7
+                    0 0 0 * * * 2030| UTC         | cron | has a year
                     60 * * * *      | UTC         | cron | the minute has '60'
                     0 24 * * *      | UTC         | cron | the hour has '24'
                     0 0 0 * *       | UTC         | cron | the day of month has '0'
                     0 0 * MA *      | UTC         | cron | such as JAN
-                    0 0 * * FRI#2   | UTC         | cron | the day of week has 'FRI#2'
+                    0 0 * * FRI#6   | UTC         | cron | the day of week has 'FRI#6'
                     1,,2 * * * *    | UTC         | cron | the minute has ''
                     1- * * * *      | UTC         | cron | the minute has ''
                     */0 * * * *     | UTC         | cron | the step '0'

@@ -39,7 +39,7 @@ public final class BackupCommand extends BaseCommand implements Callable<Integer
     /** The exit code of a backup that lacks queues. */
     private static final int PARTIAL = 4;
 
-    @Parameters(paramLabel = "FILE")
+    @Parameters(paramLabel = "FILE", description = "The file; - for the standard output.")
     Path file = Path.of("");
 
     @Option(
@@ -59,7 +59,13 @@ public final class BackupCommand extends BaseCommand implements Callable<Integer
         // The JDK's client reads 16 KiB at a time by default, and takes this only before its first
         // use.
         System.getProperties().putIfAbsent("jdk.httpclient.bufsize", "262144");
-        Path folder = file.toAbsolutePath().getParent();
+        if (isPiped() && terminal.isInteractive()) {
+            throw CommandFailure.wrongUse("a backup is binary; redirect the standard output");
+        }
+        Path folder =
+                isPiped()
+                        ? Path.of(System.getProperty("java.io.tmpdir"))
+                        : file.toAbsolutePath().getParent();
         if (folder == null
                 || !Files.isDirectory(folder)
                 || (Files.exists(file) && !Files.isRegularFile(file))) {
@@ -68,12 +74,16 @@ public final class BackupCommand extends BaseCommand implements Callable<Integer
         if (queues.stream().anyMatch(String::isBlank)) {
             throw CommandFailure.wrongUse("--queue must not be empty");
         }
-        if (Files.exists(file)) {
+        if (!isPiped() && Files.exists(file)) {
             confirmation.require(terminal, "This replaces " + file + ".");
         }
         try {
             Row report = saveWhatIsServed(folder);
-            terminal.result(report, BackupFile.describe("Saved", report));
+            if (isPiped()) {
+                BackupFile.describe("Saved", report).forEach(terminal::note);
+            } else {
+                terminal.result(report, BackupFile.describe("Saved", report));
+            }
             if (isWhole(report)) {
                 return 0;
             }
@@ -84,6 +94,10 @@ public final class BackupCommand extends BaseCommand implements Callable<Integer
         } catch (IOException e) {
             throw BackupFile.failure(file, e);
         }
+    }
+
+    private boolean isPiped() {
+        return file.toString().equals("-");
     }
 
     private static boolean isWhole(Row report) {
@@ -126,6 +140,10 @@ public final class BackupCommand extends BaseCommand implements Callable<Integer
                                                             partial ? true : null)))) {
                 report = receive(download, out);
                 out.force(true);
+            }
+            if (isPiped()) {
+                Files.copy(part, terminal.out());
+                return report.with("file", "The backup");
             }
             // An earlier backup may have the only copy of the missing queues.
             Path name =

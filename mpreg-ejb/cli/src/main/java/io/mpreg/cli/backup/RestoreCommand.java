@@ -9,6 +9,7 @@ import io.mpreg.cli.terminal.Formats;
 import io.mpreg.cli.terminal.Row;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -29,7 +30,7 @@ public final class RestoreCommand extends BaseCommand implements Runnable {
     private static final long POLL_MS = 200;
     private static final int PART_BYTES = 4 << 20;
 
-    @Parameters(paramLabel = "FILE")
+    @Parameters(paramLabel = "FILE", description = "The backup; - for the standard input.")
     Path file = Path.of("");
 
     @Option(
@@ -68,6 +69,28 @@ public final class RestoreCommand extends BaseCommand implements Runnable {
 
     @Override
     public void run() {
+        if (!file.toString().equals("-")) {
+            runOnFile();
+            return;
+        }
+        // It is read twice, and only its owner can read a temporary file.
+        try {
+            file = Files.createTempFile("mpreg-", ".backup");
+            file.toFile().deleteOnExit();
+            try {
+                try (OutputStream copy = Files.newOutputStream(file)) {
+                    terminal.in().transferTo(copy);
+                }
+                runOnFile();
+            } finally {
+                Files.delete(file);
+            }
+        } catch (IOException e) {
+            throw BackupFile.failure(file, e);
+        }
+    }
+
+    private void runOnFile() {
         if (!Files.isRegularFile(file)) {
             throw CommandFailure.wrongUse("there is no file " + file);
         }

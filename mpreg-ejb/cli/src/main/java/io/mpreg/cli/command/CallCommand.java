@@ -21,10 +21,7 @@ public final class CallCommand extends BaseCommand implements Runnable {
     @Parameters(index = "0", paramLabel = "FUNCTION")
     String function = "";
 
-    @Parameters(
-            index = "1..*",
-            paramLabel = "ARGUMENT",
-            description = "JSON, or other text for a string.")
+    @Parameters(index = "1..*", paramLabel = "ARGUMENT", description = PayloadSource.ARGUMENT)
     List<String> arguments = new ArrayList<>();
 
     @Option(names = "--kwarg", paramLabel = "NAME=VALUE", description = "A named argument.")
@@ -40,9 +37,9 @@ public final class CallCommand extends BaseCommand implements Runnable {
     @Override
     public void run() {
         Command command =
-                Command.of("call", function, arguments.stream().map(Payloads::parse).toArray());
+                Command.of("call", function, arguments.stream().map(this::value).toArray());
         for (Map.Entry<String, String> argument : named.entrySet()) {
-            command = command.kwarg(argument.getKey(), Payloads.parse(argument.getValue()));
+            command = command.kwarg(argument.getKey(), value(argument.getValue()));
         }
         RpcResult result =
                 client().rpc()
@@ -62,5 +59,11 @@ public final class CallCommand extends BaseCommand implements Runnable {
                         "result",
                         Payloads.json(value)),
                 Payloads.text(value));
+    }
+
+    private Payload value(String argument) {
+        return argument.equals("-")
+                ? new PayloadSource().whole(terminal, argument)
+                : Payloads.parse(argument);
     }
 }

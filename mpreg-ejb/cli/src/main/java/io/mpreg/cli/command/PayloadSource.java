@@ -27,7 +27,7 @@ public final class PayloadSource {
 
     private static final int MAX_BYTES = 64 << 20;
 
-    @Option(names = "--file", description = "A file with the payload.")
+    @Option(names = "--file", description = "A file with the payload; - for the standard input.")
     @Nullable Path file;
 
     @Option(
@@ -112,7 +112,10 @@ public final class PayloadSource {
         if (argument != null && !argument.equals("-")) {
             return argument.getBytes(StandardCharsets.UTF_8);
         }
-        try (InputStream in = file == null ? terminal.in() : Files.newInputStream(file)) {
+        try (InputStream in =
+                file == null || file.toString().equals("-")
+                        ? terminal.in()
+                        : Files.newInputStream(file)) {
             byte[] bytes = in.readNBytes(MAX_BYTES + 1);
             if (bytes.length > MAX_BYTES) {
                 throw CommandFailure.of(

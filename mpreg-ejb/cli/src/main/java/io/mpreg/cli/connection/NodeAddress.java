@@ -3,8 +3,10 @@ package io.mpreg.cli.connection;
 import io.mpreg.cli.terminal.CommandFailure;
 import io.mpreg.client.link.Address;
 import io.mpreg.wire.tcp.TcpRedirect;
+import java.net.InetAddress;
 import java.net.URI;
 import java.net.URISyntaxException;
+import java.net.UnknownHostException;
 import java.util.Locale;
 
 /**
@@ -21,7 +23,7 @@ record NodeAddress(String root, String query) {
                     String.valueOf(url.getScheme())
                             .toLowerCase(Locale.ROOT)
                             .replaceFirst("^ws", "http");
-            if (url.getUserInfo() != null) {
+            if (String.valueOf(url.getRawAuthority()).contains("@")) {
                 throw CommandFailure.wrongUse("the URL must not hold credentials; use --user");
             }
             if (scheme.matches("tcp|tls")) {
@@ -30,7 +32,7 @@ record NodeAddress(String root, String query) {
                                 + TcpRedirect.QUERY
                                 + "'");
             }
-            if (url.getHost() == null || !scheme.matches("https?")) {
+            if (Address.of(url).isEmpty() || !scheme.matches("https?")) {
                 throw invalid(text);
             }
             String path = url.getRawPath().replaceFirst("(/ws|/api/v1|/index\\.html)?/*$", "");
@@ -53,5 +55,37 @@ record NodeAddress(String root, String query) {
     /** Returns the form that a context stores. */
     String url() {
         return root + query;
+    }
+
+    /**
+     * Returns the root for the JDK's client, which takes no host with an underscore, such as a
+     * container's name.
+     */
+    @SuppressWarnings("AddressSelection") // the client would take the first one too
+    String dialled() {
+        URI url = URI.create(root);
+        if (url.getHost() != null) {
+            return root;
+        }
+        Address address = Address.of(url).orElseThrow();
+        if (url.getScheme().equals("https")) {
+            throw CommandFailure.wrongUse(
+                    "Java cannot use TLS with '"
+                            + address.host()
+                            + "', because it has an underscore; give the host another name");
+        }
+        try {
+            return new URI(
+                            "http",
+                            null,
+                            InetAddress.getByName(address.host()).getHostAddress(),
+                            address.port(),
+                            url.getPath(),
+                            null,
+                            null)
+                    .toString();
+        } catch (UnknownHostException | URISyntaxException e) {
+            throw CommandFailure.unreachable("the host '" + address.host() + "' is unknown");
+        }
     }
 }

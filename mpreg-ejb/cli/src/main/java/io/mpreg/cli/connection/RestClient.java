@@ -13,8 +13,10 @@ import java.io.InputStream;
 import java.net.URI;
 import java.net.URLEncoder;
 import java.net.http.HttpClient;
+import java.net.http.HttpConnectTimeoutException;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.net.http.HttpTimeoutException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -38,7 +40,7 @@ public final class RestClient {
 
     RestClient(RemoteOptions options) {
         this.options = options;
-        root = NodeAddress.parse(options.urls().get(0).toString()).root();
+        root = NodeAddress.parse(options.urls().get(0).toString()).dialled();
         HttpClient.Builder builder =
                 HttpClient.newBuilder()
                         .version(HttpClient.Version.HTTP_1_1)
@@ -167,6 +169,17 @@ public final class RestClient {
         try {
             return http.send(request.build(), body);
         } catch (IOException e) {
+            if (e instanceof HttpTimeoutException && !(e instanceof HttpConnectTimeoutException)) {
+                throw CommandFailure.unanswered(
+                        root
+                                + " has not answered within "
+                                + options.timeout().toMillis()
+                                + " ms"
+                                + (request.build().method().equals("GET")
+                                        ? ""
+                                        : "; the request goes on there, and may take effect")
+                                + ". --timeout waits longer");
+            }
             throw CommandFailure.unreachable(
                     root
                             + " does not answer: "

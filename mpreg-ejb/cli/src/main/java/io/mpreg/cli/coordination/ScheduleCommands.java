@@ -13,7 +13,11 @@ import io.mpreg.cli.terminal.CommandFailure;
 import io.mpreg.cli.terminal.Formats;
 import io.mpreg.cli.terminal.Row;
 import io.mpreg.cli.terminal.Table;
+import io.mpreg.wire.cron.Cron;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.format.DateTimeFormatter;
+import java.util.Locale;
 import java.util.Objects;
 import java.util.StringJoiner;
 import org.jspecify.annotations.Nullable;
@@ -147,9 +151,22 @@ public final class ScheduleCommands extends BaseCommand {
                         .map(json -> plain.with("payload", json))
                         .orElse(plain);
         Row reply = rest().send("PUT", path("schedules", schedule), body);
+        String due = "";
+        if (!body.text("cron").isEmpty()) {
+            String zone = body.text("zone").isEmpty() ? "UTC" : body.text("zone");
+            Cron cron = Cron.parse(body.text("cron"), zone);
+            cron.warning().ifPresent(text -> terminal.note("Note: " + text + "."));
+            due =
+                    DateTimeFormatter.ofPattern(
+                                    "' Next due: 'EEEE yyyy-MM-dd HH:mm:ss VV.", Locale.ENGLISH)
+                            .format(cron.next(Instant.now()).atZone(Cron.zoneOf(zone)));
+        }
         terminal.result(
                 reply,
-                (reply.text("created").equals("true") ? "Created " : "Replaced ") + schedule + ".");
+                (reply.text("created").equals("true") ? "Created " : "Replaced ")
+                        + schedule
+                        + "."
+                        + due);
     }
 
     @Command(aliases = "delete", description = "Removes a schedule. Its messages stay.")

@@ -50,6 +50,11 @@ public final class CommandFailure extends RuntimeException {
                 withoutCode(message) + " (--on chooses the node)");
     }
 
+    /** Returns the failure for a node that has the request, and is slow. */
+    public static CommandFailure unanswered(String message) {
+        return new CommandFailure(UNREACHABLE, ErrorCode.UNAVAILABLE.id(), message);
+    }
+
     private static String withoutCode(String message) {
         return message.replaceFirst("^MPREG-\\d+:? *", "");
     }

@@ -9,6 +9,7 @@ import io.mpreg.engine.gate.Action;
 import io.mpreg.engine.gate.Permissions;
 import io.mpreg.wire.form.Nothing;
 import io.mpreg.wire.lock.CounterForms;
+import io.mpreg.wire.name.NameGrammar;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -47,7 +48,7 @@ public final class NodeCounters implements CounterClient {
     }
 
     public CompletableFuture<Long> adding(String name, long by) {
-        String counter = Names.normalized("counter", name);
+        String counter = Names.normalized("counter", NameGrammar.escape(name));
         if (by < 1) {
             throw MpregRequestException.field(
                     "by",
@@ -63,7 +64,7 @@ public final class NodeCounters implements CounterClient {
     }
 
     public CompletableFuture<Long> getting(String name) {
-        String counter = Names.normalized("counter", name);
+        String counter = Names.normalized("counter", NameGrammar.escape(name));
         if (!permissions.sees(Action.COUNT, counter)) {
             permissions.authorize(Action.COUNT, counter);
         }
@@ -94,7 +95,7 @@ public final class NodeCounters implements CounterClient {
     }
 
     public CompletableFuture<Boolean> removing(String name) {
-        String counter = Names.normalized("counter", name);
+        String counter = Names.normalized("counter", NameGrammar.escape(name));
         permissions.authorizeUnlessDenied(Action.COUNT, counter);
         permissions.authorize(Action.ADMINISTER, counter);
         return engine.leader().ask(CounterKeeper.REMOVE, () -> counter, false);

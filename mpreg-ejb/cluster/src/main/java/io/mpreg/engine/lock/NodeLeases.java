@@ -12,6 +12,7 @@ import io.mpreg.wire.Millis;
 import io.mpreg.wire.form.Nothing;
 import io.mpreg.wire.lock.LeaseService;
 import io.mpreg.wire.lock.LockForms;
+import io.mpreg.wire.name.NameGrammar;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -68,7 +69,7 @@ record NodeLeases(LockEngine engine, Permissions permissions, String holder)
 
     @Override
     public void checkRight(String lock) {
-        permissions.authorize(Action.LOCK, Names.normalized("lock", lock));
+        permissions.authorize(Action.LOCK, Names.normalized("lock", NameGrammar.escape(lock)));
         if (lock.startsWith(TopicName.CONTROL_PREFIX)
                 && permissions.caller().origin() != Caller.Origin.NODE) {
             throw permissions.deny(
@@ -91,7 +92,7 @@ record NodeLeases(LockEngine engine, Permissions permissions, String holder)
 
     @Override
     public CompletableFuture<Boolean> revoke(String name) {
-        String lock = Names.normalized("lock", name);
+        String lock = Names.normalized("lock", NameGrammar.escape(name));
         permissions.authorizeUnlessDenied(Action.LOCK, lock);
         permissions.authorize(Action.ADMINISTER, lock);
         // A repeat could meet the next holder.

@@ -10,6 +10,7 @@ import io.mpreg.wire.Fields;
 import io.mpreg.wire.json.Json;
 import io.mpreg.wire.json.JsonException;
 import io.mpreg.wire.json.RawPaths;
+import io.mpreg.wire.name.NameGrammar;
 import io.mpreg.wire.rpc.CallWriter;
 import io.mpreg.wire.text.LogText;
 import io.mpreg.wire.text.MalformedTextException;
@@ -63,7 +64,12 @@ final class RequestReader {
                 fields.with(name, request.conditions().get(name));
             }
         }
-        fields.putAll(query(request.query(), parameters));
+        // An unset variable in a script must not widen a change or a backup to everything.
+        boolean strict = !request.method().equals("GET") || parameters.containsKey("partial");
+        fields.putAll(query(request.query(), parameters, strict));
+        for (String name : List.of("lock", "counter")) {
+            fields.computeIfPresent(name, (same, given) -> NameGrammar.escape(given.toString()));
+        }
         if (fields.get("sort") instanceof String sort) {
             fields.with("sort", sort(match.operation(), sort.strip()));
         }
@@ -74,7 +80,7 @@ final class RequestReader {
         return fields;
     }
 
-    private static Row query(String query, Map<String, Fields> parameters) {
+    private static Row query(String query, Map<String, Fields> parameters, boolean strict) {
         Row fields = new Row();
         for (String pair : query.split("&", -1)) {
             if (pair.isEmpty()) {
@@ -94,7 +100,7 @@ final class RequestReader {
                 fields.with(name, true);
             } else if (parts.length == 2 && !parts[1].isEmpty()) {
                 fields.with(name, convert(name, OpenApi.decode(name, parts[1]), type));
-            } else if (parameter.text("in").equals("path")) {
+            } else if (parameter.text("in").equals("path") || (strict && !name.equals("reason"))) {
                 throw MpregRequestException.field(name, "it is empty");
             }
         }

@@ -100,6 +100,13 @@ final class ScheduledMethods {
                         return;
                     }
                     try {
+                        // As in Spring.
+                        if (placeholders
+                                .expand("cron", found.annotation().cron())
+                                .strip()
+                                .equals("-")) {
+                            return;
+                        }
                         DeclaredSchedule schedule =
                                 DeclaredSchedule.of(found.annotation(), name, placeholders);
                         consumers.add(consumer(found, schedule, problems));

@@ -40,6 +40,10 @@ final class Database {
     private volatile Dialect dialect = Dialect.OTHER;
     private volatile boolean outsideJta;
     private volatile boolean checked;
+    private volatile int isolation;
+
+    /** At a higher level, reads keep their locks, so that relays wait for senders and deadlock. */
+    private volatile boolean lowersIsolation;
 
     Database(String name, Executor background, Predicate<DataSource> isOutsideJta) {
         this.name = name;
@@ -86,11 +90,14 @@ final class Database {
     /** Runs work in a local transaction. The calling thread must have no JTA transaction. */
     <T> T local(Work<T> work) {
         try (Connection connection = connect()) {
+            if (lowersIsolation) {
+                connection.setTransactionIsolation(Connection.TRANSACTION_READ_COMMITTED);
+            }
             connection.setAutoCommit(false);
             try {
                 T result = work.run(connection);
                 connection.commit();
-                connection.setAutoCommit(true);
+                restore(connection);
                 return result;
             } catch (SQLException | RuntimeException | Error e) {
                 rollBack(connection, e);
@@ -111,10 +118,17 @@ final class Database {
         }
     }
 
-    private static void rollBack(Connection connection, Throwable cause) {
+    private void restore(Connection connection) throws SQLException {
+        connection.setAutoCommit(true);
+        if (lowersIsolation) {
+            connection.setTransactionIsolation(isolation);
+        }
+    }
+
+    private void rollBack(Connection connection, Throwable cause) {
         try {
             connection.rollback();
-            connection.setAutoCommit(true);
+            restore(connection);
         } catch (SQLException e) {
             cause.addSuppressed(e);
         }
@@ -211,6 +225,10 @@ final class Database {
         try (Connection connection = source.getConnection()) {
             connection.setAutoCommit(true);
             dialect = Dialect.of(connection);
+            isolation = connection.getTransactionIsolation();
+            // InnoDB reads without locks, and a binary log of statements needs its level.
+            lowersIsolation =
+                    isolation > Connection.TRANSACTION_READ_COMMITTED && dialect != Dialect.MYSQL;
             ensure(
                     connection,
                     "MPREG_OUTBOX",

@@ -1,5 +1,7 @@
 package io.mpreg.api.cdi.outbox;
 
+import io.mpreg.api.ErrorCode;
+import io.mpreg.api.MpregException;
 import io.mpreg.api.Ulid;
 import io.mpreg.api.cdi.outbox.OutboxRow.Head;
 import io.mpreg.api.spi.Identity;
@@ -12,7 +14,6 @@ import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -85,7 +86,7 @@ record OutboxTable(RowOwner owner, InstantSource clock, Duration takeover) {
             insert.setString(6, caller.isNone() ? null : writeCaller(caller));
             // Oracle takes no short value after a long one.
             insert.setBytes(7, operation.toBytes());
-            return insert.executeUpdate();
+            return counted(insert);
         }
     }
 
@@ -104,7 +105,7 @@ record OutboxTable(RowOwner owner, InstantSource clock, Duration takeover) {
                 }
             }
             delete.setLong(1, last);
-            return delete.executeUpdate() > 0;
+            return counted(delete) > 0;
         }
     }
 
@@ -303,11 +304,11 @@ record OutboxTable(RowOwner owner, InstantSource clock, Duration takeover) {
     private static int[] count(Connection connection, String sql, List<? extends List<?>> values)
             throws SQLException {
         int[] counts = batch(connection, sql, values);
-        if (Arrays.stream(counts).anyMatch(count -> count == Statement.SUCCESS_NO_INFO)) {
+        if (Arrays.stream(counts).anyMatch(count -> count < 0)) {
             try (PreparedStatement statement = connection.prepareStatement(sql)) {
                 for (int i = 0; i < counts.length; i++) {
                     bind(statement, values.get(i));
-                    counts[i] = statement.executeUpdate();
+                    counts[i] = counted(statement);
                 }
             }
         }
@@ -366,5 +367,15 @@ record OutboxTable(RowOwner owner, InstantSource clock, Duration takeover) {
                         .map(name -> name.replace("%0A", "\n").replace("%25", "%"))
                         .toList();
         return new Identity(names.get(0), Set.copyOf(names.subList(1, names.size())));
+    }
+
+    private static int counted(PreparedStatement statement) throws SQLException {
+        int count = statement.executeUpdate();
+        if (count < 0) {
+            throw MpregException.of(
+                    ErrorCode.BAD_CONFIGURATION,
+                    "the outbox's database does not report the number of changed rows; on SQL Server, let the data source run SET NOCOUNT OFF on each new connection");
+        }
+        return count;
     }
 }

@@ -2,12 +2,15 @@ package io.mpreg.api.cdi.transaction;
 
 import io.mpreg.api.cdi.bean.ServerInternals;
 import io.mpreg.wire.text.LogText;
-import java.lang.reflect.InvocationTargetException;
-import java.lang.reflect.Proxy;
+import java.sql.Connection;
+import java.sql.SQLException;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -52,6 +55,12 @@ final class FalseCommits {
                             "managedConnection",
                     "org.jboss.jca.adapters.jdbc.BaseWrapperManagedConnection", "con");
 
+    /** The packages of those wrappers, where an unknown class hides the connection. */
+    private static final Pattern SERVER_WRAPPER =
+            Pattern.compile(
+                    "(com\\.ibm\\.(ejs\\.j2c|ws\\.rsadapter|ws\\.Transaction|tx)|org\\.jboss\\.jca)\\.");
+
+    private final Map<Class<?>, Optional<Class<?>>> drivers = new ConcurrentHashMap<>();
     private final ServerInternals internals = new ServerInternals();
     private final AtomicBoolean warned = new AtomicBoolean();
     private final Object registry;
@@ -62,6 +71,15 @@ final class FalseCommits {
         this.registry = registry;
         this.liberty = ServerInternals.typeOf(registry, LIBERTY_REGISTRY) != null;
         this.narayana = liberty ? null : load(registry, NARAYANA_TRANSACTION);
+        if (!liberty
+                && narayana == null
+                && registry.getClass()
+                        .getName()
+                        .matches("(com\\.ibm|io\\.openliberty|org\\.jboss|org\\.wildfly)\\..*")) {
+            warn(
+                    new ClassNotFoundException(
+                            "the transactions of " + registry.getClass().getName()));
+        }
     }
 
     private static @Nullable Class<?> load(Object neighbour, String name) {
@@ -134,9 +152,10 @@ final class FalseCommits {
                 return null;
             }
         }
-        // The driver's pooled and XA data sources hand out proxies.
-        if (Proxy.isProxyClass(inner.getClass())) {
-            inner = unwrap(inner);
+        if (inner instanceof Connection connection) {
+            inner = unwrap(connection);
+        } else if (SERVER_WRAPPER.matcher(inner.getClass().getName()).lookingAt()) {
+            warn(new NoSuchFieldException("the connection of " + inner.getClass().getName()));
         }
         return ServerInternals.typeOf(inner, POSTGRESQL_CONNECTION) == null ? null : inner;
     }
@@ -151,18 +170,23 @@ final class FalseCommits {
         return null;
     }
 
-    private static Object unwrap(Object proxy) throws ReflectiveOperationException {
-        for (Class<?> type : proxy.getClass().getInterfaces()) {
-            if (type.getName().equals("org.postgresql.PGConnection")) {
-                try {
-                    return proxy.getClass().getMethod("unwrap", Class.class).invoke(proxy, type);
-                } catch (InvocationTargetException closed) {
-                    // The commit fails on a closed connection.
-                    return proxy;
-                }
-            }
+    /* The driver's pooled and XA data sources hand out proxies, and tracing drivers their wrappers. */
+    private Object unwrap(Connection connection) {
+        Class<?> driver =
+                drivers.computeIfAbsent(
+                                connection.getClass(),
+                                any ->
+                                        Optional.ofNullable(
+                                                load(connection, "org.postgresql.PGConnection")))
+                        .orElse(null);
+        try {
+            return driver != null && connection.isWrapperFor(driver)
+                    ? connection.unwrap(driver)
+                    : connection;
+        } catch (SQLException closed) {
+            // The commit fails on a closed connection.
+            return connection;
         }
-        return proxy;
     }
 
     private void warn(Exception failure) {

@@ -21,6 +21,7 @@ final class ChannelFile implements DiskFile {
     private static final int COMPARED = 64;
 
     private final AsynchronousFileChannel channel;
+    private final Path opened;
 
     /** The identity of the file in its file system; null where there is none. */
     private volatile @Nullable Object key;
@@ -30,6 +31,7 @@ final class ChannelFile implements DiskFile {
     private ChannelFile(Path path, OpenOption... options) throws IOException {
         channel = UninterruptibleChannels.open(path, options);
         key = key(path);
+        opened = path;
     }
 
     static ChannelFile open(Path path) throws IOException {
@@ -61,7 +63,12 @@ final class ChannelFile implements DiskFile {
     public void write(ByteBuffer from, long offset) throws IOException {
         long at = offset;
         while (from.hasRemaining()) {
-            int written = result(channel.write(from, at));
+            int written;
+            try {
+                written = result(channel.write(from, at));
+            } catch (IOException e) {
+                throw NoSpace.confirmed(e, opened, from.remaining());
+            }
             if (written <= 0) {
                 throw new EOFException("nothing could be written at " + at);
             }

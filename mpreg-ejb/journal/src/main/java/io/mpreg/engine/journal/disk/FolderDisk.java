@@ -1,5 +1,6 @@
 package io.mpreg.engine.journal.disk;
 
+import io.mpreg.api.spi.Advice;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
@@ -180,6 +181,17 @@ public final class FolderDisk implements DiskTree {
             if (!System.getProperty("os.name", "").startsWith("Windows")) {
                 throw e;
             }
+        } catch (IOException e) {
+            // EINVAL, EBADF and ENOTSUP say that it cannot be done here, not that it has failed.
+            if (!String.valueOf(e.getMessage())
+                    .matches("(?is).*(invalid argument|bad file descriptor|not supported).*")) {
+                throw e;
+            }
+            Advice.warn(
+                    "folder sync",
+                    "the file system of "
+                            + folder
+                            + " cannot sync a folder, so a power failure may lose new files; see docs/reference/platforms.md");
         }
     }
 }

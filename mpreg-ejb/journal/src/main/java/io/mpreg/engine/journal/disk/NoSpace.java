@@ -38,6 +38,21 @@ public final class NoSpace {
         return means(reason) || (!reason.isEmpty() && reason.equals(localizedText().orElse("")));
     }
 
+    /**
+     * Returns a failed write as one that {@link #caused} knows, if its disk lacks the room. The
+     * system's text may be in any language.
+     */
+    static IOException confirmed(IOException failure, Path file, long bytes) {
+        try {
+            return !caused(failure) && Files.getFileStore(file).getUsableSpace() < bytes
+                    ? new IOException(TEXTS.get(0) + ": " + failure.getMessage(), failure)
+                    : failure;
+        } catch (IOException unknown) {
+            failure.addSuppressed(unknown);
+            return failure;
+        }
+    }
+
     private static boolean means(String reason) {
         String text = reason.toLowerCase(Locale.ROOT);
         return TEXTS.stream().anyMatch(text::contains);

@@ -72,10 +72,12 @@ final class MessageTask {
                 given instanceof Map<?, ?> sent
                         && !sent.isEmpty()
                         && filter.values().stream().allMatch(Map.of()::equals);
-        if (action.equals("discard")
-                && (narrowsNothing || spec.reason().filter(String::isBlank).isPresent())) {
+        if (narrowsNothing || spec.reason().filter(String::isBlank).isPresent()) {
             throw MpregRequestException.field(
-                    "filter", "it is empty; leave it out to discard all dead letters");
+                    "filter",
+                    "it is empty; leave it out to "
+                            + action
+                            + (from == MessageState.DEAD ? " all dead letters" : " all messages"));
         }
         // An empty list of ids selects nothing, while an absent one selects all.
         boolean none = filter.containsKey("messageIds") && spec.messageIds().isEmpty();
