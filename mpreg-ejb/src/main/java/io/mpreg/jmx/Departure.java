@@ -1,5 +1,6 @@
 package io.mpreg.jmx;
 
+import io.mpreg.api.spi.ServerRuntime;
 import io.mpreg.engine.time.Platform;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -26,6 +27,8 @@ import org.jspecify.annotations.Nullable;
  * <p><b>Threads.</b> Thread-safe.
  */
 public final class Departure implements NotificationListener, AutoCloseable {
+    static final String UNANNOUNCED =
+            "the node learns of a stop too late for its hand-over; drain it first";
     static final String WILDFLY_STATE = "jboss.root:type=state";
 
     /** Shorter than the 30 s for which Open Liberty keeps the connections. */
@@ -53,7 +56,7 @@ public final class Departure implements NotificationListener, AutoCloseable {
         try {
             beans.addNotificationListener(new ObjectName(WILDFLY_STATE), this, null, null);
         } catch (JMException | RuntimeException e) {
-            LOG.log(Level.DEBUG, "the server announces no suspension", e);
+            ServerRuntime.missingOnWildFly(e, UNANNOUNCED);
         }
     }
 

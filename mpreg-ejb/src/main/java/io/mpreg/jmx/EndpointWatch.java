@@ -1,5 +1,6 @@
 package io.mpreg.jmx;
 
+import io.mpreg.api.spi.ServerRuntime;
 import io.mpreg.engine.session.Sessions;
 import io.mpreg.engine.time.Platform;
 import io.mpreg.engine.time.ThreadTimers;
@@ -14,9 +15,11 @@ import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import javax.management.AttributeNotFoundException;
 import javax.management.JMException;
 import javax.management.MBeanServer;
 import javax.management.ObjectName;
+import javax.management.ReflectionException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -97,6 +100,9 @@ public final class EndpointWatch implements AutoCloseable {
         try {
             ObjectName endpoints =
                     new ObjectName("WebSphere:feature=kernel,name=ServerEndpointControl");
+            if (!beans.isRegistered(endpoints)) {
+                ServerRuntime.missingOnLiberty(endpoints, Departure.UNANNOUNCED);
+            }
             return beans.isRegistered(endpoints)
                     ? new EndpointWatch(
                             platform.timers(),
@@ -113,6 +119,9 @@ public final class EndpointWatch implements AutoCloseable {
         try {
             return Boolean.TRUE.equals(beans.getAttribute(endpoints, "Paused"))
                     || onlyBeansAreLeft(beans, endpoints);
+        } catch (AttributeNotFoundException | ReflectionException e) {
+            ServerRuntime.missingOnLiberty(e, Departure.UNANNOUNCED);
+            return false;
         } catch (JMException | RuntimeException e) {
             LOG.log(Level.DEBUG, "cannot read whether the endpoints are paused", e);
             return false;

@@ -1,5 +1,6 @@
 package io.mpreg.jmx;
 
+import io.mpreg.api.spi.ServerRuntime;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 
@@ -22,7 +23,8 @@ public final class ShutdownLog {
                 return () -> enableReset(manager);
             }
         } catch (ReflectiveOperationException | RuntimeException e) {
-            LOG.log(Level.DEBUG, "the log manager has no switch for its reset", e);
+            ServerRuntime.missingOnLiberty(
+                    e, "the last lines of the log may be lost after SIGTERM");
         }
         return () -> {};
     }

@@ -29,6 +29,8 @@ import io.mpreg.cli.coordination.CounterCommands;
 import io.mpreg.cli.coordination.LockCommands;
 import io.mpreg.cli.coordination.ScheduleCommands;
 import io.mpreg.cli.definitions.DefinitionsCommands;
+import io.mpreg.cli.install.InstallCommand;
+import io.mpreg.cli.install.UninstallCommand;
 import io.mpreg.cli.jms.JmsCommands;
 import io.mpreg.cli.message.RepairCommands;
 import io.mpreg.cli.terminal.Terminal;
@@ -88,7 +90,9 @@ final class Subcommands {
         Collections.addAll(
                 all,
                 new JournalCommands(terminal),
-                JmsCommands.create(terminal),
+                new InstallCommand(terminal),
+                new UninstallCommand(terminal),
+                JmsCommands.create(connector),
                 new BenchCommand(connector),
                 new ContextCommands(connector));
         return all;

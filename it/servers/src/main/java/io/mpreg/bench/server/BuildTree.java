@@ -1,5 +1,6 @@
 package io.mpreg.bench.server;
 
+import io.mpreg.bench.server.deploy.Tool;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -38,22 +39,8 @@ public record BuildTree(Path root) {
         return properties.getProperty("com.ibm.websphere.productVersion", "unknown");
     }
 
-    Path wildflyModule() {
-        return root.resolve("liberty-config/src/main/wildfly/module.xml");
-    }
-
     Path libertyConfig() {
         return root.resolve("liberty-config/src/main/liberty/config");
-    }
-
-    /** Returns the shipped files that make MPREG a server's provider of Jakarta Messaging. */
-    Path messaging(Product product) {
-        return root.resolve("liberty-config/src/main/" + product.label() + "/messaging");
-    }
-
-    /** The jar of the provider of Jakarta Messaging. */
-    Path provider() {
-        return only(root.resolve("mpreg-api/jms/target"), "mpreg-jms-[0-9.]*(-SNAPSHOT)?\\.jar");
     }
 
     /** The jar of the provider of JCache. */
@@ -67,11 +54,6 @@ public record BuildTree(Path root) {
         return only(
                 root.resolve("mpreg-api/sessions/target"),
                 "mpreg-sessions-[0-9.]*(-SNAPSHOT)?\\.jar");
-    }
-
-    /** Returns the shipped drop-in that keeps the HTTP sessions of Open Liberty in MPREG. */
-    Path sessions() {
-        return root.resolve("liberty-config/src/main/liberty/sessions");
     }
 
     /** Returns the shipped drop-in or script that turns on Reactive Messaging. */
@@ -94,6 +76,20 @@ public record BuildTree(Path root) {
 
     Path commandLine() {
         return root.resolve("it/cli/mpreg");
+    }
+
+    /** Runs {@code mpreg install} on the folder of a server. */
+    void install(NodeSpec spec, Path server, Path home, ServerSetup setup) throws IOException {
+        Tool.run(
+                "mpreg install",
+                new ProcessBuilder(
+                        commandLine().toString(),
+                        "install",
+                        server.toString(),
+                        "--home=" + home,
+                        "--jms=" + setup.jms().isPresent(),
+                        "--sessions=" + (setup.sessions() && spec.product() == Product.LIBERTY)),
+                spec.folder().resolve("install.out"));
     }
 
     Path ear() {

@@ -58,15 +58,11 @@ final class LibertyLauncher implements Launcher {
                                     .map(LibertyLauncher::element)
                                     .toList());
         }
-        if (setup.sessions()) {
-            Folders.replace(tree.cacheProvider(), server.resolve("mpreg/mpreg-jcache.jar"));
-            Folders.replace(tree.sessionFilter(), server.resolve("mpreg/mpreg-sessions.jar"));
-            Folders.copy(tree.sessions(), defaults(spec));
-        }
         if (setup.profile() == ServerSetup.Profile.LEAN) {
             Path file = server.resolve("server.xml");
             Files.writeString(file, Files.readString(file).replaceAll(".*mpMetrics.*", ""));
         }
+        tree.install(spec, server, tree.liberty(), setup);
     }
 
     @Override
@@ -82,8 +78,6 @@ final class LibertyLauncher implements Launcher {
     @Override
     public void installJms(NodeSpec spec, List<Deployment> applications, Path folder)
             throws IOException {
-        Files.copy(tree.adapter(), adapter(spec));
-        Folders.copy(tree.messaging(Product.LIBERTY), defaults(spec));
         if (applications.stream().anyMatch(Deployment::hasChannels)) {
             configure(spec, tree.reactive(Product.LIBERTY));
         }

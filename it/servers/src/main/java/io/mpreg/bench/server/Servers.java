@@ -131,7 +131,9 @@ public final class Servers {
         Files.createDirectories(spec.folder());
         Files.createDirectories(spec.data());
         Launcher.of(spec.product(), tree).install(spec, setup);
-        deploy(spec, build());
+        if (!spec.has(Application.MPREG)) {
+            Files.delete(Launcher.of(spec.product(), tree).applications(spec).resolve("mpreg.ear"));
+        }
         if (spec.hasLoopbackTls()) {
             configure(
                     spec,

@@ -46,16 +46,16 @@ final class WildFlyLauncher implements Launcher {
                     configuration.resolve("application-roles.properties"),
                     TestUsers.wildflyRoles(spec));
         }
-        Path modules = spec.folder().resolve("modules");
-        Path api = Files.createDirectories(modules.resolve("mpreg/api/main"));
-        Files.copy(tree.wildflyModule(), api.resolve("module.xml"));
         WildFlyConfiguration.apply(
-                setup, base.resolve("configuration/standalone-mpreg.xml"), modules);
+                setup, base.resolve("configuration/standalone-mpreg.xml"), base.resolve("modules"));
+        tree.install(spec, base, tree.wildfly(), setup);
     }
 
     @Override
     public void deploy(NodeSpec spec, Build build) throws IOException {
-        Folders.replace(build.api(), spec.folder().resolve("modules/mpreg/api/main/mpreg-api.jar"));
+        Folders.replace(
+                build.api(),
+                spec.folder().resolve("standalone/modules/mpreg/api/main/mpreg-api.jar"));
         if (spec.has(Application.MPREG)) {
             Folders.replace(build.ear(), spec.folder().resolve("standalone/deployments/mpreg.ear"));
         }
@@ -64,13 +64,7 @@ final class WildFlyLauncher implements Launcher {
     @Override
     public void installJms(NodeSpec spec, List<Deployment> applications, Path folder)
             throws IOException {
-        Path shipped = tree.messaging(Product.WILDFLY);
-        Path module = spec.folder().resolve("modules/mpreg/jms/main");
-        Folders.replace(shipped.resolve("module.xml"), module.resolve("module.xml"));
-        Files.copy(tree.provider(), module.resolve("mpreg-jms.jar"));
-        Files.copy(tree.adapter(), adapter(spec));
         List<String> scripts = new ArrayList<>();
-        scripts.add(Files.readString(shipped.resolve("mpreg-jms.cli")));
         if (applications.stream().anyMatch(Deployment::hasChannels)) {
             scripts.add(Files.readString(tree.reactive(Product.WILDFLY)));
         }
@@ -84,7 +78,9 @@ final class WildFlyLauncher implements Launcher {
             }
         }
         // One JVM runs all scripts, because loading the embedded server takes most of their time.
-        configure(spec, Files.write(folder.resolve("all.cli"), scripts));
+        if (!scripts.isEmpty()) {
+            configure(spec, Files.write(folder.resolve("all.cli"), scripts));
+        }
     }
 
     /* The connector of channels names the module itself. */
@@ -120,7 +116,9 @@ final class WildFlyLauncher implements Launcher {
     }
 
     private String modulePath(NodeSpec spec) {
-        return tree.wildfly().resolve("modules") + ":" + spec.folder().resolve("modules");
+        return tree.wildfly().resolve("modules")
+                + ":"
+                + spec.folder().resolve("standalone/modules");
     }
 
     @Override

@@ -69,4 +69,30 @@ public final class ServerRuntime {
         return MpregException.of(
                 ErrorCode.UNAVAILABLE, "the server shuts down, and its node has stopped already");
     }
+
+    /**
+     * Reports the absence of a part that Open Liberty should have. On any other server that is
+     * normal.
+     */
+    public static void missingOnLiberty(Object part, String consequence) {
+        if (isLiberty()) {
+            warn(part, consequence);
+        }
+    }
+
+    /** Works like {@link #missingOnLiberty} for WildFly. */
+    public static void missingOnWildFly(Object part, String consequence) {
+        if (System.getProperty("jboss.home.dir") != null) {
+            warn(part, consequence);
+        }
+    }
+
+    private static void warn(Object part, String consequence) {
+        Advice.warn(
+                consequence,
+                "this version of the server is not as MPREG expects, so "
+                        + consequence
+                        + " (docs/reference/platforms.md): "
+                        + part);
+    }
 }

@@ -149,8 +149,12 @@ final class ConfigureCommand implements Runnable {
         List<String> lines = new ArrayList<>();
         table(lines, names, "jndi", "type", "name");
         table(lines, beans, "bean", "jndi");
-        if (lines.isEmpty()) {
+        if (lines.isEmpty() && findings.problems().isEmpty()) {
             lines.add("The application declares no bean, destination or factory of its own.");
+        }
+        if (server == Server.LIBERTY) {
+            lines.add(
+                    "An injected JMSContext, and a factory without a name, use the server's default factory. mpreg jms check shows whether their sends arrive.");
         }
         files.forEach(
                 file -> lines.add("Wrote " + file.text("file") + ": " + file.text("use") + "."));

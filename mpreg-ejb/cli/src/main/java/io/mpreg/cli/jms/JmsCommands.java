@@ -1,16 +1,18 @@
 package io.mpreg.cli.jms;
 
-import io.mpreg.cli.terminal.Terminal;
+import io.mpreg.cli.connection.Connector;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 
-/** The verbs of {@code jms}, which need no node. */
+/** The verbs of {@code jms}. */
 @Command(name = "jms", description = "Moves applications of Jakarta Messaging to MPREG.")
 public final class JmsCommands {
     private JmsCommands() {}
 
     /** Returns the command with its verbs. */
-    public static CommandLine create(Terminal terminal) {
-        return new CommandLine(new JmsCommands()).addSubcommand(new ConfigureCommand(terminal));
+    public static CommandLine create(Connector connector) {
+        return new CommandLine(new JmsCommands())
+                .addSubcommand(new ConfigureCommand(connector.terminal()))
+                .addSubcommand(new MoveCheck(connector));
     }
 }

@@ -1,6 +1,7 @@
 package io.mpreg.api.cdi.security;
 
 import io.mpreg.api.spi.Identity;
+import io.mpreg.api.spi.ServerRuntime;
 import java.lang.reflect.Method;
 import java.security.Principal;
 import java.security.PrivilegedAction;
@@ -48,7 +49,8 @@ final class ElytronSecurity implements ServerSecurity {
                     new ElytronSecurity(
                             VendorApi.ofModule(
                                     "org.wildfly.security.elytron", "org.wildfly.security.")));
-        } catch (ReflectiveOperationException anotherServer) {
+        } catch (ReflectiveOperationException e) {
+            ServerRuntime.missingOnWildFly(e, "the callers of applications count as anonymous");
             return Optional.empty();
         }
     }

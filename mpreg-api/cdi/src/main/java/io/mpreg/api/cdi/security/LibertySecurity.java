@@ -1,6 +1,7 @@
 package io.mpreg.api.cdi.security;
 
 import io.mpreg.api.spi.Identity;
+import io.mpreg.api.spi.ServerRuntime;
 import java.lang.reflect.Method;
 import java.security.PrivilegedAction;
 import java.security.cert.X509Certificate;
@@ -50,7 +51,10 @@ final class LibertySecurity implements ServerSecurity {
     static Optional<ServerSecurity> find(@Nullable ClassLoader loader) {
         try {
             return Optional.of(new LibertySecurity(new VendorApi(loader, "com.ibm.")));
-        } catch (ReflectiveOperationException anotherServer) {
+        } catch (ClassNotFoundException withoutSecurity) {
+            return Optional.empty();
+        } catch (ReflectiveOperationException e) {
+            ServerRuntime.missingOnLiberty(e, "the callers of applications count as anonymous");
             return Optional.empty();
         }
     }

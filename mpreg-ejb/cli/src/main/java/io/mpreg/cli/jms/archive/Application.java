@@ -19,6 +19,7 @@ import java.util.Set;
 /** A WAR, an EAR or an EJB jar, as its modules. */
 public final class Application {
     private final Path file;
+    private final List<AppModule> clients = new ArrayList<>();
     private final List<AppModule> modules = new ArrayList<>();
     private final Map<String, ClassSummary> classes = new HashMap<>();
 
@@ -86,6 +87,14 @@ public final class Application {
                 readModule(module, name);
             }
         }
+        for (XmlElement module : declared.map(xml -> xml.children("module")).orElse(List.of())) {
+            String name = module.text("java").replaceFirst("^/", "");
+            if (!name.isEmpty() && zip.has(name) && !names.contains(name)) {
+                try (Zip client = zip.nested(name)) {
+                    clients.add(new AppModule(AppModule.Type.EJB, client, name));
+                }
+            }
+        }
         if (!libraries.isEmpty()) {
             root.addLibraries(zip, libraries + "/");
         }
@@ -118,6 +127,11 @@ public final class Application {
     /** Returns the modules; the root of an EAR is the last. */
     public List<AppModule> modules() {
         return List.copyOf(modules);
+    }
+
+    /** Returns the application clients of an EAR, which do not run in the server. */
+    public List<AppModule> clients() {
+        return List.copyOf(clients);
     }
 
     /** Returns the root of an EAR. */

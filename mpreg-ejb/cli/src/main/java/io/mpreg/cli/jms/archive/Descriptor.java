@@ -6,6 +6,8 @@ import io.mpreg.cli.terminal.CommandFailure;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import javax.xml.XMLConstants;
 import javax.xml.parsers.DocumentBuilder;
 import javax.xml.parsers.DocumentBuilderFactory;
@@ -43,6 +45,12 @@ public final class Descriptor {
 
     static Descriptor read(Zip zip, String name) throws IOException {
         return new Descriptor(zip.path(""), name, parse(zip.label(name), zip.read(name)), true);
+    }
+
+    /** Reads a file of a server. */
+    public static Descriptor read(Path file) throws IOException {
+        return new Descriptor(
+                "", file.toString(), parse(file.toString(), Files.readAllBytes(file)), true);
     }
 
     /** Creates a file that the application does not have. */

@@ -3,6 +3,7 @@ package io.mpreg.cli.jms.archive;
 import io.mpreg.cli.terminal.CommandFailure;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.w3c.dom.Element;
 import org.w3c.dom.Node;
@@ -33,6 +34,12 @@ public record XmlElement(Descriptor file, Element element) {
     /** Returns the children of all children with a tag. */
     public List<XmlElement> within(String tag) {
         return children(tag).stream().flatMap(child -> child.children().stream()).toList();
+    }
+
+    /** Returns the elements below this one, at any depth. */
+    public Stream<XmlElement> descendants() {
+        return children().stream()
+                .flatMap(child -> Stream.concat(Stream.of(child), child.descendants()));
     }
 
     /** Returns the text of the first child with one of the tags. */

@@ -47,6 +47,15 @@ public final class Declarations {
         return all;
     }
 
+    /** Returns the definitions in the annotations of application clients. */
+    public static List<Definition> ofClients(Application application) {
+        Declarations all = new Declarations();
+        application
+                .clients()
+                .forEach(client -> new AnnotationScan(all, application, client).read());
+        return List.copyOf(all.definitions());
+    }
+
     Bean bean(AppModule module, String name) {
         return beans.computeIfAbsent(
                 new Key(new Scope(module, ""), name), key -> new Bean(module, name));

@@ -37,7 +37,7 @@ public final class ServerFiles {
             return List.of(
                     text(
                             application.baseName() + "-jms.cli",
-                            "run it with jboss-cli.sh --file while the server is stopped, and deploy "
+                            "run it with jboss-cli.sh -Dconfig=standalone.xml --file while the server is stopped, and deploy "
                                     + application.fileName()
                                     + " under that name",
                             script));

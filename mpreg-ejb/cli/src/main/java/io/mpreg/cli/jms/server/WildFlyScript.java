@@ -56,8 +56,8 @@ final class WildFlyScript {
     String write() {
         comment(application.fileName() + " on MPREG, by mpreg jms configure. It can be run again.");
         comment(
-                "Run it after mpreg-jms.cli, with the server stopped:  bin/jboss-cli.sh --file=FILE");
-        line("embed-server --server-config=standalone-mpreg.xml --std-out=discard");
+                "Run it after mpreg install --jms, with the server stopped:  bin/jboss-cli.sh -Dconfig=standalone.xml --file=FILE");
+        line("embed-server --server-config=${config:standalone-mpreg.xml} --std-out=discard");
         Map<JndiName, Runnable> objects = new LinkedHashMap<>();
         wiring.serverNames()
                 .forEach(

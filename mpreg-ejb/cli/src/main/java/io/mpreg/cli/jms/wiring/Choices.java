@@ -15,4 +15,8 @@ public record Choices(
         Map<JndiName, Resource> resources,
         Map<String, String> destinations,
         Set<JndiName> defined,
-        String objectFilter) {}
+        String objectFilter) {
+    Choices withResources(Map<JndiName, Resource> others) {
+        return new Choices(others, destinations, defined, objectFilter);
+    }
+}

@@ -36,10 +36,8 @@ public record Wiring(
 
     /** Resolves all names, and records what it assumes or cannot resolve. */
     public static Wiring of(
-            Application application,
-            Declarations declarations,
-            Choices choices,
-            Findings findings) {
+            Application application, Declarations declarations, Choices given, Findings findings) {
+        Choices choices = withClients(application, given, findings);
         NameResolver names = new NameResolver(declarations, choices, findings);
         choices.resources()
                 .forEach(
@@ -84,7 +82,29 @@ public record Wiring(
                         objectFilter(own, choices, findings),
                         !own.with(Trait.RECEIVES).isEmpty() || !choices.objectFilter().isEmpty());
         wiring.noteMerges(choices, findings);
+        serverNames.forEach(
+                (name, resource) -> {
+                    if (resource.kind() == ResourceKind.FACTORY
+                            && name.text().startsWith("java:jboss/exported/")) {
+                        findings.note(
+                                name.text(),
+                                "it works only inside the server; give remote clients a jndi.properties (docs/how-to/jms.md)");
+                    }
+                });
         return wiring;
+    }
+
+    /** Takes each name that an application client shares with the beans as if an option gave it. */
+    private static Choices withClients(Application application, Choices given, Findings findings) {
+        Map<JndiName, Resource> all = new LinkedHashMap<>(given.resources());
+        for (Definition definition : Declarations.ofClients(application)) {
+            if (!definition.name().isLocal()) {
+                new Definitions(given, findings)
+                        .convert(definition)
+                        .ifPresent(resource -> all.putIfAbsent(definition.name(), resource));
+            }
+        }
+        return given.withResources(all);
     }
 
     /** Makes the name of an option known, whether the application declares it or not. */
