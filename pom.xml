@@ -104,7 +104,7 @@
     <bucket4j.version>8.21.0</bucket4j.version>
     <spring.version>7.1.0</spring.version>
     <pooled-jms.version>3.1.9</pooled-jms.version>
-    <spring-boot.version>4.0.0</spring-boot.version>
+    <spring-boot.version>4.2.0</spring-boot.version>
     <lombok.version>1.18.42</lombok.version>
     <jackson-annotations.version>2.20</jackson-annotations.version>
     <quartz.version>2.3.2</quartz.version>

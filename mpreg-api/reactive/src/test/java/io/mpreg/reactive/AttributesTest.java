@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.mpreg.api.MpregConfigException;
+import io.mpreg.api.queue.QueueBinding;
 import io.mpreg.reactive.IncomingSettings.FailureStrategy;
 import io.mpreg.reactive.IncomingSettings.FromQueue;
 import io.mpreg.reactive.IncomingSettings.FromTopics;
@@ -52,6 +53,8 @@ class AttributesTest {
                     topic=a;failure-strategy=retry     | failure-strategy needs a queue
                     topic=a;concurrency=2              | set group or durable
                     durable=x                          | durable needs a topic
+                    group.id=x                         | group.id needs a topic
+                    topic=a;value.deserializer=x       | Keep group.id, or set durable
                     prefetch=0                         | from 1 to 1024
                     prefetch=99999999999               | from 1 to 1024
                     failure-strategy=fail              | one of retry, dead-letter
@@ -136,5 +139,15 @@ class AttributesTest {
 
         assertThat(Stream.concat(Attributes.INCOMING.stream(), Attributes.OUTGOING.stream()))
                 .allMatch(name -> page.contains("| `" + name + "` |"));
+    }
+
+    @Test
+    void aGroupOfKafkaKeepsTheMessagesOfEachTopicInAQueue() {
+        var origin =
+                (IncomingSettings.FromQueue)
+                        incoming("topic=system.load", "group.id=my shop").origin();
+
+        assertThat(origin.binding())
+                .contains(QueueBinding.of("my%20shop@system.load", "system.load").all(true));
     }
 }

@@ -58,8 +58,10 @@ final class TracerSpans implements Spans {
                             messaging(operation + " " + name, operation, name, SpanKind.PRODUCER);
                     case PROCESS ->
                             messaging(operation + " " + name, operation, name, SpanKind.CONSUMER);
-                    case CALL -> rpc(name, SpanKind.CLIENT);
-                    case EXECUTE -> rpc(name, SpanKind.SERVER);
+                    case CALL -> rpc("", name, SpanKind.CLIENT);
+                    case NAMED_CALL -> rpc("call ", name, SpanKind.CLIENT);
+                    case EXECUTE -> rpc("", name, SpanKind.SERVER);
+                    case NAMED_EXECUTE -> rpc("execute ", name, SpanKind.SERVER);
                     case CACHE -> tracer.spanBuilder(name);
                 };
         builder.setParent(
@@ -87,8 +89,8 @@ final class TracerSpans implements Spans {
                 .setAttribute("messaging.destination.name", destination);
     }
 
-    private SpanBuilder rpc(String function, SpanKind kind) {
-        return tracer.spanBuilder(function)
+    private SpanBuilder rpc(String verb, String function, SpanKind kind) {
+        return tracer.spanBuilder(verb + function)
                 .setSpanKind(kind)
                 .setAttribute("rpc.system.name", "mpreg")
                 // The same, for backends that follow earlier conventions.

@@ -471,4 +471,21 @@ class JmsConfigureTest extends Archives {
         return "<activation-config-property-name>%s</activation-config-property-name><activation-config-property-value>%s</activation-config-property-value>"
                 .formatted(name, value);
     }
+
+    @Test
+    void anApplicationClientMayDefineTheDestinations() throws IOException {
+        byte[] ear =
+                new Packed()
+                        .with(
+                                "META-INF/application.xml",
+                                "<application><module><ejb>beans.jar</ejb></module><module><java>client.jar</java></module></application>")
+                        .with("beans.jar", jar(Samples.class))
+                        .with("client.jar", jar(Samples.Destinations.class))
+                        .bytes();
+
+        Run run = configure("shop.ear", ear, "liberty");
+
+        assertThat(run.exit()).as(run.err()).isZero();
+        assertThat(run.file()).contains("inbox", "outbox");
+    }
 }

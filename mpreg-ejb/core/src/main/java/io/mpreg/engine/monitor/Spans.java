@@ -19,6 +19,10 @@ public interface Spans {
         PROCESS,
         CALL,
         EXECUTE,
+
+        /** The same two steps with the names of 0.2.0, which begin with their verb. */
+        NAMED_CALL,
+        NAMED_EXECUTE,
         CACHE
     }
 

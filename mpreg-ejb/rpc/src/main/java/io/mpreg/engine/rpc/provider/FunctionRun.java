@@ -6,6 +6,7 @@ import io.mpreg.api.Headers;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.Payload;
 import io.mpreg.api.Value;
+import io.mpreg.api.codec.Compatibility;
 import io.mpreg.api.rpc.CommandOutcome;
 import io.mpreg.concurrent.Gatherer;
 import io.mpreg.engine.gate.AwaitedCallback;
@@ -184,7 +185,12 @@ final class FunctionRun implements AwaitedCallback {
         Headers headers = context.headers();
         span =
                 provider.monitor.span(
-                        Spans.Step.EXECUTE, context.function(), headers, context.correlationId());
+                        provider.owner.codec().compatibility() == Compatibility.V0_2
+                                ? Spans.Step.NAMED_EXECUTE
+                                : Spans.Step.EXECUTE,
+                        context.function(),
+                        headers,
+                        context.correlationId());
         Object before =
                 Correlation.enter(
                         CallScope.of(

@@ -69,7 +69,9 @@ public abstract sealed class OpenRequest permits SingleCall, GraphRequest, Drive
                 services.host()
                         .monitor()
                         .span(
-                                Spans.Step.CALL,
+                                caller.codec().compatibility() == Compatibility.V0_2
+                                        ? Spans.Step.NAMED_CALL
+                                        : Spans.Step.CALL,
                                 request.commands().size() == 1
                                         ? request.commands().get(0).function()
                                         : "graph",
