@@ -27,6 +27,7 @@ final class HibernateEntries {
      * The name and bytes of the last such entry that a thread got, as JDK types that retain no
      * application.
      */
+    @SuppressWarnings("ThreadLocalUsage") // one for each cache
     private final ThreadLocal<Map.Entry<String, byte[]>> got = new ThreadLocal<>();
 
     private volatile boolean used;

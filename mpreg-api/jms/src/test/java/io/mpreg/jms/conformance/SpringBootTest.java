@@ -2,8 +2,8 @@ package io.mpreg.jms.conformance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.mpreg.jms.RunningNode;
 import io.mpreg.jms.MpregConnectionFactory;
+import io.mpreg.jms.RunningNode;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

@@ -18,6 +18,11 @@ import io.mpreg.cli.jms.Samples.Sender;
 import io.mpreg.cli.jms.Samples.TextReceiver;
 import io.mpreg.cli.jms.Samples.Unresolved;
 import io.mpreg.cli.jms.wiring.AdapterOptions;
+import jakarta.ejb.ActivationConfigProperty;
+import jakarta.ejb.MessageDriven;
+import jakarta.jms.JMSDestinationDefinition;
+import jakarta.jms.Message;
+import jakarta.jms.MessageListener;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -479,13 +484,29 @@ class JmsConfigureTest extends Archives {
                         .with(
                                 "META-INF/application.xml",
                                 "<application><module><ejb>beans.jar</ejb></module><module><java>client.jar</java></module></application>")
-                        .with("beans.jar", jar(Samples.class))
-                        .with("client.jar", jar(Samples.Destinations.class))
+                        .with("beans.jar", jar(Inbound.class))
+                        .with("client.jar", jar(Client.class))
                         .bytes();
 
         Run run = configure("shop.ear", ear, "liberty");
 
         assertThat(run.exit()).as(run.err()).isZero();
-        assertThat(run.file()).contains("inbox", "outbox");
+        assertThat(run.file()).contains("inbox");
     }
+
+    @MessageDriven(
+            activationConfig =
+                    @ActivationConfigProperty(
+                            propertyName = "destinationLookup",
+                            propertyValue = "java:app/jms/in"))
+    static class Inbound implements MessageListener {
+        @Override
+        public void onMessage(Message message) {}
+    }
+
+    @JMSDestinationDefinition(
+            name = "java:app/jms/in",
+            interfaceName = "jakarta.jms.Topic",
+            destinationName = "inbox")
+    static class Client {}
 }
