@@ -39,10 +39,12 @@ class EventRingStressTest {
         for (FutureTask<Void> task : writers) {
             task.get();
         }
-        List<RecordedEvent> last = ring.select(event -> true);
-        check(last);
-        // A writer that finds another at work in its slot takes the next number.
+        check(ring.select(event -> true));
+        // A writer that finds another at work in its slot takes the next number, and leaves a gap.
         assertThat(ring.total()).isGreaterThanOrEqualTo((long) WRITERS * EVENTS);
+
+        write(ring, WRITERS);
+        List<RecordedEvent> last = ring.select(event -> true);
         assertThat(last).hasSize(1_000);
         assertThat(ring.bytes()).isEqualTo(last.stream().mapToLong(RecordedEvent::bytes).sum());
     }

@@ -2,8 +2,7 @@ package io.mpreg.api.cdi.transaction;
 
 import io.mpreg.api.cdi.bean.ServerInternals;
 import io.mpreg.wire.text.LogText;
-import java.sql.Connection;
-import java.sql.SQLException;
+import java.lang.reflect.InvocationTargetException;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -152,11 +151,10 @@ final class FalseCommits {
                 return null;
             }
         }
-        if (inner instanceof Connection connection) {
-            inner = unwrap(connection);
-        } else if (SERVER_WRAPPER.matcher(inner.getClass().getName()).lookingAt()) {
+        if (SERVER_WRAPPER.matcher(inner.getClass().getName()).lookingAt()) {
             warn(new NoSuchFieldException("the connection of " + inner.getClass().getName()));
         }
+        inner = unwrap(inner);
         return ServerInternals.typeOf(inner, POSTGRESQL_CONNECTION) == null ? null : inner;
     }
 
@@ -170,22 +168,30 @@ final class FalseCommits {
         return null;
     }
 
-    /* The driver's pooled and XA data sources hand out proxies, and tracing drivers their wrappers. */
-    private Object unwrap(Connection connection) {
+    /* The driver's pooled and XA data sources hand out proxies, and tracing drivers their wrappers. JDBC is called by name, because it may be absent. */
+    private Object unwrap(Object resource) throws ReflectiveOperationException {
         Class<?> driver =
                 drivers.computeIfAbsent(
-                                connection.getClass(),
+                                resource.getClass(),
                                 any ->
                                         Optional.ofNullable(
-                                                load(connection, "org.postgresql.PGConnection")))
+                                                load(resource, "org.postgresql.PGConnection")))
                         .orElse(null);
+        Class<?> wrapper =
+                driver == null || ServerInternals.typeOf(resource, POSTGRESQL_CONNECTION) != null
+                        ? null
+                        : load(resource, "java.sql.Wrapper");
         try {
-            return driver != null && connection.isWrapperFor(driver)
-                    ? connection.unwrap(driver)
-                    : connection;
-        } catch (SQLException closed) {
+            return wrapper != null
+                            && wrapper.isInstance(resource)
+                            && (boolean)
+                                    wrapper.getMethod("isWrapperFor", Class.class)
+                                            .invoke(resource, driver)
+                    ? wrapper.getMethod("unwrap", Class.class).invoke(resource, driver)
+                    : resource;
+        } catch (InvocationTargetException closed) {
             // The commit fails on a closed connection.
-            return connection;
+            return resource;
         }
     }
 

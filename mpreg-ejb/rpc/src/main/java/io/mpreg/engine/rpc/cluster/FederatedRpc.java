@@ -161,7 +161,7 @@ public final class FederatedRpc implements ForeignCalls {
                                         step.function(),
                                         step.principal(),
                                         grace))
-                        .exceptionally(unanswered -> Optional.of("*"))
+                        .exceptionally(unanswered -> Optional.of(""))
                         .thenAccept(
                                 node -> {
                                     AttemptEnd end =
