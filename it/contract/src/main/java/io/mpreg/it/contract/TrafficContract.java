@@ -76,6 +76,8 @@ public abstract class TrafficContract {
                         .as("message %d", i)
                         .isEqualTo(payload(i));
             }
+            // The last delivery may not be acknowledged yet, and the next transport would get it.
+            sender.queues().delete(queue);
         }
     }
 
