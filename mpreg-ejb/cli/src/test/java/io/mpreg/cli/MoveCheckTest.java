@@ -22,6 +22,8 @@ class MoveCheckTest extends ScriptedNode {
                 "{'items':[{'queue':'orders','consumers':1,'sent':%d},{'queue':'invoices','consumers':1,'sent':%d}]}"
                         .formatted(orders, invoices));
 
+        replies.add("{'receivers':[{'id':'invoices'}]}");
+
         Result result =
                 run(
                         "jms",
@@ -29,7 +31,7 @@ class MoveCheckTest extends ScriptedNode {
                         war.toString(),
                         "--server=liberty",
                         "--queue=jms/orders",
-                        "--queue=jms/invoices");
+                        "--topic=jms/news");
 
         assertThat(result.exit()).as(result.err()).isEqualTo(exit);
     }

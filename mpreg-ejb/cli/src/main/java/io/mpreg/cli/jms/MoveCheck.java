@@ -105,24 +105,9 @@ final class MoveCheck extends BaseCommand implements Callable<Integer> {
     }
 
     private Row describe(Resource destination, boolean hasBean, List<Row> queues) {
-        // A wildcard stands for a topic that its subscribers get.
         List<String> names =
                 destination.kind() == ResourceKind.TOPIC
-                        ? rest()
-                                .list(
-                                        RestClient.path(
-                                                "topics",
-                                                NameGrammar.escape(
-                                                        destination
-                                                                .name()
-                                                                .replaceAll("[*#]", "any")),
-                                                "receivers"),
-                                        Row.of(),
-                                        MAX_QUEUES)
-                                .rows("items")
-                                .stream()
-                                .map(receiver -> receiver.text("id"))
-                                .toList()
+                        ? subscriptions(destination.name())
                         : List.of(NameGrammar.escape(destination.name()));
         List<Row> own =
                 queues.stream().filter(queue -> names.contains(queue.text("queue"))).toList();
@@ -139,5 +124,15 @@ final class MoveCheck extends BaseCommand implements Callable<Integer> {
                 sent,
                 "verdict",
                 hasBean && consumers == 0 ? DEAF : sent > 0 ? ARRIVES : "no message yet");
+    }
+
+    private List<String> subscriptions(String pattern) {
+        // A wildcard stands for a topic that its subscribers get.
+        String topic = NameGrammar.escape(pattern.replaceAll("[*#]", "any"));
+        Row route =
+                rest().get(
+                                RestClient.path("topics", topic, "receivers"),
+                                Row.of("guarantee", "AT_LEAST_ONCE"));
+        return route.rows("receivers").stream().map(receiver -> receiver.text("id")).toList();
     }
 }
