@@ -159,4 +159,21 @@ public class CompatibilityTest {
         assertThatThrownBy(() -> TestNode.start(Map.of("mpreg.client.compatibility", "old")))
                 .hasMessageContaining("write 0.2");
     }
+
+    @Test
+    void aMapThatLooksLikeAnEventIsDataAndAReferenceStillWaits() {
+        Map<String, String> data = Map.of("$event", "click", "type", "mouse");
+        assertThat(
+                        mpreg.rpc()
+                                .execute(RpcRequest.of(Command.of("x", "mpreg.echo", data)))
+                                .result("x")
+                                .as(Object.class))
+                .isEqualTo(data);
+
+        String id =
+                mpreg.rpc()
+                        .submit(RpcRequest.of(Command.of("x", "mpreg.echo", Ref.signal("paid"))));
+        node.settle();
+        assertThat(mpreg.rpc().result(id)).isEmpty();
+    }
 }

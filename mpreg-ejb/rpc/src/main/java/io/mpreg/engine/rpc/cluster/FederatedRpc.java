@@ -169,7 +169,12 @@ public final class FederatedRpc implements ForeignCalls {
                                                     ? new AttemptEnd.Returned(Payload.NULL)
                                                     : new AttemptEnd.Lost("no try runs", false);
                                     outcome.ended(
-                                            new AttemptCodec.End(0, 0, end, null, node.orElse(""))
+                                            new AttemptCodec.End(
+                                                            0,
+                                                            0,
+                                                            end,
+                                                            null,
+                                                            node.orElse(tries.node()))
                                                     .write()
                                                     .toBytes());
                                 });

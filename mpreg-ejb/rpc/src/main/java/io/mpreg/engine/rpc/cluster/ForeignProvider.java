@@ -78,7 +78,7 @@ final class ForeignProvider implements Provider {
 
     /** Yields the node of that cluster that may still run a try. Without an answer, any may. */
     CompletableFuture<Optional<String>> stillRuns(StepQuery step) {
-        CompletableFuture<Boolean> runs = new CompletableFuture<>();
+        CompletableFuture<AttemptEnd> answer = new CompletableFuture<>();
         Invocation question =
                 new Invocation(
                         step.requestId(),
@@ -105,18 +105,21 @@ final class ForeignProvider implements Provider {
 
                             @Override
                             public void attemptEnded(Invocation asked, AttemptEnd end) {
-                                // A cluster that denies the function, or no longer has it, must not
-                                // block the undo.
-                                runs.complete(
-                                        end instanceof AttemptEnd.Lost lost
-                                                ? lost.started()
-                                                : !(end instanceof AttemptEnd.Denied));
+                                answer.complete(end);
                             }
                         });
-        Timers.Timer timer = timers.schedule(ANSWER_TIME, () -> runs.complete(true));
+        Timers.Timer timer =
+                timers.schedule(
+                        ANSWER_TIME, () -> answer.complete(new AttemptEnd.Lost("no answer", true)));
         send(attempt, Set.of(STILL_RUNS));
-        return runs.thenApply(
-                yes -> {
+        return answer.thenApply(
+                end -> {
+                    // Only the cluster's own answer names a node. One that denies the function must
+                    // not block the undo.
+                    boolean yes =
+                            end instanceof AttemptEnd.Lost lost
+                                    ? lost.started() || attempt.node() == null
+                                    : !(end instanceof AttemptEnd.Denied);
                     Timers.cancel(timer);
                     attempt.cancel();
                     return yes

@@ -98,6 +98,13 @@ final class TemplateParser {
         }
         if (value instanceof Map<?, ?> map
                 && map.keySet().stream().allMatch(String.class::isInstance)) {
+            // To 0.2.0, a program's map with these fields was data. A stored reference comes as
+            // JSON.
+            if (caller.codec().compatibility() == Compatibility.V0_2
+                    && map.containsKey(RefForm.EVENT)
+                    && (map.containsKey(RefForm.TYPE) || map.containsKey(RefForm.TIMEOUT))) {
+                return new Template.Constant(caller.encode(map));
+            }
             return object(command, place, map, depth);
         }
         if (value instanceof Collection<?> items) {
@@ -182,11 +189,7 @@ final class TemplateParser {
             }
             return reference(command, place, path);
         }
-        // To 0.2.0, an object with these fields was data.
-        boolean data =
-                caller.codec().compatibility() == Compatibility.V0_2
-                        && (map.containsKey(RefForm.TYPE) || map.containsKey(RefForm.TIMEOUT));
-        Ref event = data ? null : EventReferences.read(place, map);
+        Ref event = EventReferences.read(place, map);
         if (event != null) {
             return event(command, place, event);
         }
