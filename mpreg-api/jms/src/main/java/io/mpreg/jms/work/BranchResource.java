@@ -27,6 +27,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class BranchResource implements XAResource {
 
+    private static final PreparedIds PREPARED = new PreparedIds();
+
     private final ConnectionScope scope;
     private final BranchWork open;
     private final boolean ownNodeOnly;
@@ -49,11 +51,8 @@ public final class BranchResource implements XAResource {
     @Override
     public void start(Xid xid, int flags) throws XAException {
         BranchId id = id(xid);
-        Prepared before = last.get();
-        // Another resource may have decided it.
         if (flags == TMNOFLAGS
-                && before != null
-                && before.id.equals(id)
+                && PREPARED.contains(id)
                 && List.of(recover(TMSTARTRSCAN)).contains(id)) {
             throw XaErrors.of(XAException.XAER_DUPID, "branch " + id + " is prepared");
         }
@@ -74,6 +73,7 @@ public final class BranchResource implements XAResource {
             if (!work.isEmpty()) {
                 Waits.despiteInterrupt(
                         () -> PendingWork.transactions(scope).branches().prepare(id, work));
+                PREPARED.add(id);
             }
         } catch (MpregException e) {
             pending.rollBack("the preparation failed");
@@ -117,6 +117,7 @@ public final class BranchResource implements XAResource {
     private static void expect(BranchState wanted, BranchId id, BranchState state)
             throws XAException {
         if (state == wanted) {
+            PREPARED.remove(id);
             return;
         }
         int code =
@@ -141,6 +142,7 @@ public final class BranchResource implements XAResource {
         }
         List<Branch> found =
                 atNode(ownNodeOnly ? BranchClient::recoverLocal : BranchClient::recover);
+        found.forEach(branch -> PREPARED.add(BranchId.of(branch.xid())));
         return found.stream().map(Branch::xid).toArray(Xid[]::new);
     }
 

@@ -259,4 +259,20 @@ class XaTest extends ProviderCase {
 
         assertFails(XAException.XAER_DUPID, () -> resource.start(XID, XAResource.TMNOFLAGS));
     }
+
+    @Test
+    void noResourceStartsAPreparedBranchAgain() throws Exception {
+        XAJMSContext context = xaContext(Way.DIRECT);
+        XAResource first = context.getXAResource();
+        first.start(XID, XAResource.TMNOFLAGS);
+        context.createProducer().send(ORDERS, "prepared");
+        first.end(XID, XAResource.TMSUCCESS);
+        first.prepare(XID);
+        XAResource other = xaContext(Way.DIRECT).getXAResource();
+
+        assertFails(XAException.XAER_DUPID, () -> other.start(XID, XAResource.TMNOFLAGS));
+        other.rollback(XID);
+
+        assertThat(first.recover(XAResource.TMSTARTRSCAN)).isEmpty();
+    }
 }
