@@ -42,9 +42,17 @@ record BeanName(String application, String module, String type) {
                 .orElseGet(() -> new BeanName("", "", type.getName()));
     }
 
-    /** Returns the default name of its subscription, which a new version of its archive keeps. */
+    /**
+     * Returns the default name of its subscription, which a new version of its archive keeps. The
+     * simple name of the class leads, because the name of a queue keeps only the start of a long
+     * one.
+     */
     String subscription() {
-        return Stream.of(withoutVersion(application), withoutVersion(module), type)
+        return Stream.of(
+                        type.substring(type.lastIndexOf('.') + 1),
+                        withoutVersion(application),
+                        withoutVersion(module),
+                        type)
                 .filter(part -> !part.isEmpty())
                 .distinct()
                 .collect(Collectors.joining("/"));

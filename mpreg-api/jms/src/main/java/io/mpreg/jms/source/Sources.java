@@ -143,13 +143,13 @@ public final class Sources {
     public String inherit(
             MpregDestination topic, String former, String own, String selector, boolean durable)
             throws JMSException {
-        return named(durable, former)
-                        .passesTo(
-                                named(durable, own),
-                                interest(topic, selector, false),
-                                scope.client())
-                ? former
-                : own;
+        Interest interest = interest(topic, selector, false);
+        SubscriptionName heir = named(durable, own);
+        if (named(durable, former).passesTo(heir, interest, scope.client())) {
+            return former;
+        }
+        heir.warnOfNamesake(interest, scope.queues());
+        return own;
     }
 
     /** Deletes a durable subscription. */

@@ -68,6 +68,14 @@ record SubscriptionName(boolean durable, String clientId, String name) {
         try (FencedLock held = lock(client)) {
             List<String> all = queues.list();
             if (all.stream().anyMatch(queue -> queue.startsWith(claims))) {
+                if (!all.contains(claim)) {
+                    Advice.warn(
+                            heir
+                                    + " no longer shares "
+                                    + this
+                                    + " with another application, so each gets every message. If that is this application under another name, set the subscriptionName "
+                                    + name);
+                }
                 return all.contains(claim);
             }
             if (all.contains(queue(true, interest)) && heir.queues(queues).isEmpty()) {
@@ -84,6 +92,28 @@ record SubscriptionName(boolean durable, String clientId, String name) {
                                                 + queue
                                                 + "' of the same class; delete that unless another bean reads it"));
         return false;
+    }
+
+    /**
+     * Warns if the class of a bean has the same subscription in another application. Nothing tells
+     * that from one application under two names.
+     */
+    void warnOfNamesake(Interest interest, QueueClient queues) {
+        String start = new SubscriptionName(durable, "", name.split("/", -1)[0] + "/").stem();
+        queues.list().stream()
+                .filter(
+                        queue ->
+                                queue.startsWith(start)
+                                        && queue.endsWith(interest.digest())
+                                        && !queue.startsWith(stem() + '.'))
+                .findFirst()
+                .ifPresent(
+                        other ->
+                                Advice.warn(
+                                        this
+                                                + " and queue '"
+                                                + other
+                                                + "' each get every message. If they belong to one application under two names, give its bean a subscriptionName"));
     }
 
     /**

@@ -4,9 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.mpreg.api.LogLines;
 import io.mpreg.api.codec.Codecs;
 import io.mpreg.api.queue.QueueMessage;
 import io.mpreg.api.queue.QueueStats;
+import io.mpreg.api.spi.Advice;
 import io.mpreg.api.spi.MpregNode;
 import io.mpreg.api.spi.NodeRegistry;
 import io.mpreg.api.transaction.DeferredOperations;
@@ -410,5 +412,18 @@ class ActivationTest {
 
         assertThatThrownBy(() -> durable("shop#shop.war#Archive"))
                 .hasMessageContaining("subscriptionName");
+    }
+
+    @Test
+    void aBeanUnderTwoNamesIsToldThatEachGetsEveryMessage() throws Exception {
+        try (LogLines log = new LogLines(Advice.class.getName())) {
+            durable("blue#blue.war#Audit");
+            durable("green#green.war#Audit");
+
+            assertThat(log.with("each get"))
+                    .singleElement()
+                    .asString()
+                    .contains("blue", "green", "subscriptionName");
+        }
     }
 }
