@@ -3,6 +3,7 @@ package io.mpreg.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.zip.ZipEntry;
@@ -32,6 +33,39 @@ class MoveCheckTest extends ScriptedNode {
                         "--server=liberty",
                         "--queue=jms/orders",
                         "--topic=jms/news");
+
+        assertThat(result.exit()).as(result.err()).isEqualTo(exit);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"shop.Audit, RUNNING, 0", "shop.Audit, WAITING, 1", "desk.Audit, RUNNING, 1"})
+    void otherConsumersDoNotHideABeanThatIsMissing(String bean, String state, int exit)
+            throws IOException {
+        Path war = home.resolve("shop.war");
+        try (ZipOutputStream zip = new ZipOutputStream(Files.newOutputStream(war))) {
+            zip.putNextEntry(new ZipEntry("WEB-INF/ejb-jar.xml"));
+            zip.write(
+"""
+<ejb-jar><enterprise-beans><message-driven>
+  <ejb-name>Audit</ejb-name><ejb-class>shop.Audit</ejb-class>
+  <messaging-type>jakarta.jms.MessageListener</messaging-type>
+</message-driven></enterprise-beans></ejb-jar>
+"""
+                            .getBytes(StandardCharsets.UTF_8));
+        }
+        replies.add("{'items':[{'queue':'orders','consumers':1,'sent':1}]}");
+        replies.add(
+                "{'items':[{'receiver':'%s.onMessage(Message)','state':'%s'}]}"
+                        .formatted(bean, state));
+
+        Result result =
+                run(
+                        "jms",
+                        "check",
+                        war.toString(),
+                        "--server=liberty",
+                        "--queue=jms/orders",
+                        "--listen=Audit=jms/orders");
 
         assertThat(result.exit()).as(result.err()).isEqualTo(exit);
     }

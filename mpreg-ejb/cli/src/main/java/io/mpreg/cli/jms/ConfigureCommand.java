@@ -24,7 +24,6 @@ import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Parameters;
 
 /** Reads an application, and writes what its server needs to run it on the resource adapter. */
 @Command(
@@ -32,16 +31,6 @@ import picocli.CommandLine.Parameters;
         description =
                 "Writes the server's configuration for an application's beans and JNDI names.")
 final class ConfigureCommand implements Runnable {
-    @Parameters(paramLabel = "APPLICATION", description = "A WAR, an EAR or an EJB jar.")
-    Path archive = Path.of("");
-
-    @Option(
-            names = "--server",
-            required = true,
-            paramLabel = "SERVER",
-            description = "liberty or wildfly.")
-    Server server = Server.LIBERTY;
-
     @Option(
             names = "--out",
             paramLabel = "FOLDER",
@@ -59,19 +48,20 @@ final class ConfigureCommand implements Runnable {
     @Override
     public void run() {
         Choices choices = options.choices();
-        Application application = Application.read(archive);
-        Declarations declarations = Declarations.of(application, server);
+        Application application = Application.read(options.archive);
+        Declarations declarations = Declarations.of(application, options.server);
         Findings findings = new Findings();
         Wiring wiring = Wiring.of(application, declarations, choices, findings);
-        List<Output> outputs = ServerFiles.of(server, application, declarations, wiring, findings);
+        List<Output> outputs =
+                ServerFiles.of(options.server, application, declarations, wiring, findings);
         outputs.forEach(this::protectArchive);
         outputs.forEach(this::write);
         Path oldCopy = folder.resolve(application.fileName());
-        if (server == Server.LIBERTY
+        if (options.server == Server.LIBERTY
                 && outputs.size() == 1
                 && Files.exists(oldCopy)
                 && !isArchive(oldCopy)) {
-            findings.note(oldCopy.toString(), "it is not of this run; deploy " + archive);
+            findings.note(oldCopy.toString(), "it is not of this run; deploy " + options.archive);
         }
         report(wiring, outputs, findings);
         if (!findings.problems().isEmpty()) {
@@ -83,7 +73,7 @@ final class ConfigureCommand implements Runnable {
 
     private boolean isArchive(Path file) {
         try {
-            return Files.exists(file) && Files.isSameFile(file, archive);
+            return Files.exists(file) && Files.isSameFile(file, options.archive);
         } catch (IOException e) {
             throw CommandFailure.ofFile(file, e);
         }
@@ -93,7 +83,7 @@ final class ConfigureCommand implements Runnable {
         if (isArchive(folder.resolve(output.name()))) {
             throw CommandFailure.wrongUse(
                     "Liberty needs an amended copy, which would replace %s; choose another --out"
-                            .formatted(archive));
+                            .formatted(options.archive));
         }
     }
 
@@ -152,7 +142,7 @@ final class ConfigureCommand implements Runnable {
         if (lines.isEmpty() && findings.problems().isEmpty()) {
             lines.add("The application declares no bean, destination or factory of its own.");
         }
-        if (server == Server.LIBERTY) {
+        if (options.server == Server.LIBERTY) {
             lines.add(
                     "An injected JMSContext, and a factory without a name, use the server's default factory. mpreg jms check shows whether their sends arrive.");
         }

@@ -5,10 +5,10 @@ import io.mpreg.cli.command.BaseCommand;
 import io.mpreg.cli.connection.Connector;
 import io.mpreg.cli.connection.RestClient;
 import io.mpreg.cli.jms.archive.Application;
+import io.mpreg.cli.jms.declaration.Bean;
 import io.mpreg.cli.jms.declaration.Declarations;
 import io.mpreg.cli.jms.declaration.JndiName;
 import io.mpreg.cli.jms.declaration.ResourceKind;
-import io.mpreg.cli.jms.declaration.Server;
 import io.mpreg.cli.jms.wiring.Findings;
 import io.mpreg.cli.jms.wiring.Resource;
 import io.mpreg.cli.jms.wiring.Wiring;
@@ -16,15 +16,12 @@ import io.mpreg.cli.terminal.CommandFailure;
 import io.mpreg.cli.terminal.Row;
 import io.mpreg.cli.terminal.Table;
 import io.mpreg.wire.name.NameGrammar;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Option;
-import picocli.CommandLine.Parameters;
 
 /**
  * Compares an application's destinations with the node's counts. A consumer alone proves no move:
@@ -40,18 +37,6 @@ final class MoveCheck extends BaseCommand implements Callable<Integer> {
     private static final String ARRIVES = "sends arrive";
     private static final String DEAF = "its bean does not listen";
 
-    @Parameters(
-            paramLabel = "APPLICATION",
-            description = "The archive, with the options that jms configure got.")
-    Path archive = Path.of("");
-
-    @Option(
-            names = "--server",
-            required = true,
-            paramLabel = "SERVER",
-            description = "liberty or wildfly.")
-    Server server = Server.LIBERTY;
-
     @Mixin NameOptions options = new NameOptions();
 
     MoveCheck(Connector connector) {
@@ -60,11 +45,11 @@ final class MoveCheck extends BaseCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        Application application = Application.read(archive);
+        Application application = Application.read(options.archive);
         Wiring wiring =
                 Wiring.of(
                         application,
-                        Declarations.of(application, server),
+                        Declarations.of(application, options.server),
                         options.choices(),
                         new Findings());
         Map<JndiName, Resource> names = wiring.resources();
@@ -82,9 +67,10 @@ final class MoveCheck extends BaseCommand implements Callable<Integer> {
                     "the application declares no destination; name those of its code with --queue or --topic");
         }
         List<Row> queues = rest().list("queues", Row.of(), MAX_QUEUES).rows("items");
+        List<Resource> deaf = notRunning(wiring);
         List<Row> rows =
                 destinations.stream()
-                        .map(one -> describe(one, heard.contains(one), queues))
+                        .map(one -> describe(one, heard.contains(one), deaf.contains(one), queues))
                         .toList();
         terminal.result(
                 Row.of("items", rows.stream().map(Row::fields).toList()),
@@ -104,7 +90,29 @@ final class MoveCheck extends BaseCommand implements Callable<Integer> {
         return verdicts.stream().allMatch(ARRIVES::equals) ? 0 : UNPROVEN;
     }
 
-    private Row describe(Resource destination, boolean hasBean, List<Row> queues) {
+    /**
+     * Returns the destinations of the beans that no server reports, whatever other consumers they
+     * have.
+     */
+    private List<Resource> notRunning(Wiring wiring) {
+        if (wiring.listeners().isEmpty()) {
+            return List.of();
+        }
+        List<String> running =
+                rest().list("receivers", Row.of(), MAX_QUEUES).rows("items").stream()
+                        .filter(one -> !List.of("WAITING", "ENDED").contains(one.text("state")))
+                        .map(one -> one.text("receiver"))
+                        .toList();
+        return wiring.listeners().stream()
+                .filter(
+                        one ->
+                                !running.contains(
+                                        one.bean().get(Bean.Fact.CLASS) + ".onMessage(Message)"))
+                .flatMap(one -> Stream.ofNullable(wiring.resources().get(one.destination())))
+                .toList();
+    }
+
+    private Row describe(Resource destination, boolean hasBean, boolean deaf, List<Row> queues) {
         List<String> names =
                 destination.kind() == ResourceKind.TOPIC
                         ? subscriptions(destination.name())
@@ -123,7 +131,7 @@ final class MoveCheck extends BaseCommand implements Callable<Integer> {
                 "sent",
                 sent,
                 "verdict",
-                hasBean && consumers == 0 ? DEAF : sent > 0 ? ARRIVES : "no message yet");
+                deaf || (hasBean && consumers == 0) ? DEAF : sent > 0 ? ARRIVES : "no message yet");
     }
 
     private List<String> subscriptions(String pattern) {

@@ -2,10 +2,12 @@ package io.mpreg.cli.jms;
 
 import io.mpreg.cli.jms.declaration.JndiName;
 import io.mpreg.cli.jms.declaration.ResourceKind;
+import io.mpreg.cli.jms.declaration.Server;
 import io.mpreg.cli.jms.wiring.Choices;
 import io.mpreg.cli.jms.wiring.Resource;
 import io.mpreg.cli.terminal.CommandFailure;
 import java.io.ObjectInputFilter;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -13,9 +15,21 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
 
-/** The options of {@code jms configure} that add to what an application declares. */
+/** An application, and the options that add to what it declares. */
 final class NameOptions {
+
+    @Parameters(paramLabel = "APPLICATION", description = "A WAR, an EAR or an EJB jar.")
+    Path archive = Path.of("");
+
+    @Option(
+            names = "--server",
+            required = true,
+            paramLabel = "SERVER",
+            description = "liberty or wildfly.")
+    Server server = Server.LIBERTY;
+
     @Option(
             names = "--queue",
             paramLabel = "JNDI[=NAME]",
