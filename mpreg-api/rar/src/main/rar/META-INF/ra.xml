@@ -115,6 +115,7 @@
             <config-property><config-property-name>shareSubscriptions</config-property-name><config-property-type>java.lang.String</config-property-type></config-property>
             <config-property><config-property-name>maxConcurrency</config-property-name><config-property-type>java.lang.String</config-property-type></config-property>
             <config-property><config-property-name>maxSession</config-property-name><config-property-type>java.lang.String</config-property-type></config-property>
+            <config-property><config-property-name>maxSessions</config-property-name><config-property-type>java.lang.String</config-property-type></config-property>
             <config-property><config-property-name>prefetch</config-property-name><config-property-type>java.lang.String</config-property-type></config-property>
           </activationspec>
         </messagelistener>

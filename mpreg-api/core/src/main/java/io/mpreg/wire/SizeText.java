@@ -17,7 +17,7 @@ public final class SizeText {
     private static final Pattern NUMBER_AND_UNIT =
             Pattern.compile("(\\d{1,18}(?:\\.\\d{1,9})?)\\s*([A-Za-z]*)");
 
-    /** Size units as in Kubernetes and JVM options: only kB, MB, GB and TB are powers of 1000. */
+    /** Size units as in JVM options: only kB, MB, GB and TB are powers of 1000. */
     private static final Map<String, Long> BYTES =
             Map.ofEntries(
                     Map.entry("", 1L),

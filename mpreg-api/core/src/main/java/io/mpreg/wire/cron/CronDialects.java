@@ -28,6 +28,10 @@ final class CronDialects {
         if (text.startsWith("CRON(")
                 || (fields.length == 6
                         && (fields[5].matches("\\d{4}.*")
+                                || (fields[4].equals("?")
+                                        && (fields[2].matches("2[4-9]|3[01]|.*[LW]")
+                                                || fields[3].matches("[A-Z]{3}.*")))
+                                || (fields[2].equals("?") && fields[4].matches("\\dL"))
                                 || fields[4].matches(".*(#|MON|TUE|WED|THU|FRI|SAT|SUN).*")))) {
             return Optional.of(AWS);
         }
@@ -48,6 +52,14 @@ final class CronDialects {
     static Optional<String> otherMeaning(String text, boolean eitherDay) {
         String[] fields = text.split(" ", -1);
         if (fields.length == 5) {
+            if (fields[4].matches("(.*,)?(\\w+|SUN\\w*-\\w+)/.*")) {
+                return Optional.of(
+                        "has a step in its weekdays, which Kubernetes counts from Sunday to Saturday; list them");
+            }
+            if (fields[2].equals("?") && hasNumber(fields[4])) {
+                return Optional.of(
+                        "counts Sunday as 0, but AWS as 1; name the weekdays, as in MON-FRI");
+            }
             boolean both =
                     Stream.of(fields[2], fields[4]).noneMatch(field -> field.matches("[*?](/1)?"));
             return both && !eitherDay && !text.matches(".*(#|W |L$|L-).*")

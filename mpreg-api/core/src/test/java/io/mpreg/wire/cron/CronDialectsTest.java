@@ -110,6 +110,11 @@ class CronDialectsTest {
                     @every 1h                    | interval
                     0 12 * * ? *                 | AWS
                     0 18 ? * MON-FRI *           | AWS
+                    0 0 * * SUN/2                | Kubernetes
+                    0 8 ? * 2-6                  | AWS
+                    0 8 L * ? *                  | AWS
+                    0 8 1 JAN ? *                | AWS
+                    15 10 ? * 6L *               | AWS
                     H 4 * * *                    | Jenkins
                     """)
     void theMessageNamesTheCause(String text, String cause) {

@@ -166,6 +166,15 @@ public final class MpregActivationSpec extends AdapterProperties implements Acti
         }
     }
 
+    public final @Nullable String getMaxSessions() {
+        return getMaxSession();
+    }
+
+    /** Sets {@link #setMaxConcurrency maxConcurrency}, by ActiveMQ's name for it. */
+    public final void setMaxSessions(@Nullable String value) {
+        setMaxSession(value);
+    }
+
     public final @Nullable String getClientID() {
         return own("clientId");
     }

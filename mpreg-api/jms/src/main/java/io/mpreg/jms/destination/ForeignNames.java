@@ -40,10 +40,17 @@ final class ForeignNames {
     private static final List<Form> OF_QUEUES =
             List.of(
                     new Form(
-                            name -> name.startsWith("Consumer.") && name.contains(".VirtualTopic."),
+                            name ->
+                                    name.startsWith("VirtualTopicConsumers.")
+                                            || (name.startsWith("Consumer.")
+                                                    && name.contains(".VirtualTopic.")),
                             "the queue of a virtual topic of ActiveMQ; bind it to that topic"),
                     new Form(
-                            name -> name.contains("*") || name.endsWith("#") || name.endsWith(">"),
+                            name ->
+                                    name.contains("*")
+                                            || name.endsWith("#")
+                                            || name.endsWith(">")
+                                            || name.contains(".>"),
                             "a wildcard; consume from each queue"),
                     new Form(
                             ERROR_QUEUES::contains,
@@ -52,7 +59,7 @@ final class ForeignNames {
     private static final List<Form> OF_TOPICS =
             List.of(
                     new Form(
-                            name -> name.equals(">") || name.endsWith(".>"),
+                            name -> name.equals(">") || name.contains(".>") || name.endsWith("/>"),
                             "a wildcard of ActiveMQ; write # for >"),
                     new Form(
                             name ->

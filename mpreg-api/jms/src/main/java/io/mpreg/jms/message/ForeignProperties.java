@@ -21,7 +21,7 @@ final class ForeignProperties {
 
     private static final Pattern WITHOUT_EFFECT =
             Pattern.compile(
-                    "_AMQ_(?:LVQ_NAME|ROUTING_TYPE)|AMQ_SCHEDULED_(?:PERIOD|REPEAT|CRON)|AMQ_SCHEDULER_ACTION|_HQ_(?:SCHED_DELIVERY|DUPL_ID|LVQ_NAME|GROUP_ID)|JMS_IBM_(?:Report_(?:COA|COD|Exception|Expiration|Discard_Msg)|Retain)");
+                    "_AMQ_(?:LVQ_NAME|ROUTING_TYPE)|AMQ_SCHEDULED_(?:PERIOD|REPEAT|CRON)|AMQ_SCHEDULER_ACTION|_HQ_(?:SCHED_DELIVERY|DUPL_ID|LVQ_NAME|GROUP_ID)|JMS_IBM_(?:Report_\\w+|Character_Set|Encoding|Retain)");
 
     private ForeignProperties() {}
 
@@ -43,6 +43,9 @@ final class ForeignProperties {
                 headers.put(JOB, JmsHeaders.ID_PREFIX + terms.id());
             } else if (name.equals(GROUP)) {
                 headers.put(JmsHeaders.GROUP_ID, value.toString());
+            } else if (name.equals("JMSXGroupSeq") && value.toString().startsWith("-")) {
+                Advice.warn(
+                        "a negative JMSXGroupSeq closes a group in ActiveMQ and Artemis; MPREG only passes it on");
             } else if (name.equals(DUPLICATE_ID)
                     ? topic
                     : name.indexOf('_') >= 0 && WITHOUT_EFFECT.matcher(name).matches()) {
@@ -63,6 +66,16 @@ final class ForeignProperties {
                         terms.priority(),
                         terms.timeToLive(),
                         delay);
+    }
+
+    /** Warns a consumer that asks for a flag which only another broker sets. */
+    static void checkRead(String name) {
+        if ("JMSXGroupFirstForConsumer".equals(name)) {
+            Advice.warn(
+                    "MPREG never sets ActiveMQ's "
+                            + name
+                            + "; keep no state of a group in its consumer");
+        }
     }
 
     private static long millis(String name, Object value) throws JMSException {

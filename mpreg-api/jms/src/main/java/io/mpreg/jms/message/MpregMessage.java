@@ -139,6 +139,7 @@ public sealed class MpregMessage extends HeaderFields
 
     @Override
     public final boolean getBooleanProperty(String name) throws JMSException {
+        ForeignProperties.checkRead(name);
         return properties.getBoolean(name);
     }
 

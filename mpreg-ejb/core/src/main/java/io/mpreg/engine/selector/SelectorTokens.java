@@ -52,14 +52,6 @@ final class SelectorTokens {
         if (text.length() > MAX_LENGTH) {
             throw error(MAX_LENGTH, "it is longer than " + MAX_LENGTH + " characters; shorten it");
         }
-        Optional<String> foreign = ForeignSelectors.syntax(text);
-        if (foreign.isPresent()) {
-            throw error(
-                    0,
-                    "'"
-                            + foreign.get()
-                            + "' is an extension of ActiveMQ or Artemis; select by typed headers, and put a name with a hyphen in double quotes");
-        }
         String plain = plain(text);
         StrictParserTokenManager lexer =
                 new StrictParserTokenManager(new SimpleCharStream(new StringReader(plain)));
@@ -105,6 +97,14 @@ final class SelectorTokens {
     }
 
     private Word read(StrictParserTokenManager lexer, String text, int at) {
+        Optional<String> foreign = ForeignSelectors.syntax(text, at);
+        if (foreign.isPresent()) {
+            throw error(
+                    at,
+                    "'"
+                            + foreign.get()
+                            + "' is an extension of ActiveMQ or Artemis; select by typed headers, and put a name with a hyphen in double quotes");
+        }
         if (text.startsWith("/*", at)) {
             throw error(at, "a selector has no comments; remove it");
         }

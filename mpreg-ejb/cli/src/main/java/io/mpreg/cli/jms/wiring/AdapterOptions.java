@@ -38,6 +38,7 @@ public final class AdapterOptions {
                     "shareSubscriptions",
                     "maxConcurrency",
                     "maxSession",
+                    "maxSessions",
                     "prefetch");
 
     private AdapterOptions() {}
@@ -58,7 +59,7 @@ public final class AdapterOptions {
         String advice;
         if (name.matches(".*(redeliver|failure|retry|dlq).*")) {
             advice = "set the queue's retries with `mpreg queue configure`";
-        } else if (name.matches(".*(windowsize|readahead|batchsize).*")) {
+        } else if (name.matches(".*(windowsize|readahead|maxmessages|batchsize).*")) {
             advice = "prefetch limits the messages that are taken in advance";
         } else if (name.matches(".*(connect|host|port|server|bus|target|^ha$).*")) {
             advice = "the adapter uses the node of its server, or its url";
@@ -66,6 +67,8 @@ public final class AdapterOptions {
             advice = "the server's transaction timeout applies";
         } else if (name.contains("selector")) {
             advice = "give the consumers a selector";
+        } else if (name.equals("sharedurablesubscription")) {
+            advice = "the servers of a cluster always share a bean's durable subscription";
         } else if (name.equals("durable")) {
             advice = "choose the queue's durability with `mpreg queue create`";
         } else {
