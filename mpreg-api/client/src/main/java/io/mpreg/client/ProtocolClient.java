@@ -171,7 +171,7 @@ final class ProtocolClient implements RemoteMpregClient {
         if (region.isEmpty()) {
             throw MpregRequestException.field("region", "must not be empty");
         }
-        return new RemoteCache(region, connection, codec, loads);
+        return new RemoteCache(codec.compatibility().region(region), connection, codec, loads);
     }
 
     @Override

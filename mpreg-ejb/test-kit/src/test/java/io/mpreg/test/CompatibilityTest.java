@@ -176,4 +176,27 @@ public class CompatibilityTest {
         node.settle();
         assertThat(mpreg.rpc().result(id)).isEmpty();
     }
+
+    @Test
+    void aLeadingWildcardMatchesTheEventsOfTheNode() {
+        String id =
+                mpreg.rpc()
+                        .submit(
+                                RpcRequest.of(
+                                        Command.of("x", "mpreg.echo", Ref.event("#.orders.#"))));
+        mpreg.queues().send("orders", 1);
+        node.advance(Duration.ofSeconds(1));
+
+        assertThat(mpreg.rpc().result(id).orElseThrow().outcomes().get("x").status())
+                .isEqualTo(CommandStatus.SUCCEEDED);
+    }
+
+    @Test
+    void aRegionMayHaveTheNameOfAGuardedOneWithoutReachingThat() {
+        String region = "mpreg.guarded.bank.tokens";
+        mpreg.cache(region).put("key", 1);
+
+        assertThat(mpreg.cache(region).get("key", Integer.class)).contains(1);
+        assertThat(node.client().cache("mpreg-guarded.bank.tokens").contains("key")).isTrue();
+    }
 }

@@ -8,6 +8,7 @@ import io.mpreg.api.Guarantee;
 import io.mpreg.api.MpregLimitException;
 import io.mpreg.api.Ulid;
 import io.mpreg.api.codec.Codecs;
+import io.mpreg.api.codec.Compatibility;
 import io.mpreg.api.queue.DeadLetter;
 import io.mpreg.api.queue.Dedupe;
 import io.mpreg.api.queue.QueueBinding;
@@ -17,6 +18,7 @@ import io.mpreg.api.queue.SendStrategy;
 import io.mpreg.api.rpc.Command;
 import io.mpreg.api.rpc.RpcRequest;
 import io.mpreg.api.topic.Publication;
+import io.mpreg.api.transaction.CommitTimes;
 import io.mpreg.api.transaction.DeferredOperation;
 import io.mpreg.api.transaction.TransactionClient;
 import io.mpreg.api.transaction.UndecidedTransaction;
@@ -350,5 +352,25 @@ class PreparedTransactionTest {
         assertThat(client.deliver(all.subList(1, 3))).isEmpty();
         assertThat(published).isEqualTo(all.stream().map(DeferredOperation::id).toList());
         assertThat(node.waiting("a")).containsExactly("1", "2", "3");
+    }
+
+    @Test
+    void theMessagesOfAnOldProgramAgeFromTheCommit() {
+        Ulid id =
+                node.prepare(
+                        CommitTimes.mark(
+                                node.deferred.send(
+                                        "a",
+                                        QueueMessage.of("kept")
+                                                .timeToLive(Duration.ofSeconds(2)))));
+        node.restart();
+        node.advance(10);
+        node.transactions.commit(id);
+
+        assertThat(node.client.queues().browse("a", 9))
+                .singleElement()
+                .matches(one -> one.headers().get(Compatibility.KEY).isEmpty());
+        node.advance(3);
+        assertThat(node.waiting("a")).isEmpty();
     }
 }

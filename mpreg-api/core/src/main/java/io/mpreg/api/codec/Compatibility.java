@@ -2,6 +2,8 @@ package io.mpreg.api.codec;
 
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
+import io.mpreg.api.cache.GuardedRegions;
+import io.mpreg.api.spi.Advice;
 
 /**
  * The release whose behaviour a client gets where releases contradict each other. The client's
@@ -35,5 +37,21 @@ public enum Compatibility {
                             ErrorCode.BAD_CONFIGURATION,
                             KEY + " is '" + release + "'; write 0.2, or leave it out");
         };
+    }
+
+    /**
+     * Returns the name of a region at the node. 0.2.0 had no guarded regions, so its programs get
+     * an open region beside the guarded one.
+     */
+    public String region(String name) {
+        if (this == CURRENT || !GuardedRegions.isGuarded(name)) {
+            return name;
+        }
+        String open = name.replaceFirst("\\.", "-");
+        Advice.warn(
+                "with "
+                        + KEY
+                        + "=0.2, regions that begin with mpreg.guarded. are open to all, and are named mpreg-guarded. at the node");
+        return open;
     }
 }

@@ -80,7 +80,11 @@ public final class DeferredOperations {
             String region, DeferredOperation.Scope scope, String selector) {
         NameGrammar.checkRegion(region);
         return new DeferredOperation.Invalidate(
-                nextId(), region, scope, selector, Correlation.current());
+                nextId(),
+                codec.compatibility().region(region),
+                scope,
+                selector,
+                Correlation.current());
     }
 
     /** Defers the submission of a durable request. */

@@ -134,7 +134,7 @@ public final class EarlyOperations {
         }
     }
 
-    private static Headers headers(DeferredOperation operation) {
+    static Headers headers(DeferredOperation operation) {
         if (operation instanceof DeferredOperation.Publish publish) {
             return publish.publication().headers();
         }
@@ -147,7 +147,7 @@ public final class EarlyOperations {
                 : Headers.NONE;
     }
 
-    private static DeferredOperation withHeaders(
+    static DeferredOperation withHeaders(
             DeferredOperation operation, UnaryOperator<Headers> change) {
         Headers headers = change.apply(headers(operation));
         if (operation instanceof DeferredOperation.Publish publish) {

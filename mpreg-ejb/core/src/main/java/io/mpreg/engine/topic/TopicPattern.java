@@ -2,6 +2,7 @@ package io.mpreg.engine.topic;
 
 import io.mpreg.wire.name.NameCharacters;
 import io.mpreg.wire.name.TopicGrammar;
+import java.util.Optional;
 
 /**
  * A valid pattern of topics: segments joined by dots, of which {@code *} stands for one segment and
@@ -29,6 +30,15 @@ public record TopicPattern(String value) implements Comparable<TopicPattern> {
     public TopicPattern composed() {
         String composed = NameCharacters.composed(value);
         return composed.equals(value) ? this : of(composed);
+    }
+
+    /**
+     * Returns the pattern of the control topics that a leading wildcard matches, if there are any.
+     */
+    public Optional<TopicPattern> controlPart() {
+        String rest =
+                value.startsWith("*.") ? value.substring(2) : value.startsWith("#") ? value : "";
+        return rest.isEmpty() ? Optional.empty() : Optional.of(of(TopicName.CONTROL_PREFIX + rest));
     }
 
     /** Returns whether the pattern has no wildcard. */

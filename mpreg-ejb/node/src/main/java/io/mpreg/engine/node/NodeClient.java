@@ -208,7 +208,7 @@ final class NodeClient implements SessionClient {
 
     @Override
     public CacheClient cache(String region) {
-        return caches().region(region);
+        return caches().region(context.codec().compatibility().region(region));
     }
 
     @Override

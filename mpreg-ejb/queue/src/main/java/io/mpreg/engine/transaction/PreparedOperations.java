@@ -4,6 +4,7 @@ import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.Ulid;
 import io.mpreg.api.queue.Durability;
+import io.mpreg.api.transaction.CommitTimes;
 import io.mpreg.api.transaction.DeferredOperation;
 import io.mpreg.api.transaction.EarlyOperations;
 import io.mpreg.api.transaction.UndecidedTransaction;
@@ -44,6 +45,7 @@ final class PreparedOperations {
     private final List<Long> notes = new ArrayList<>(1);
     private long bytes;
     private int dispatched;
+    private boolean countsFromCommit;
 
     PreparedOperations(Ulid id, Caller sender, long since, TransactionServices services) {
         this.id = id;
@@ -97,7 +99,7 @@ final class PreparedOperations {
             for (DeferredOperation operation : more) {
                 if (!operationIds.contains(operation.id())
                         && !admitted.containsKey(operation.id())) {
-                    AdmittedOperation one = admit(operation);
+                    AdmittedOperation one = admit(takeMark(operation));
                     admitted.put(operation.id(), one);
                     one.sends().forEach(send -> services.store().checkMajority(send, true));
                     byte[] form = noted ? note(one) : null;
@@ -122,6 +124,12 @@ final class PreparedOperations {
         operationIds.addAll(admitted.keySet());
         bytes += reserved;
         return refs.subList(0, leading.size());
+    }
+
+    private DeferredOperation takeMark(DeferredOperation operation) {
+        Optional<DeferredOperation> unmarked = CommitTimes.unmarked(operation);
+        countsFromCommit |= unmarked.isPresent();
+        return unmarked.orElse(operation);
     }
 
     private AdmittedOperation admit(DeferredOperation operation) {
@@ -197,14 +205,19 @@ final class PreparedOperations {
     private byte[] note(AdmittedOperation one) {
         List<String> queues = one.sends().stream().map(DeferredSends.Reservation::name).toList();
         return TransactionNotes.prepared(
-                new TransactionNotes.Prepared(id, sender, since, one.operation(), queues));
+                new TransactionNotes.Prepared(
+                        id,
+                        sender,
+                        since,
+                        countsFromCommit ? CommitTimes.mark(one.operation()) : one.operation(),
+                        queues));
     }
 
     /** Adds an operation that recovery has found. */
     void recover(long ref, TransactionNotes.Prepared note, int size) {
         notes.add(ref);
         if (operationIds.add(note.operation().id())) {
-            operations.add(services.runner().restore(note.operation(), note.queues()));
+            operations.add(services.runner().restore(takeMark(note.operation()), note.queues()));
             services.memory().add(sender.owner(), TransactionMemory.weight(size));
             bytes += TransactionMemory.weight(size);
         }
@@ -219,16 +232,18 @@ final class PreparedOperations {
      * Runs the first phase, and returns the reference of the decision, which is stored with the
      * messages.
      *
-     * @param age the milliseconds that the messages have waited
+     * @param waited the milliseconds that the messages have waited
      * @param least the durability of the write, unless a queue has a higher one
      */
-    long store(byte[] decision, long age, Durability least) {
+    long store(byte[] decision, long waited, Durability least) {
+        long age = countsFromCommit ? 0 : waited;
         operations.removeIf(one -> dropIfExpired(one, age));
         return services.runner().store(sender, operations, decision, age, least, this::drop);
     }
 
     /** Runs or continues the second phase, and returns the failure that delays the rest, if any. */
-    Optional<MpregException> dispatch(long age) {
+    Optional<MpregException> dispatch(long waited) {
+        long age = countsFromCommit ? 0 : waited;
         for (; dispatched < operations.size(); dispatched++) {
             DeferredOperation operation = operations.get(dispatched).operation();
             if (!OperationRunner.isDispatched(operation)

@@ -5,7 +5,9 @@ import io.mpreg.api.MpregClient;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.Ulid;
 import io.mpreg.api.cdi.node.NodeTracker;
+import io.mpreg.api.codec.Compatibility;
 import io.mpreg.api.spi.Identity;
+import io.mpreg.api.transaction.CommitTimes;
 import io.mpreg.api.transaction.DeferredOperation;
 import io.mpreg.api.transaction.EarlyOperations;
 import java.util.ArrayList;
@@ -107,7 +109,12 @@ final class PreparedWork implements JoinedWork {
             holder = client.node().node();
         }
         try {
-            client.transactions().prepare(id, List.copyOf(collected));
+            client.transactions()
+                    .prepare(
+                            id,
+                            node.application().settings().compatibility() == Compatibility.V0_2
+                                    ? collected.stream().map(CommitTimes::mark).toList()
+                                    : List.copyOf(collected));
             requireHolder(client.node().node());
         } finally {
             // A time-out's rollback may have overtaken the request.

@@ -9,6 +9,7 @@ import io.mpreg.engine.rpc.graph.CommandPlan;
 import io.mpreg.engine.rpc.graph.EventPlan;
 import io.mpreg.engine.rpc.graph.PayloadTrees;
 import io.mpreg.engine.rpc.spi.RpcSettings;
+import io.mpreg.engine.topic.TopicPattern;
 import io.mpreg.wire.Payloads;
 import java.time.Duration;
 import java.time.Instant;
@@ -18,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The rules of a request's waits for events and times, applied to its history. A wait for an event
@@ -85,7 +87,21 @@ public final class Waits {
 
     /* 0.2.0 began a request anew when a provider was away, so that time counted against nothing. */
     private boolean isCompatible() {
+        return isCompatible(request);
+    }
+
+    private static boolean isCompatible(RpcRequest request) {
         return request.headers().get(Compatibility.KEY).isPresent();
+    }
+
+    /**
+     * Returns the patterns to collect for an event. In 0.2.0, a leading wildcard also matched the
+     * node's events.
+     */
+    public static Stream<TopicPattern> patterns(EventPlan event, RpcRequest request) {
+        return Stream.concat(
+                Stream.of(event.pattern()),
+                isCompatible(request) ? event.pattern().controlPart().stream() : Stream.empty());
     }
 
     /**

@@ -198,7 +198,19 @@ final class Activations {
     List<Watch> watchesOf(Resident resident, LoadedCall call, IntPredicate wanted) {
         return call.graph().events().stream()
                 .filter(event -> !event.isSignal() && wanted.test(event.index()))
-                .map(event -> new Watch(this, resident, event, call.stored().moment().orElse(null)))
+                .flatMap(
+                        event ->
+                                Waits.patterns(event, call.request())
+                                        .map(
+                                                pattern ->
+                                                        new Watch(
+                                                                this,
+                                                                resident,
+                                                                event,
+                                                                pattern,
+                                                                call.stored()
+                                                                        .moment()
+                                                                        .orElse(null))))
                 .toList();
     }
 

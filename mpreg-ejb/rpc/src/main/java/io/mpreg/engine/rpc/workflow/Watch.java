@@ -5,6 +5,7 @@ import io.mpreg.engine.route.UnifiedMessage;
 import io.mpreg.engine.rpc.await.EventMatcher;
 import io.mpreg.engine.rpc.graph.EventPlan;
 import io.mpreg.engine.rpc.spi.AwaitedTopics;
+import io.mpreg.engine.topic.TopicPattern;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -39,13 +40,18 @@ final class Watch implements AwaitedTopics.Waiter {
     /** The workflow that has taken the events of this listener over. */
     volatile @Nullable Resident heir;
 
-    Watch(Activations activations, Resident resident, EventPlan plan, @Nullable Moment moment) {
+    Watch(
+            Activations activations,
+            Resident resident,
+            EventPlan plan,
+            TopicPattern pattern,
+            @Nullable Moment moment) {
         this.activations = activations;
         this.resident = resident;
         this.event = plan.index();
         this.run = moment == null ? 0 : moment.run();
         this.number = moment == null ? 0 : moment.number();
-        this.pattern = plan.pattern().toString();
+        this.pattern = pattern.value();
         EventMatcher matcher = new EventMatcher(plan);
         this.filter = matcher.isSelective() ? matcher : null;
     }
