@@ -279,8 +279,10 @@ public final class ClassModel {
                     chosen
                             ? new Property.Style(own.name(), own.nulls(), merged.converters())
                             : merged;
+            // An agent or a debugger that redefines a record can strip the names that Yasson needs.
             boolean inferred =
                     !name.equals(given)
+                            || (components != null && !chosen && !all[i].isNamePresent())
                             || (!chosen
                                     && (components == null || !own.name().equals(style.name())));
             parameters.add(
