@@ -134,7 +134,8 @@ final class Systems implements AutoCloseable {
                                         node.context(Caller.NODE, new PayloadCodec())),
                                 platform(),
                                 ulids(),
-                                memory()));
+                                memory(),
+                                rpc()::olderNode));
         metrics().add(schedules::report);
         parts.add(new NodeAlerts(this));
         DenialEvents.register(this);

@@ -16,6 +16,7 @@ import io.mpreg.engine.registry.spi.Definition;
 import io.mpreg.engine.registry.spi.Registry;
 import io.mpreg.engine.time.Clock;
 import io.mpreg.engine.time.UlidSource;
+import io.mpreg.wire.cron.Cron;
 import io.mpreg.wire.name.NameGrammar;
 import io.mpreg.wire.schedule.ScheduleForms;
 import io.mpreg.wire.text.LogText;
@@ -29,6 +30,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
 /**
@@ -59,7 +61,8 @@ public final class NodeSchedules implements ScheduleClient, ApplicationDeclarer 
             ScheduleSender sender,
             Clock clock,
             UlidSource ulids,
-            int limit) {}
+            int limit,
+            Supplier<Optional<String>> olderNode) {}
 
     private final Shared node;
     private final ClientContext context;
@@ -104,6 +107,20 @@ public final class NodeSchedules implements ScheduleClient, ApplicationDeclarer 
     /** Checks a spec, and returns it as it is stored. */
     private ScheduleSpec admitted(ScheduleSpec spec) {
         spec.check();
+        // That node could not fire the schedule while it leads the registry.
+        spec.cron()
+                .filter(Cron::isNewForm)
+                .flatMap(any -> node.olderNode.get())
+                .ifPresent(
+                        older -> {
+                            throw MpregException.of(
+                                    ErrorCode.UNAVAILABLE,
+                                    "node '"
+                                            + older
+                                            + "' is too old for the cron expression of schedule '"
+                                            + spec.name()
+                                            + "'; upgrade it");
+                        });
         rights.authorizeName(spec.name());
         rights.authorizeTarget(spec);
         node.sender.checkOverlap(spec);
