@@ -10,6 +10,9 @@
   <packaging>pom</packaging>
   <name>MPREG</name>
   <description>RPC, topics, queues and cache over one topic space, for Open Liberty and WildFly</description>
+  <developers>
+    <developer><name>The MPREG developers</name></developer>
+  </developers>
 
   <modules>
     <module>mpreg-api/core</module>
@@ -108,6 +111,9 @@
     <lombok.version>1.18.42</lombok.version>
     <jackson-annotations.version>2.20</jackson-annotations.version>
     <quartz.version>2.3.2</quartz.version>
+    <smallrye-config.version>3.18.1</smallrye-config.version>
+    <narayana.version>7.0.2.Final</narayana.version>
+    <hibernate-validator.version>8.0.2.Final</hibernate-validator.version>
     <testng.version>7.12.0</testng.version>
     <jmh.version>1.37</jmh.version>
     <jnats.version>2.21.5</jnats.version>
@@ -142,6 +148,8 @@
     <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
     <failsafe.failIfNoSpecifiedTests>false</failsafe.failIfNoSpecifiedTests>
     <jacoco.skip>true</jacoco.skip>
+    <!-- A module with an API turns it on. -->
+    <maven.javadoc.skip>true</maven.javadoc.skip>
 
     <!-- Memory of every JVM that the build forks -->
     <test.argLine>-Xmx512m</test.argLine>
@@ -712,6 +720,44 @@
       </modules>
       <build>
         <defaultGoal>package</defaultGoal>
+        <plugins>
+          <!-- The POMs of the release's repository: without a parent, a build or tests. -->
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>flatten-maven-plugin</artifactId>
+            <version>1.8.0</version>
+            <configuration>
+              <flattenMode>ossrh</flattenMode>
+              <outputDirectory>${project.build.directory}</outputDirectory>
+              <flattenedPomFilename>published.pom</flattenedPomFilename>
+              <updatePomFile>false</updatePomFile>
+            </configuration>
+            <executions>
+              <execution>
+                <phase>package</phase>
+                <goals><goal>flatten</goal></goals>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-javadoc-plugin</artifactId>
+            <configuration>
+              <bottom>MPREG ${project.version}</bottom>
+              <doclint>all,-missing</doclint>
+              <quiet>true</quiet>
+              <detectOfflineLinks>false</detectOfflineLinks>
+              <excludePackageNames>io.mpreg.*.*</excludePackageNames>
+            </configuration>
+            <executions>
+              <execution>
+                <id>javadoc</id>
+                <phase>package</phase>
+                <goals><goal>jar</goal></goals>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
       </build>
     </profile>
     <!-- A test that is named runs whatever its tags are. -->

@@ -12,6 +12,10 @@
   <name>MPREG :: API</name>
   <description>The client interfaces, the wire codecs and the remote client</description>
 
+  <properties>
+    <maven.javadoc.skip>false</maven.javadoc.skip>
+  </properties>
+
   <dependencies>
     <!-- Optional, because this jar contains the classes of its parts. -->
     <dependency>
@@ -93,19 +97,7 @@
               </sourceFileExcludes>
               <doctitle>MPREG API ${project.version}</doctitle>
               <windowtitle>MPREG API</windowtitle>
-              <bottom>MPREG ${project.version}</bottom>
-              <doclint>all,-missing</doclint>
-              <quiet>true</quiet>
             </configuration>
-            <executions>
-              <execution>
-                <id>javadoc</id>
-                <phase>package</phase>
-                <goals>
-                  <goal>jar</goal>
-                </goals>
-              </execution>
-            </executions>
           </plugin>
         </plugins>
       </build>

@@ -16,6 +16,7 @@
   <description>The provider of JCache 1.1, over the public API</description>
 
   <properties>
+    <maven.javadoc.skip>false</maven.javadoc.skip>
     <javac.lint>-Xlint:all,-processing,-classfile</javac.lint>
   </properties>
 

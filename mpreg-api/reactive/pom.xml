@@ -16,6 +16,7 @@
   <description>The connector of MicroProfile Reactive Messaging 3.0, over the public API</description>
 
   <properties>
+    <maven.javadoc.skip>false</maven.javadoc.skip>
     <javac.lint>-Xlint:all,-processing,-classfile</javac.lint>
   </properties>
 

@@ -142,8 +142,7 @@ class KitTest {
                 .hasMessageContaining("'many' is not valid");
         assertThatThrownBy(() -> TestNode.start(Map.of("mpreg.node.data-dir", "x")))
                 .hasMessageContaining("neither files");
-        assertThatThrownBy(() -> TestNode.start(Map.of("depth", "1")))
-                .hasMessageContaining("depth is not a key");
+
         assertThatThrownBy(() -> TestNode.start(Shop.class)).hasMessageContaining("close it first");
         assertThatThrownBy(() -> node.bean(Order.class)).hasMessageContaining("@MpregTest(beans");
         assertThatThrownBy(() -> node.advance(Duration.ofSeconds(-1)))

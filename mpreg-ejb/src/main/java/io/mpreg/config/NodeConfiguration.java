@@ -14,11 +14,11 @@ import io.mpreg.network.federation.DialSettings;
 import io.mpreg.network.tcp.TcpSettings;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 
 /**
  * The validated configuration of a node.
@@ -53,7 +53,8 @@ public record NodeConfiguration(
     public static final String PREFIX = "mpreg.";
 
     /** The prefix of client keys, which applications read and the node ignores. */
-    private static final String CLIENT_PREFIX = "mpreg.client.";
+    private static final Pattern OF_APPLICATIONS =
+            Pattern.compile("(?i)mpreg[._](client|consumer|function)[._]");
 
     /** Keys of the router and the monitor that act only with federation. */
     private static final List<String> KEYS_FOR_FEDERATION =
@@ -147,7 +148,7 @@ public record NodeConfiguration(
     public List<KnownKeys.Unknown> unknown(Iterable<String> names) {
         List<String> own = new ArrayList<>();
         for (String name : names) {
-            if (!name.replace('_', '.').toLowerCase(Locale.ROOT).startsWith(CLIENT_PREFIX)) {
+            if (!OF_APPLICATIONS.matcher(name).lookingAt()) {
                 own.add(name);
             }
         }

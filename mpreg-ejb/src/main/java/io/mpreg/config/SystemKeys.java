@@ -102,7 +102,8 @@ final class SystemKeys {
                 keys.number("mpreg.pubsub.drop-ledger", preset.dropLedger(), 1, 1_000_000),
                 keys.duration("mpreg.pubsub.quiet-time", preset.quietTime(), INSTANT, DAY),
                 keys.duration("mpreg.pubsub.dedupe-window", preset.dedupeWindow(), INSTANT, DAY),
-                onSlow(preset.onSlow()));
+                onSlow(preset.onSlow()),
+                keys.flag("mpreg.pubsub.log-unmatched", preset.logUnmatched()));
     }
 
     private SlowConsumerPolicy onSlow(SlowConsumerPolicy preset) {

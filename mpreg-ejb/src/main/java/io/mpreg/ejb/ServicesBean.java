@@ -1,7 +1,9 @@
 package io.mpreg.ejb;
 
 import io.mpreg.api.cdi.config.Configuration;
+import io.mpreg.api.cdi.config.DevProfile;
 import io.mpreg.config.ChangedKeys;
+import io.mpreg.config.DevDefaults;
 import io.mpreg.config.NodeConfiguration;
 import io.mpreg.ejb.cluster.Dialler;
 import io.mpreg.ejb.cluster.DiallerPolicy;
@@ -91,7 +93,12 @@ public class ServicesBean {
 
     private Opened open(OpenParts parts) {
         Config config = ConfigProvider.getConfig();
-        Configuration source = Configuration.of(config);
+        Configuration source = DevDefaults.below(Configuration.of(config));
+        if (DevProfile.isActive(source)) {
+            LOG.log(
+                    Level.INFO,
+                    "the profile dev is active, so calls and deliveries time out only after an hour");
+        }
         NodeConfiguration configuration = NodeConfiguration.read(source, source.names());
         configuration.notices().forEach(notice -> LOG.log(Level.WARNING, "{0}", notice));
         configuration.unknown(source.names()).forEach(key -> LOG.log(Level.WARNING, "{0}", key));

@@ -1,5 +1,6 @@
 package io.mpreg.test;
 
+import com.arjuna.ats.jta.cdi.TransactionExtension;
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.MpregRequestException;
@@ -10,18 +11,26 @@ import io.mpreg.api.cdi.node.ApplicationHost;
 import io.mpreg.api.codec.Codecs;
 import io.mpreg.api.spi.MpregNode;
 import io.mpreg.api.spi.NodeRegistry;
+import io.smallrye.config.inject.ConfigExtension;
 import jakarta.enterprise.inject.Instance;
+import jakarta.enterprise.inject.Produces;
 import jakarta.enterprise.inject.se.SeContainer;
-import jakarta.enterprise.inject.se.SeContainerInitializer;
 import jakarta.enterprise.inject.spi.BeanManager;
 import jakarta.enterprise.inject.spi.InjectionTarget;
+import jakarta.transaction.Synchronization;
 import java.lang.annotation.Annotation;
+import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Constructor;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.eclipse.microprofile.config.Config;
+import org.eclipse.microprofile.config.inject.ConfigProperty;
+import org.eclipse.microprofile.config.spi.ConfigProviderResolver;
+import org.jboss.weld.environment.se.Weld;
 import org.jspecify.annotations.Nullable;
 
 /** A Java SE container with MPREG's CDI extension, attached to a test node. */
@@ -31,6 +40,9 @@ final class BeanContainer implements AutoCloseable {
 
     /** The platform of the test whose turn it is; guarded by the turn. */
     private static @Nullable VirtualPlatform current;
+
+    /** Guarded by the turn. */
+    private static Runnable restoreConfig = () -> {};
 
     private final MpregNode node;
     private final SeContainer container;
@@ -83,16 +95,24 @@ final class BeanContainer implements AutoCloseable {
         current = platform;
         try {
             NodeRegistry.publish(node);
-            SeContainerInitializer initializer =
-                    SeContainerInitializer.newInstance()
+            if (TURN.getHoldCount() == 1) {
+                use(keys.config(), loader);
+            }
+            Weld initializer =
+                    new Weld()
                             .disableDiscovery()
                             .addExtensions(
-                                    extension(
-                                            application,
-                                            () -> keys.over(Application.configuration()),
-                                            hosting.host()))
+                                    extension(application, keys::application, hosting.host()))
                             .addBeanClasses(Placeholder.class)
                             .addBeanClasses(beans);
+            if (!supplies(beans, "org.eclipse.microprofile.config.")) {
+                initializer.addExtensions(new ConfigExtension());
+            }
+            if (!supplies(beans, "jakarta.transaction.")) {
+                initializer
+                        .addServices(new TestTransactions())
+                        .addExtensions(new TransactionExtension());
+            }
             if (!hosting.clustered()) {
                 initializer.addExtensions(new OneReplica());
             }
@@ -101,6 +121,56 @@ final class BeanContainer implements AutoCloseable {
             leave(node);
             throw e;
         }
+    }
+
+    /**
+     * Returns whether a test has its own stand-ins for an API, with which the kit's beans would
+     * clash.
+     */
+    private static boolean supplies(Class<?>[] beans, String api) {
+        return Stream.of(beans)
+                .flatMap(
+                        bean ->
+                                Stream.concat(
+                                        Stream.of(bean.getInterfaces())
+                                                .filter(type -> type != Synchronization.class),
+                                        Stream.concat(
+                                                Stream.of(bean.getDeclaredMethods())
+                                                        .flatMap(
+                                                                method ->
+                                                                        produced(
+                                                                                method,
+                                                                                method
+                                                                                        .getReturnType())),
+                                                Stream.of(bean.getDeclaredFields())
+                                                        .flatMap(
+                                                                field ->
+                                                                        produced(
+                                                                                field,
+                                                                                field.getType())))))
+                .anyMatch(type -> type.getName().startsWith(api));
+    }
+
+    private static Stream<Class<?>> produced(AnnotatedElement member, Class<?> type) {
+        return member.isAnnotationPresent(Produces.class)
+                ? Stream.of(
+                        member.isAnnotationPresent(ConfigProperty.class)
+                                ? ConfigProperty.class
+                                : type)
+                : Stream.empty();
+    }
+
+    /** Makes {@code ConfigProvider} return a test's keys until its turn ends. */
+    private static void use(Config config, ClassLoader loader) {
+        ConfigProviderResolver resolver = ConfigProviderResolver.instance();
+        Config former = resolver.getConfig(loader);
+        resolver.releaseConfig(former);
+        resolver.registerConfig(config, loader);
+        restoreConfig =
+                () -> {
+                    resolver.releaseConfig(config);
+                    resolver.registerConfig(former, loader);
+                };
     }
 
     /** A bean for tests that name none: a container does not start without one. */
@@ -148,6 +218,7 @@ final class BeanContainer implements AutoCloseable {
     @Override
     public void close() {
         try {
+            TestTransactions.endLeftOver();
             container.close();
         } finally {
             leave(node);
@@ -156,9 +227,13 @@ final class BeanContainer implements AutoCloseable {
 
     private static void leave(MpregNode node) {
         NodeRegistry.withdraw(node);
-        if (TURN.getHoldCount() == 1) {
-            current = null;
+        try {
+            if (TURN.getHoldCount() == 1) {
+                current = null;
+                restoreConfig.run();
+            }
+        } finally {
+            TURN.unlock();
         }
-        TURN.unlock();
     }
 }

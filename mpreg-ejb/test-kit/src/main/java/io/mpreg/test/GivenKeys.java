@@ -2,21 +2,24 @@ package io.mpreg.test;
 
 import io.mpreg.api.MpregConfigException;
 import io.mpreg.api.cdi.config.ApplicationSettings;
+import io.mpreg.api.cdi.config.Configuration;
+import io.mpreg.api.cdi.config.TransactionSettings;
 import io.mpreg.api.cdi.node.Application;
 import io.mpreg.api.codec.Compatibility;
+import io.mpreg.config.DevDefaults;
 import io.mpreg.config.NodeConfiguration;
 import io.mpreg.engine.system.NodeSettings;
+import io.smallrye.config.PropertiesConfigSource;
+import io.smallrye.config.SmallRyeConfigBuilder;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.Function;
 import java.util.regex.Pattern;
+import org.eclipse.microprofile.config.Config;
 
-/** The configuration that a test gives. A key that nothing reads is refused. */
+/** The configuration that a test gives. An unknown key of MPREG is refused. */
 final class GivenKeys {
     private static final String ID = "mpreg.node.id";
 
@@ -27,28 +30,40 @@ final class GivenKeys {
 
     private final Map<String, String> given;
     private final Map<String, String> keys;
-    private final Set<String> read;
     private final boolean member;
+    private final Config config;
+    private final Configuration application;
+    private final Configuration node;
 
     GivenKeys(Map<String, String> given) {
-        this(given, "test", new HashSet<>(), false);
+        this(given, "test", false);
     }
 
-    private GivenKeys(Map<String, String> given, String id, Set<String> read, boolean member) {
+    private GivenKeys(Map<String, String> given, String id, boolean member) {
         this.given = new TreeMap<>(given);
         this.keys = new TreeMap<>(given);
-        this.read = read;
         this.member = member;
         keys.putIfAbsent(ID, id);
-        keys.computeIfAbsent(
-                Compatibility.KEY,
-                key ->
-                        Application.configuration()
-                                .apply(key)
-                                .orElseGet(() -> System.getProperty(key)));
+        config =
+                new SmallRyeConfigBuilder()
+                        .forClassLoader(Application.contextLoader())
+                        .addDefaultSources()
+                        .addDiscoveredSources()
+                        .addDiscoveredConverters()
+                        .addDefaultInterceptors()
+                        .withSources(
+                                new PropertiesConfigSource(
+                                        this.given, "the test", Integer.MAX_VALUE))
+                        .build();
+        application = Configuration.of(config);
+        // The application's other keys of MPREG name what a test lacks, such as an outbox.
+        for (String key : List.of(Compatibility.KEY, TransactionSettings.MODE)) {
+            application.apply(key).ifPresent(value -> keys.put(key, value));
+        }
+        node = DevDefaults.below(Configuration.from(key -> Optional.ofNullable(keys.get(key))));
     }
 
-    /** Returns the keys of one node of a cluster. A key that it reads counts as read here. */
+    /** Returns the keys of one node of a cluster. */
     GivenKeys ofMember(String id) {
         if (given.containsKey(ID)) {
             throw MpregConfigException.of(
@@ -56,17 +71,21 @@ final class GivenKeys {
                             ID
                                     + " cannot be set: the nodes of a test cluster are a, b, c and so on"));
         }
-        return new GivenKeys(given, id, read, true);
+        return new GivenKeys(given, id, true);
     }
 
     Optional<String> own(String key) {
-        read.add(key);
-        return Optional.ofNullable(keys.get(key));
+        return node.apply(key);
     }
 
     /** Returns these keys in front of the application's own configuration. */
-    Function<String, Optional<String>> over(Function<String, Optional<String>> application) {
-        return key -> own(key).or(() -> application.apply(key));
+    Configuration application() {
+        return application;
+    }
+
+    /** Returns the same for the application's beans. */
+    Config config() {
+        return config;
     }
 
     /**
@@ -99,21 +118,6 @@ final class GivenKeys {
 
     NodeSettings node() {
         return configuration().node();
-    }
-
-    /** Refuses the keys that are neither MPREG's nor named by a placeholder of a deployed bean. */
-    void refuseUnread() {
-        List<String> problems =
-                keys.keySet().stream()
-                        .filter(
-                                key ->
-                                        !key.startsWith(NodeConfiguration.PREFIX)
-                                                && !read.contains(key))
-                        .map(key -> key + " is not a key of MPREG: these begin with 'mpreg.'")
-                        .toList();
-        if (!problems.isEmpty()) {
-            throw MpregConfigException.of(problems);
-        }
     }
 
     /**

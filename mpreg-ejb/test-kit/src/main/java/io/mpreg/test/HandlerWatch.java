@@ -23,6 +23,9 @@ import io.mpreg.wire.rpc.CallDenial;
 import io.mpreg.wire.topic.ListenerStop;
 import java.lang.reflect.Method;
 import java.lang.reflect.Type;
+import java.time.Clock;
+import java.time.InstantSource;
+import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -42,12 +45,14 @@ final class HandlerWatch implements ApplicationHost {
     private static final ThreadLocal<String> REGISTERING = new ThreadLocal<>();
 
     private final String id;
+    private final Clock clock;
     private final MpregNode watched;
     private final boolean clustered;
     private final OpenFailures failures;
     private volatile boolean down;
 
-    HandlerWatch(LocalNode node, OpenFailures failures) {
+    HandlerWatch(LocalNode node, OpenFailures failures, InstantSource time) {
+        this.clock = time.withZone(ZoneOffset.UTC);
         this.clustered = node.cluster().isPresent();
         this.id = node.info().node();
         this.failures = failures;
@@ -58,6 +63,16 @@ final class HandlerWatch implements ApplicationHost {
     public Optional<MpregNode> node() {
         // The registry holds only one node.
         return clustered ? Optional.of(watched) : NodeRegistry.current();
+    }
+
+    @Override
+    public Clock clock() {
+        return clock;
+    }
+
+    @Override
+    public Object transactionService(String service) {
+        return TestTransactions.service(service);
     }
 
     MpregNode watched() {

@@ -57,7 +57,7 @@ final class NodeProcess {
                         HeapJournal.stores(disk, read.node().journal(), platform),
                         group);
         node = started;
-        watch = new HandlerWatch(node, failures);
+        watch = new HandlerWatch(node, failures, shared::now);
         client = watch.watched().client("test", codec);
         definitions = read.definitions().map(file -> StartImport.begin(started, platform, file));
     }

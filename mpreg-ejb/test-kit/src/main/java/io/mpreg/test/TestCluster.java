@@ -97,7 +97,6 @@ public final class TestCluster implements AutoCloseable {
                             + " of virtual time; see its log");
         }
         nodes.forEach(ClusterNode::deploy);
-        keys.refuseUnread();
     }
 
     NodeProcess launch(String id, HeapFolder disk) {
@@ -180,7 +179,7 @@ public final class TestCluster implements AutoCloseable {
     /**
      * Returns the node that owns a queue, or leads a replicated one.
      *
-     * @throws MpregException if the queue does not exist, or its owner is down
+     * @throws io.mpreg.api.MpregException if the queue does not exist, or its owner is down
      */
     public ClusterNode ownerOf(String queue) {
         settle();
@@ -199,7 +198,7 @@ public final class TestCluster implements AutoCloseable {
      * Returns the node that holds a lock, such as that of {@code @MpregElected}. A killed node
      * holds its locks until their leases end.
      *
-     * @throws MpregException if the lock is free
+     * @throws io.mpreg.api.MpregException if the lock is free
      */
     public ClusterNode holderOf(String lock) {
         settle();

@@ -50,7 +50,7 @@ public final class TestNode implements AutoCloseable {
         this.configuration = configuration;
         codec = new TestCodec(configuration.compatibility());
         node = LocalNode.start(settings, platform.platform(), new NodeStores(new MemoryStore()));
-        watch = new HandlerWatch(node, failures);
+        watch = new HandlerWatch(node, failures, platform::now);
         client = watch.watched().client("test", codec);
         platform.skipWaitsOf(Thread.currentThread());
     }
@@ -76,7 +76,7 @@ public final class TestNode implements AutoCloseable {
             if (beans.length > 0) {
                 started.deploy(beans);
             }
-            keys.refuseUnread();
+
             return started;
         } catch (RuntimeException | Error e) {
             started.shutDown();

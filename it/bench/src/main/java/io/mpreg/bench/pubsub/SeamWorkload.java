@@ -78,7 +78,8 @@ public final class SeamWorkload implements Workload {
                 preset.dropLedger(),
                 preset.quietTime(),
                 preset.dedupeWindow(),
-                preset.onSlow());
+                preset.onSlow(),
+                false);
     }
 
     /** The messages that the subscriber received over all its subscriptions. */

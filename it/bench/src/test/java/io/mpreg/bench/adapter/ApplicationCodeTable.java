@@ -70,7 +70,7 @@ abstract class ApplicationCodeTable {
     @Order(1)
     Stream<DynamicTest> actsDuringStartup() {
         return column(
-                EnumSet.of(Row.CONSUMER, Row.LISTENER, Row.OUTGOING),
+                EnumSet.of(Row.CONSUMER, Row.SENDER, Row.LISTENER, Row.OUTGOING),
                 cell -> {
                     if (cell.row == Row.OUTGOING) {
                         String ticks = cell.name.replace("cdi.outgoing", "ticks");
@@ -108,7 +108,11 @@ abstract class ApplicationCodeTable {
     @TestFactory
     @Order(2)
     Stream<DynamicTest> blocksInASocket() {
-        Set<Row> rows = EnumSet.allOf(Row.class);
+        // Together, the consumers would need more than the inbox's half of the pool.
+        return Stream.concat(block(without(Row.SENDER)), block(EnumSet.of(Row.SENDER)));
+    }
+
+    private Stream<DynamicTest> block(Set<Row> rows) {
         column(rows, ApplicationCodeTable::goesOn);
         CountDownLatch blocked = new CountDownLatch(cells(rows));
         return column(
@@ -174,7 +178,7 @@ abstract class ApplicationCodeTable {
                     CompletionStage<?> first = cell.cause();
                     cell.answer("unreachable");
                     first.handle((value, failure) -> value).toCompletableFuture().join();
-                    if (cell.row == Row.FUNCTION) {
+                    if (cell.row.kind == Receiver.Kind.FUNCTION) {
                         client.rpc()
                                 .submit(
                                         RpcRequest.of(
@@ -192,7 +196,13 @@ abstract class ApplicationCodeTable {
     Stream<DynamicTest> hasRolesAllowed() {
         return column(
                 EnumSet.of(
-                        Row.CONSUMER, Row.SUBSCRIBER, Row.PERSISTENT, Row.OBSERVER, Row.FUNCTION),
+                        Row.CONSUMER,
+                        Row.SUBSCRIBER,
+                        Row.PERSISTENT,
+                        Row.OBSERVER,
+                        Row.FUNCTION,
+                        Row.PROVIDER,
+                        Row.LOCKED),
                 cell -> {
                     try (RemoteMpregClient stranger = cell.server.connect("client")) {
                         cell.cause(stranger, "denied")

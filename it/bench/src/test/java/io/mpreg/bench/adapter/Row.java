@@ -7,6 +7,9 @@ import java.util.stream.Stream;
 /** The kinds of application code in the table, and the way in which the test makes each run. */
 enum Row {
     CONSUMER(Receiver.Kind.CONSUMER, Way.QUEUE, 4, "cdi", "ejb"),
+    SENDER(Receiver.Kind.CONSUMER, Way.QUEUE, 1, "cdi", "ejb"),
+    LOCKED(Receiver.Kind.FUNCTION, Way.CALL, 1, "cdi", "ejb"),
+    PROVIDER(Receiver.Kind.FUNCTION, Way.CALL, 1, "cdi", "ejb"),
     RETRYING(Receiver.Kind.CONSUMER, Way.QUEUE, 1, "cdi", "ejb"),
     CROWD(Receiver.Kind.CONSUMER, Way.QUEUE, 50, "cdi"),
     LISTENER(Receiver.Kind.LISTENER, Way.QUEUE, 1, "cdi"),
@@ -72,7 +75,7 @@ enum Row {
     int callsWithoutDatabase() {
         return switch (this) {
             // The inbox keeps their calls from beginning.
-            case CONSUMER, RETRYING, SCHEDULE -> 0;
+            case CONSUMER, SENDER, RETRYING, SCHEDULE -> 0;
             // More than the two attempts that the queues give.
             case INCOMING, DRIVEN, PERSISTENT -> 3;
             default -> 1;

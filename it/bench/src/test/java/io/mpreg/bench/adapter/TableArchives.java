@@ -23,6 +23,8 @@ final class TableArchives {
     private static final String CONFIGURATION =
             """
             test.port=%d
+            table.name=xxx
+            mpreg.consumer.xxx.cdi.consumer.concurrency=4
             mpreg.client.transactions=JOIN
             mpreg.client.outbox=java:app/jdbc/table
             mpreg.client.identity=table

@@ -3,12 +3,16 @@ package io.mpreg.api.cdi;
 import io.mpreg.api.cache.MpregCached;
 import io.mpreg.api.cache.MpregInvalidate;
 import io.mpreg.api.cache.Region;
+import io.mpreg.api.cdi.definition.AnnotationInstance;
 import io.mpreg.api.cdi.transaction.Demarcation;
 import io.mpreg.api.codec.MpregCodec;
 import io.mpreg.api.jta.MpregTransactions;
+import io.mpreg.api.lock.MpregLocked;
 import io.mpreg.api.queue.MpregConsumer;
+import io.mpreg.api.queue.MpregQueue;
 import io.mpreg.api.rpc.MpregService;
 import io.mpreg.api.schedule.MpregSchedule;
+import io.mpreg.api.topic.MpregTopic;
 import io.mpreg.api.topic.OnTopic;
 import io.mpreg.api.topic.SubscriptionOptions;
 import jakarta.annotation.Priority;
@@ -21,6 +25,7 @@ import jakarta.enterprise.util.AnnotationLiteral;
 import jakarta.enterprise.util.Nonbinding;
 import jakarta.interceptor.Interceptor;
 import java.lang.annotation.Annotation;
+import java.util.Map;
 import java.util.function.Predicate;
 
 /**
@@ -51,6 +56,17 @@ final class AnnotationDeclarations {
         qualifier(discovery, Region.class);
         qualifier(discovery, MpregTransactions.class);
         discovery.addAnnotatedType(RegionProducer.class, RegionProducer.class.getName());
+        qualifier(discovery, MpregQueue.class);
+        qualifier(discovery, MpregTopic.class);
+        discovery.addAnnotatedType(SenderProducer.class, SenderProducer.class.getName());
+        MpregLocked locked = AnnotationInstance.of(MpregLocked.class, Map.of("value", ""));
+        interceptor(
+                discovery,
+                MpregLocked.class,
+                LockedInterceptor.class,
+                locked,
+                AROUND_TRANSACTIONS - 1);
+        bind(discovery, LockedInterceptor.Inside.class, locked, Integer.MAX_VALUE - 2);
         interceptor(
                 discovery,
                 MpregInvalidate.class,

@@ -7,9 +7,11 @@ import io.mpreg.api.cdi.definition.AnnotationInstance;
 import io.mpreg.api.jta.MpregTransactions;
 import io.mpreg.api.jta.TransactionMode;
 import io.mpreg.api.queue.MpregConsumer;
+import io.mpreg.api.queue.MpregQueue;
 import io.mpreg.api.rpc.MpregFunction;
 import io.mpreg.api.rpc.MpregService;
 import io.mpreg.api.topic.MpregSubscribe;
+import io.mpreg.api.topic.MpregTopic;
 import io.mpreg.api.topic.OnTopic;
 import java.util.Map;
 
@@ -74,5 +76,23 @@ public final class Literals {
     /** Returns {@code @MpregInvalidate(region = region, key = keys)}. */
     public static MpregInvalidate invalidate(String region, String... keys) {
         return AnnotationInstance.of(MpregInvalidate.class, Map.of("region", region, "key", keys));
+    }
+
+    /**
+     * Returns {@code @MpregQueue(name)}.
+     *
+     * @since 0.4
+     */
+    public static MpregQueue queue(String name) {
+        return AnnotationInstance.of(MpregQueue.class, Map.of("value", name));
+    }
+
+    /**
+     * Returns {@code @MpregTopic(name)}.
+     *
+     * @since 0.4
+     */
+    public static MpregTopic topic(String name) {
+        return AnnotationInstance.of(MpregTopic.class, Map.of("value", name));
     }
 }

@@ -2,6 +2,9 @@ package io.mpreg.api.cdi;
 
 import io.mpreg.api.MpregClient;
 import io.mpreg.api.MpregConfigException;
+import io.mpreg.api.cache.MpregCached;
+import io.mpreg.api.cache.MpregInvalidate;
+import io.mpreg.api.cache.MpregRegion;
 import io.mpreg.api.cdi.bean.EjbGate;
 import io.mpreg.api.cdi.bean.EjbUsers;
 import io.mpreg.api.cdi.cache.CacheCalls;
@@ -9,8 +12,10 @@ import io.mpreg.api.cdi.cache.CacheMethods;
 import io.mpreg.api.cdi.cache.DeclaredRegions;
 import io.mpreg.api.cdi.client.InjectedClient;
 import io.mpreg.api.cdi.config.ApplicationSettings;
+import io.mpreg.api.cdi.config.Configuration;
 import io.mpreg.api.cdi.definition.DefinitionErrors;
 import io.mpreg.api.cdi.definition.UnseenAnnotations;
+import io.mpreg.api.cdi.lock.LockedCalls;
 import io.mpreg.api.cdi.method.ObservedCalls;
 import io.mpreg.api.cdi.method.ServedMethods;
 import io.mpreg.api.cdi.monitor.MonitorBeans;
@@ -19,19 +24,25 @@ import io.mpreg.api.cdi.node.ApplicationHost;
 import io.mpreg.api.cdi.node.NodeTracker;
 import io.mpreg.api.cdi.payload.DeclaredPayloads;
 import io.mpreg.api.cdi.payload.SuppliedCodec;
+import io.mpreg.api.cdi.rewrite.AnnotationRewriter;
 import io.mpreg.api.cdi.security.MethodGuard;
 import io.mpreg.api.cdi.transaction.ApplicationTransactions;
 import io.mpreg.api.cdi.transaction.RetriedCalls;
 import io.mpreg.api.codec.Compatibility;
 import io.mpreg.api.jta.MpregTransactions;
 import io.mpreg.api.jta.TransactionMode;
+import io.mpreg.api.lock.MpregDeposed;
 import io.mpreg.api.lock.MpregElected;
+import io.mpreg.api.lock.MpregLocked;
 import io.mpreg.api.queue.MpregConsumer;
+import io.mpreg.api.route.MpregBinding;
 import io.mpreg.api.rpc.MpregFunction;
+import io.mpreg.api.rpc.MpregProvider;
 import io.mpreg.api.schedule.MpregSchedule;
 import io.mpreg.api.spi.EjbLifecycle;
 import io.mpreg.api.spi.ServerRuntime;
 import io.mpreg.api.topic.MpregSubscribe;
+import io.mpreg.api.topic.OnTopic;
 import io.mpreg.client.ApplicationRuntime;
 import io.mpreg.client.ClientThreads;
 import io.mpreg.client.Receivers;
@@ -62,7 +73,6 @@ import jakarta.enterprise.inject.spi.ProcessSyntheticObserverMethod;
 import jakarta.enterprise.inject.spi.WithAnnotations;
 import jakarta.interceptor.InterceptorBinding;
 import java.security.CodeSource;
-import java.time.Clock;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -103,6 +113,9 @@ public class MpregExtension implements Extension {
     private final CacheCalls cacheCalls;
     private final ServiceInjectionPoints services;
     private final RegionInjectionPoints regions;
+    private final SenderInjectionPoints senders;
+    private final AnnotationRewriter rewriter;
+    private final LockedCalls locked;
     private final AtomicBoolean used = new AtomicBoolean();
     private final AtomicBoolean started = new AtomicBoolean();
     private final AtomicBoolean stopped = new AtomicBoolean();
@@ -133,12 +146,15 @@ public class MpregExtension implements Extension {
         this.configuration = configuration;
         this.node = new NodeTracker(() -> captured(capture), host);
         this.ejbs = new EjbGate(ejbUsers, node);
-        this.transactions = new ApplicationTransactions(node, Clock.systemUTC());
+        this.transactions = new ApplicationTransactions(node, host.clock());
         this.client = new InjectedClient(node, transactions);
         this.observed = new ObservedCalls(transactions);
         this.methods = new ServedMethods(transactions, observed);
         this.cacheCalls = new CacheCalls(node, cacheMethods, transactions);
-        this.services = new ServiceInjectionPoints(client);
+        this.rewriter = new AnnotationRewriter(() -> Configuration.from(configuration.get()));
+        this.locked = new LockedCalls(node, client.locks(), transactions, rewriter);
+        this.senders = new SenderInjectionPoints(rewriter, payloads);
+        this.services = new ServiceInjectionPoints(client, rewriter);
         this.regions = new RegionInjectionPoints();
     }
 
@@ -150,6 +166,32 @@ public class MpregExtension implements Extension {
 
     void annotations(@Observes BeforeBeanDiscovery discovery) {
         AnnotationDeclarations.declare(discovery);
+        rewriter.begin();
+    }
+
+    /* Late, so that it sees the annotations that other extensions add. */
+    void rewrite(
+            @Observes
+                    @Priority(Integer.MAX_VALUE - 1)
+                    @WithAnnotations({
+                        MpregConsumer.class,
+                        MpregSubscribe.class,
+                        OnTopic.class,
+                        MpregFunction.class,
+                        MpregProvider.class,
+                        MpregSchedule.class,
+                        MpregElected.class,
+                        MpregDeposed.class,
+                        MpregLocked.class,
+                        MpregCached.class,
+                        MpregInvalidate.class,
+                        MpregRegion.class,
+                        MpregRegion.List.class,
+                        MpregBinding.class,
+                        MpregBinding.List.class
+                    })
+                    ProcessAnnotatedType<?> type) {
+        rewriter.rewrite(type);
     }
 
     void consumers(
@@ -176,7 +218,9 @@ public class MpregExtension implements Extension {
                         MpregSubscribe.class,
                         MpregFunction.class,
                         MpregSchedule.class,
-                        MpregElected.class
+                        MpregElected.class,
+                        MpregProvider.class,
+                        MpregLocked.class
                     })
                     ProcessAnnotatedType<?> type) {
         unseen.discovered(type.getAnnotatedType().getJavaClass());
@@ -184,6 +228,10 @@ public class MpregExtension implements Extension {
 
     void bean(@Observes ProcessManagedBean<?> bean) {
         unseen.discovered(bean.getAnnotatedBeanClass().getJavaClass());
+        if (!rewriter.admit(bean.getAnnotatedBeanClass().getJavaClass())) {
+            return;
+        }
+        locked.inspect(bean.getAnnotatedBeanClass());
         UnseenAnnotations.inInterfaces(bean.getAnnotatedBeanClass()).forEach(MpregExtension::warn);
         methods.inspect(bean.getBean(), bean.getAnnotatedBeanClass());
         monitors.inspect(bean.getBean());
@@ -200,7 +248,8 @@ public class MpregExtension implements Extension {
     void injected(@Observes ProcessInjectionPoint<?, ?> point) {
         InjectionPoint injected = point.getInjectionPoint();
         services.inspect(injected);
-        regions.inspect(injected);
+        regions.inspect(injected, rewriter);
+        senders.inspect(injected);
         payloads.inspect(injected, ServiceInjectionPoints.injected(injected.getType()));
         if (ServiceInjectionPoints.injected(injected.getType()) == MpregClient.class
                 && injected.getMember().getDeclaringClass() != RegionProducer.class) {
@@ -234,6 +283,8 @@ public class MpregExtension implements Extension {
                 .scope(ApplicationScoped.class)
                 .createWith(context -> client);
         share(discovery, CacheCalls.class, () -> cacheCalls);
+        share(discovery, LockedCalls.class, () -> locked);
+        share(discovery, AnnotationRewriter.class, () -> rewriter);
         share(discovery, ObservedCalls.class, () -> observed);
         share(discovery, RetriedCalls.class, transactions::tries);
         // If an application sees two copies of this jar, Weld takes the qualifier of only one.
@@ -261,6 +312,9 @@ public class MpregExtension implements Extension {
         // Now, because a bean may use a region before the application has started.
         declaredRegions.specs().forEach(node.regions()::add);
         Stream.of(
+                        rewriter.problems(),
+                        senders.problems(),
+                        locked.problems(),
                         methods.problems(),
                         cacheMethods.problems(),
                         declaredRegions.problems(),
@@ -308,6 +362,8 @@ public class MpregExtension implements Extension {
                     .forEach(
                             text -> validation.addDeploymentProblem(new DeploymentException(text)));
             methods.declareBindings(node);
+            // No error, because a key of the server may be meant for another application.
+            rewriter.unknownKeys().forEach(MpregExtension::warn);
         }
     }
 
@@ -378,7 +434,9 @@ public class MpregExtension implements Extension {
                 || !cacheMethods.isEmpty()
                 || !declaredRegions.specs().isEmpty()
                 || !services.isEmpty()
-                || regions.isUsed();
+                || regions.isUsed()
+                || senders.isUsed()
+                || !locked.isEmpty();
     }
 
     /* Open Liberty serves calls of EJBs from just after Startup until just after Shutdown. */

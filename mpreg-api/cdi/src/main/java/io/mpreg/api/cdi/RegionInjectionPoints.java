@@ -4,9 +4,9 @@ import io.mpreg.api.cache.CacheClient;
 import io.mpreg.api.cache.MpregCache;
 import io.mpreg.api.cache.Region;
 import io.mpreg.api.cdi.definition.DefinitionErrors;
+import io.mpreg.api.cdi.rewrite.AnnotationRewriter;
 import io.mpreg.wire.name.NameGrammar;
 import jakarta.enterprise.inject.spi.InjectionPoint;
-import java.lang.annotation.Annotation;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
 import java.lang.reflect.TypeVariable;
@@ -21,19 +21,17 @@ final class RegionInjectionPoints {
     private boolean used;
 
     /** Validates an injection point if it has the qualifier. */
-    void inspect(InjectionPoint point) {
+    void inspect(InjectionPoint point, AnnotationRewriter annotations) {
         if (point.getQualifiers().stream().noneMatch(Region.class::isInstance)) {
             return;
         }
         used = true;
-        for (Annotation qualifier : point.getQualifiers()) {
-            if (qualifier instanceof Region region) {
-                problems.check(
-                        Region.class,
-                        point.getMember().toString(),
-                        () -> NameGrammar.checkRegion(region.value()));
-            }
-        }
+        problems.check(
+                Region.class,
+                point.getMember().toString(),
+                () ->
+                        NameGrammar.checkRegion(
+                                annotations.qualifier(point, Region.class).orElseThrow().value()));
         Type type = ServiceInjectionPoints.injected(point.getType());
         if (type != CacheClient.class && !isTyped(type)) {
             problems.add(

@@ -6,6 +6,7 @@ import io.mpreg.api.cache.CacheClient;
 import io.mpreg.api.cache.MpregCache;
 import io.mpreg.api.cache.Region;
 import io.mpreg.api.cdi.client.InjectedClient;
+import io.mpreg.api.cdi.rewrite.AnnotationRewriter;
 import io.mpreg.api.jta.MpregTransactions;
 import io.mpreg.api.jta.TransactionMode;
 import jakarta.enterprise.inject.Produces;
@@ -26,9 +27,11 @@ public class RegionProducer {
 
     private final MpregClient client;
     private final InjectedClient injected;
+    private final AnnotationRewriter annotations;
 
     @Inject
-    RegionProducer(MpregClient client, InjectedClient injected) {
+    RegionProducer(MpregClient client, InjectedClient injected, AnnotationRewriter annotations) {
+        this.annotations = annotations;
         this.injected = injected;
         this.client = client;
     }
@@ -50,10 +53,8 @@ public class RegionProducer {
     @Region("")
     @MpregTransactions(TransactionMode.JOIN)
     CacheClient plain(InjectionPoint point) {
-        return point.getQualifiers().stream()
-                .filter(Region.class::isInstance)
-                .map(Region.class::cast)
-                .findFirst()
+        return annotations
+                .qualifier(point, Region.class)
                 .map(region -> client(point).cache(region.value()))
                 .orElseThrow();
     }

@@ -3,6 +3,7 @@ package io.mpreg.api.cdi;
 import io.mpreg.api.MpregClient;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.cdi.definition.MethodSignature;
+import io.mpreg.api.cdi.rewrite.AnnotationRewriter;
 import io.mpreg.api.rpc.MpregService;
 import io.mpreg.api.rpc.MpregServices;
 import jakarta.enterprise.context.Dependent;
@@ -16,7 +17,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
@@ -31,8 +31,10 @@ final class ServiceInjectionPoints {
     private final Map<ProxyKey, Object> proxies = new ConcurrentHashMap<>();
     private final List<String> problems = new ArrayList<>();
     private final MpregClient client;
+    private final AnnotationRewriter annotations;
 
-    ServiceInjectionPoints(MpregClient client) {
+    ServiceInjectionPoints(MpregClient client, AnnotationRewriter annotations) {
+        this.annotations = annotations;
         this.client = client;
     }
 
@@ -40,20 +42,12 @@ final class ServiceInjectionPoints {
 
     /** Collects and validates an injection point if it has the qualifier. */
     void inspect(InjectionPoint point) {
-        settings(point).ifPresent(settings -> addProxy(point, settings));
-    }
-
-    private static Optional<MpregService> settings(InjectionPoint point) {
-        return point.getQualifiers().stream()
-                .filter(MpregService.class::isInstance)
-                .map(MpregService.class::cast)
-                .findFirst();
-    }
-
-    private void addProxy(InjectionPoint point, MpregService settings) {
+        if (point.getQualifiers().stream().noneMatch(MpregService.class::isInstance)) {
+            return;
+        }
         Class<?> api = MethodSignature.erased(injected(point.getType()));
         try {
-            proxies.put(new ProxyKey(api, settings), MpregServices.proxy(client, api, settings));
+            service(api, point);
             apis.add(api);
         } catch (MpregException e) {
             problems.add("@MpregService on " + point.getMember() + ": " + e.getMessage());
@@ -83,9 +77,13 @@ final class ServiceInjectionPoints {
     }
 
     private Object service(Class<?> api, InjectionPoint point) {
-        MpregService settings = settings(point).orElseGet(() -> Literals.service(""));
+        MpregService settings =
+                annotations
+                        .qualifier(point, MpregService.class)
+                        .orElseGet(() -> Literals.service(""));
         return proxies.computeIfAbsent(
-                new ProxyKey(api, settings), w -> MpregServices.proxy(client, api, settings));
+                new ProxyKey(api, settings),
+                w -> MpregServices.proxy(client, api, settings, annotations.expansion(point)));
     }
 
     boolean isEmpty() {

@@ -62,6 +62,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -136,6 +137,10 @@ class EveryMemberActsTest {
                     Map.of("topics", new String[] {"in"}),
                     "keyHeader",
                     Map.of("onSlow", SlowConsumerPolicy.COALESCE, "keyHeader", "base"));
+
+    /** The annotations that need a whole node, and so are tested with the test kit. */
+    private static final Set<String> IN_THE_KIT =
+            Set.of("MpregQueue", "MpregTopic", "MpregProvider", "MpregLocked", "MpregAbortOn");
 
     public interface Api {
         String run(String text);
@@ -227,6 +232,7 @@ class EveryMemberActsTest {
                                 .importPackages("io.mpreg.api")
                                 .stream()
                                 .filter(JavaClass::isAnnotation)
+                                .filter(type -> !IN_THE_KIT.contains(type.getSimpleName()))
                                 .flatMap(type -> Stream.of(type.reflect().getDeclaredMethods()))
                                 .toList();
         assertThat(members).hasSizeGreaterThan(30);

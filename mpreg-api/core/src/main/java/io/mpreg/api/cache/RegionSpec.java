@@ -2,10 +2,12 @@ package io.mpreg.api.cache;
 
 import io.mpreg.wire.DurationText;
 import io.mpreg.wire.SizeText;
+import io.mpreg.wire.name.SettingName;
 import io.mpreg.wire.text.ListText;
 import java.time.Duration;
 import java.util.EnumSet;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
@@ -40,6 +42,19 @@ public record RegionSpec(
         Optional<Duration> refreshAfter,
         Set<Choice> chosen,
         WithoutMajority withoutMajority) {
+
+    private static final List<String> OPTIONS =
+            List.of(
+                    "mode",
+                    "policy",
+                    "max-entries",
+                    "max-bytes",
+                    "ttl",
+                    "max-idle",
+                    "refresh-after",
+                    "conflict",
+                    "without-majority");
+
     /** A setting that takes the node's default unless it is chosen. */
     public enum Choice {
         /** The mode; otherwise {@code mpreg.cache.mode}. */
@@ -277,12 +292,13 @@ public record RegionSpec(
         Set<String> seen = new HashSet<>();
         for (String word : ListText.fields(ListText.joinOptions(settings))) {
             int at = word.indexOf('=');
-            String option = word.substring(0, Math.max(0, at)).toLowerCase(Locale.ROOT);
+            String given = word.substring(0, Math.max(0, at));
+            String option = SettingName.find(given, OPTIONS).orElse(given);
             if (!seen.add(option)) {
                 throw new IllegalArgumentException("'" + option + "' is set twice");
             }
             try {
-                spec = spec.withOption(option, word.substring(at + 1));
+                spec = spec.withOption(option, SettingName.withUnit(given, word.substring(at + 1)));
             } catch (IllegalArgumentException | ArithmeticException e) {
                 throw new IllegalArgumentException(
                         "'" + word + "' is no option with a valid value", e);

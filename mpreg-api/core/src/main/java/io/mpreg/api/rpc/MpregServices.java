@@ -3,6 +3,8 @@ package io.mpreg.api.rpc;
 import io.mpreg.api.MpregClient;
 import io.mpreg.api.MpregRequestException;
 import io.mpreg.api.spi.ServiceCommands;
+import java.lang.annotation.Annotation;
+import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
@@ -47,21 +49,61 @@ public final class MpregServices {
      * @throws MpregRequestException if the type is not an interface or its settings are invalid
      */
     public static <T> T proxy(MpregClient client, Class<T> api) {
-        return proxy(client, api, Optional.empty());
+        return proxy(client, api, null, AnnotatedElement::getAnnotation);
     }
 
     /**
      * Creates a proxy with the given settings. The interface's annotation supplies the defaults.
      */
     public static <T> T proxy(MpregClient client, Class<T> api, MpregService settings) {
-        return proxy(client, api, Optional.of(settings));
+        return proxy(client, api, settings, AnnotatedElement::getAnnotation);
     }
 
-    private static <T> T proxy(MpregClient client, Class<T> api, Optional<MpregService> wanted) {
+    /**
+     * The reader of an interface's annotations, through which a container fills in placeholders.
+     *
+     * @since 0.4
+     */
+    public interface Source {
+
+        /** Returns an annotation of the interface or of a method; null if it has none. */
+        <A extends Annotation> @Nullable A read(AnnotatedElement element, Class<A> type);
+    }
+
+    /**
+     * Returns the function that each method of an interface calls.
+     *
+     * @since 0.4
+     */
+    public static Map<Method, String> functions(Class<?> api, Source annotations) {
+        Map<Method, String> names = new HashMap<>();
+        methods(api, ServiceSettings.of(api, null, annotations), annotations)
+                .forEach((method, call) -> names.put(method, call.function()));
+        return names;
+    }
+
+    /**
+     * Creates a proxy whose interface is read through a source.
+     *
+     * @param wanted null for the settings of the interface
+     * @since 0.4
+     */
+    public static <T> T proxy(
+            MpregClient client, Class<T> api, @Nullable MpregService wanted, Source annotations) {
         if (!api.isInterface()) {
             throw MpregRequestException.field("api", api.getName() + " should be an interface");
         }
-        ServiceSettings settings = ServiceSettings.of(api, wanted.orElse(null));
+        ServiceSettings settings = ServiceSettings.of(api, wanted, annotations);
+        Map<Method, ServiceMethod> methods = methods(api, settings, annotations);
+        return api.cast(
+                Proxy.newProxyInstance(
+                        api.getClassLoader(),
+                        new Class<?>[] {api},
+                        new Handler(client, api, settings.prefix(), Map.copyOf(methods))));
+    }
+
+    private static Map<Method, ServiceMethod> methods(
+            Class<?> api, ServiceSettings settings, Source annotations) {
         Map<Method, ServiceMethod> methods = new HashMap<>();
         for (Method method : api.getMethods()) {
             boolean own = method.isDefault() && !method.isAnnotationPresent(MpregFunction.class);
@@ -74,14 +116,10 @@ public final class MpregServices {
                                 + "', and should therefore be public");
             }
             if (!own && !Modifier.isStatic(method.getModifiers())) {
-                methods.put(method, ServiceMethod.of(method, settings));
+                methods.put(method, ServiceMethod.of(method, settings, annotations));
             }
         }
-        return api.cast(
-                Proxy.newProxyInstance(
-                        api.getClassLoader(),
-                        new Class<?>[] {api},
-                        new Handler(client, api, settings.prefix(), Map.copyOf(methods))));
+        return methods;
     }
 
     private record Handler(

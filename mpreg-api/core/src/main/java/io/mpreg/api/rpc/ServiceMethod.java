@@ -37,13 +37,14 @@ record ServiceMethod(
 
     private static final String COMMAND = "call";
 
-    static ServiceMethod of(Method method, ServiceSettings settings) {
+    static ServiceMethod of(
+            Method method, ServiceSettings settings, MpregServices.Source annotations) {
         Type type = method.getGenericReturnType();
         boolean async =
                 method.getReturnType() == CompletionStage.class
                         || method.getReturnType() == CompletableFuture.class;
         Type returned = async ? argument(type) : type;
-        MpregFunction named = method.getAnnotation(MpregFunction.class);
+        MpregFunction named = annotations.read(method, MpregFunction.class);
         return new ServiceMethod(
                 named == null ? settings.prefix() + "." + method.getName() : named.value(),
                 settings.byName() ? Optional.of(names(method)) : Optional.empty(),

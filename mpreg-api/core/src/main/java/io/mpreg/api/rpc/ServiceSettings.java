@@ -30,8 +30,9 @@ record ServiceSettings(
      * Merges the settings: the injection point overrides the interface, which overrides the
      * defaults.
      */
-    static ServiceSettings of(Class<?> api, @Nullable MpregService wanted) {
-        MpregService declared = api.getAnnotation(MpregService.class);
+    static ServiceSettings of(
+            Class<?> api, @Nullable MpregService wanted, MpregServices.Source annotations) {
+        MpregService declared = annotations.read(api, MpregService.class);
         String timeout =
                 first(text(wanted, MpregService::timeout), text(declared, MpregService::timeout));
         String prefix =

@@ -1,8 +1,12 @@
 package io.mpreg.bench.adapter.table;
 
+import io.mpreg.api.Sender;
 import io.mpreg.api.cache.MpregCached;
+import io.mpreg.api.lock.MpregLocked;
 import io.mpreg.api.queue.MpregConsumer;
+import io.mpreg.api.queue.MpregQueue;
 import io.mpreg.api.rpc.MpregFunction;
+import io.mpreg.api.rpc.MpregProvider;
 import io.mpreg.api.schedule.MpregSchedule;
 import io.mpreg.api.topic.MpregSubscribe;
 import io.mpreg.api.topic.OnTopic;
@@ -18,11 +22,16 @@ import org.eclipse.microprofile.faulttolerance.Retry;
 /** The methods of a CDI bean. */
 @ApplicationScoped
 @RolesAllowed("mpreg-admin")
-public class CdiReceivers {
+@MpregProvider
+public class CdiReceivers implements CdiService {
+
+    @Inject
+    @MpregQueue("${table.name}.cdi.sender.out")
+    Sender<String> out;
 
     @Inject Work work;
 
-    @MpregConsumer(queue = "xxx.cdi.consumer", concurrency = 4)
+    @MpregConsumer(queue = "xxx.cdi.consumer")
     @CircuitBreaker(requestVolumeThreshold = 1, delay = 1500, failOn = Work.Unreachable.class)
     public void consumer(String payload) {
         work.run("xxx.cdi.consumer", payload);
@@ -72,5 +81,26 @@ public class CdiReceivers {
     @Transactional
     public String cached(String payload) {
         return work.run("xxx.cdi.cached", payload);
+    }
+
+    @MpregConsumer(queue = "${table.name}.cdi.sender")
+    @CircuitBreaker(requestVolumeThreshold = 1, delay = 1500, failOn = Work.Unreachable.class)
+    public void sender(String payload) {
+        work.run("xxx.cdi.sender", payload, out::send);
+    }
+
+    @Override
+    @CircuitBreaker(requestVolumeThreshold = 1, delay = 1500, failOn = Work.Unreachable.class)
+    @Transactional
+    public String provider(String payload) {
+        return work.run("xxx.cdi.provider", payload);
+    }
+
+    @MpregFunction("xxx.cdi.locked")
+    @Transactional
+    @MpregLocked("xxx.cdi.{payload}")
+    @CircuitBreaker(requestVolumeThreshold = 1, delay = 1500, failOn = Work.Unreachable.class)
+    public void locked(String payload) {
+        work.run("xxx.cdi.locked", payload);
     }
 }

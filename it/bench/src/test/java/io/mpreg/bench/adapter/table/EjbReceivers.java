@@ -1,13 +1,18 @@
 package io.mpreg.bench.adapter.table;
 
+import io.mpreg.api.Sender;
 import io.mpreg.api.cache.MpregCached;
+import io.mpreg.api.lock.MpregLocked;
 import io.mpreg.api.queue.MpregConsumer;
+import io.mpreg.api.queue.MpregQueue;
 import io.mpreg.api.rpc.MpregFunction;
+import io.mpreg.api.rpc.MpregProvider;
 import io.mpreg.api.schedule.MpregSchedule;
 import io.mpreg.api.topic.MpregSubscribe;
 import io.mpreg.api.topic.OnTopic;
 import io.mpreg.api.topic.SubscriptionOptions;
 import jakarta.annotation.security.RolesAllowed;
+import jakarta.ejb.LocalBean;
 import jakarta.ejb.Stateless;
 import jakarta.enterprise.event.Observes;
 import jakarta.inject.Inject;
@@ -17,7 +22,13 @@ import org.eclipse.microprofile.faulttolerance.Retry;
 /** The methods of an EJB, which has a transaction by default. */
 @Stateless
 @RolesAllowed("mpreg-admin")
-public class EjbReceivers {
+@MpregProvider
+@LocalBean
+public class EjbReceivers implements EjbService {
+
+    @Inject
+    @MpregQueue("${table.name}.ejb.sender.out")
+    Sender<String> out;
 
     @Inject Work work;
 
@@ -66,5 +77,24 @@ public class EjbReceivers {
     @MpregCached(region = "xxx.ejb.cached")
     public String cached(String payload) {
         return work.run("xxx.ejb.cached", payload);
+    }
+
+    @MpregConsumer(queue = "${table.name}.ejb.sender")
+    @CircuitBreaker(requestVolumeThreshold = 1, delay = 1500, failOn = Work.Unreachable.class)
+    public void sender(String payload) {
+        work.run("xxx.ejb.sender", payload, out::send);
+    }
+
+    @Override
+    @CircuitBreaker(requestVolumeThreshold = 1, delay = 1500, failOn = Work.Unreachable.class)
+    public String provider(String payload) {
+        return work.run("xxx.ejb.provider", payload);
+    }
+
+    @MpregFunction("xxx.ejb.locked")
+    @MpregLocked("xxx.ejb.{payload}")
+    @CircuitBreaker(requestVolumeThreshold = 1, delay = 1500, failOn = Work.Unreachable.class)
+    public void locked(String payload) {
+        work.run("xxx.ejb.locked", payload);
     }
 }

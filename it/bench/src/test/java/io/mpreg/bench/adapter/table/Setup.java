@@ -1,6 +1,8 @@
 package io.mpreg.bench.adapter.table;
 
 import io.mpreg.api.MpregClient;
+import io.mpreg.api.Sender;
+import io.mpreg.api.queue.MpregQueue;
 import io.mpreg.api.queue.QueueBinding;
 import io.mpreg.api.queue.QueueSpec;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -12,6 +14,14 @@ public class Setup {
 
     @Inject MpregClient mpreg;
     @Inject Work work;
+
+    @Inject
+    @MpregQueue("xxx.cdi.sender")
+    Sender<String> cdi;
+
+    @Inject
+    @MpregQueue("xxx.ejb.sender")
+    Sender<String> ejb;
 
     public void run() {
         String queue = "xxx.cdi.listener";
@@ -28,5 +38,7 @@ public class Setup {
         mpreg.queues().sendVia("xxx.started", "started");
         mpreg.queues().send("xxx.cdi.consumer", "started");
         mpreg.queues().send("xxx.ejb.consumer", "started");
+        cdi.send("started");
+        ejb.send("started");
     }
 }

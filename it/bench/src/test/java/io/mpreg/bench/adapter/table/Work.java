@@ -14,6 +14,7 @@ import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 import javax.naming.InitialContext;
 import javax.naming.NamingException;
 import javax.sql.DataSource;
@@ -37,11 +38,16 @@ public class Work {
 
     /** Reports a call, carries out the order, and returns the payload. */
     public String run(String row, String payload) {
+        return run(row, payload, order -> mpreg.queues().send(row + ".out", order));
+    }
+
+    /** Does the same with another way to send. */
+    public String run(String row, String payload, Consumer<String> out) {
         String order = ask(row, payload);
         switch (order) {
-            case "commit" -> write(row, order);
+            case "commit" -> write(row, order, out);
             case "rollback" -> {
-                write(row, order);
+                write(row, order, out);
                 throw new IllegalStateException("as ordered");
             }
             case "unreachable" -> throw new Unreachable();
@@ -83,7 +89,7 @@ public class Work {
         return faults;
     }
 
-    private void write(String row, String order) {
+    private void write(String row, String order, Consumer<String> out) {
         try (Connection connection = ((DataSource) lookUp("java:app/jdbc/table")).getConnection();
                 PreparedStatement insert =
                         connection.prepareStatement("INSERT INTO WRITTEN VALUES (?, ?)")) {
@@ -93,7 +99,7 @@ public class Work {
         } catch (SQLException | NamingException e) {
             throw new IllegalStateException(e);
         }
-        mpreg.queues().send(row + ".out", order);
+        out.accept(order);
     }
 
     @SuppressWarnings("BanJNDI") // constant names

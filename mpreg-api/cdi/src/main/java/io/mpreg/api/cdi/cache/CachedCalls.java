@@ -9,6 +9,7 @@ import io.mpreg.api.cache.CacheLoader;
 import io.mpreg.api.cache.CacheLookup;
 import io.mpreg.api.cache.CacheReservation;
 import io.mpreg.api.cache.PutOptions;
+import io.mpreg.api.cdi.node.Application;
 import io.mpreg.api.cdi.node.NodeTracker;
 import io.mpreg.api.cdi.transaction.ApplicationTransactions;
 import io.mpreg.api.cdi.transaction.CacheWork;
@@ -18,6 +19,7 @@ import io.mpreg.wire.text.LogText;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -36,6 +38,7 @@ final class CachedCalls {
     private static final System.Logger LOG = System.getLogger(CachedCalls.class.getName());
 
     private final NodeTracker node;
+    private final String deployment = UUID.randomUUID().toString();
     private final ApplicationTransactions transactions;
     private final Map<LoadKey, CompletableFuture<Object>> stages = new ConcurrentHashMap<>();
 
@@ -133,7 +136,7 @@ final class CachedCalls {
             return method.call();
         }
         String key = cached.key().key(arguments);
-        PutOptions options = cached.options(node.application().name(), arguments);
+        PutOptions options = cached.options(author(), arguments);
         if (cached.async()) {
             return callAsync(cache.get(), key, cached, options, method);
         }
@@ -317,5 +320,11 @@ final class CachedCalls {
         } else {
             mine.completeExceptionally(Futures.unwrap(failure));
         }
+    }
+
+    /* In development, the results of an earlier deployment are those of other code. */
+    private String author() {
+        Application application = node.application();
+        return application.settings().dev() ? deployment : application.name();
     }
 }

@@ -3,6 +3,7 @@ package io.mpreg.api.cdi.cache;
 import io.mpreg.api.cache.MpregCached;
 import io.mpreg.api.cache.PutOptions;
 import io.mpreg.api.cdi.definition.MethodSignature;
+import io.mpreg.api.cdi.expression.KeyExpression;
 import io.mpreg.api.codec.mapping.GenericTypes;
 import io.mpreg.wire.DurationText;
 import io.mpreg.wire.cache.EntryOrigin;

@@ -2,6 +2,7 @@ package io.mpreg.api.cdi.cache;
 
 import io.mpreg.api.cache.CacheClient;
 import io.mpreg.api.cache.MpregInvalidate;
+import io.mpreg.api.cdi.expression.KeyExpression;
 import io.mpreg.api.transaction.DeferredOperation.Scope;
 import java.lang.reflect.Method;
 import java.util.List;

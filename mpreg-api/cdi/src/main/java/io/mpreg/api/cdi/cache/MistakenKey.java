@@ -1,5 +1,7 @@
 package io.mpreg.api.cdi.cache;
 
+import io.mpreg.api.cdi.expression.ArgumentHash;
+import io.mpreg.api.cdi.expression.KeyExpression;
 import java.lang.reflect.Method;
 import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;

@@ -28,6 +28,7 @@ import jakarta.enterprise.inject.spi.InjectionPoint;
 import java.io.NotSerializableException;
 import java.io.Serializable;
 import java.lang.annotation.Annotation;
+import java.time.Clock;
 import org.jspecify.annotations.Nullable;
 
 /** The injected client. Every operation goes to the current node. */
@@ -173,7 +174,13 @@ public final class InjectedClient implements MpregClient, Serializable {
         return with(joining.mode(), manager);
     }
 
-    private InjectedClient with(@Nullable TransactionMode mode, @Nullable BeanManager manager) {
+    /** Returns the clock of the application's host. */
+    public Clock clock() {
+        return node.host().clock();
+    }
+
+    /** Returns this client in a mode. With a bean manager, it can be passivated. */
+    public InjectedClient with(@Nullable TransactionMode mode, @Nullable BeanManager manager) {
         return new InjectedClient(
                 node, listeners, locks, new Joining(joining.transactions(), mode), manager);
     }

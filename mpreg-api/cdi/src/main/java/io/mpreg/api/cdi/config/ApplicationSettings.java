@@ -38,7 +38,8 @@ public record ApplicationSettings(
         Duration maxRunTime,
         TransactionSettings transactions,
         IdentitySettings identity,
-        Compatibility compatibility) {
+        Compatibility compatibility,
+        boolean dev) {
 
     /**
      * The {@code ws://}, {@code wss://}, {@code tcp://} or {@code tls://} addresses of nodes, tried
@@ -126,9 +127,11 @@ public record ApplicationSettings(
     public static ApplicationSettings read(Function<String, Optional<String>> source) {
         Parser reading = new Parser(source);
         IdentitySettings identity = IdentitySettings.read(reading::text, reading.problems);
+        boolean dev = DevProfile.isActive(reading::text);
         Duration patience = reading.duration(PATIENCE, DEFAULT_PATIENCE);
-        Duration maxRunTime = reading.duration(MAX_RUN_TIME, DEFAULT_MAX_RUN_TIME);
-        Duration timeout = reading.duration(TIMEOUT, DEFAULT_TIMEOUT);
+        Duration maxRunTime =
+                reading.duration(MAX_RUN_TIME, dev ? DevProfile.PATIENCE : DEFAULT_MAX_RUN_TIME);
+        Duration timeout = reading.duration(TIMEOUT, dev ? DevProfile.PATIENCE : DEFAULT_TIMEOUT);
         Optional<RemoteOptions> remote =
                 reading.remote().map(options -> options.timeout(timeout).patience(patience));
         TransactionSettings transactions = reading.transactions();
@@ -144,7 +147,8 @@ public record ApplicationSettings(
                 maxRunTime,
                 transactions,
                 identity,
-                Compatibility.of(reading.text(COMPATIBILITY).orElse("")));
+                Compatibility.of(reading.text(COMPATIBILITY).orElse("")),
+                dev);
     }
 
     /** Returns the keys that are set but have no effect, because they need {@value #URL}. */

@@ -2,7 +2,9 @@ package io.mpreg.api.cdi.config;
 
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
+import io.mpreg.wire.name.SettingName;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.NoSuchElementException;
 import java.util.Optional;
@@ -55,7 +57,10 @@ public final class Configuration implements Function<String, Optional<String>> {
      * @param origin the name of its source, if that is known
      */
     private record Setting(
-            @Nullable String written, @Nullable String expanded, @Nullable String origin) {
+            @Nullable String written,
+            @Nullable String expanded,
+            @Nullable String origin,
+            int ordinal) {
 
         boolean isUsable() {
             return expanded != null && !(expanded.contains(OPENING) && expanded.equals(written));
@@ -81,7 +86,7 @@ public final class Configuration implements Function<String, Optional<String>> {
                     "no MicroProfile Config, system properties are read: {0}",
                     e.toString());
             return new Configuration(
-                    key -> new Setting(System.getProperty(key), System.getProperty(key), null),
+                    key -> new Setting(System.getProperty(key), System.getProperty(key), null, 0),
                     () -> System.getProperties().stringPropertyNames());
         }
         return found.get();
@@ -97,7 +102,7 @@ public final class Configuration implements Function<String, Optional<String>> {
     public Optional<String> apply(String key) {
         Setting setting;
         try {
-            setting = source.apply(key);
+            setting = setting(key);
         } catch (IllegalArgumentException | NoSuchElementException e) {
             throw refusal(key, key + " cannot be read: " + e.getMessage(), e);
         }
@@ -110,9 +115,71 @@ public final class Configuration implements Function<String, Optional<String>> {
                 null);
     }
 
+    /** Returns the spelling of a key from the highest source; among equals, the proper one. */
+    private Setting setting(String key) {
+        Setting best = source.apply(key);
+        for (String spelling :
+                key.startsWith("mpreg.") ? SettingName.otherSpellings(key) : List.<String>of()) {
+            Setting other = source.apply(spelling);
+            if (other.written() != null
+                    && (best.written() == null || other.ordinal() > best.ordinal())) {
+                String value = other.expanded();
+                best =
+                        new Setting(
+                                other.written(),
+                                value == null
+                                        ? null
+                                        : SettingName.withUnit(spelling, value.strip()),
+                                other.origin(),
+                                other.ordinal());
+            }
+        }
+        return best;
+    }
+
+    /** Returns these keys, and defaults for those that are not set. */
+    public Configuration withDefaults(String origin, Map<String, String> defaults) {
+        return or(
+                new Configuration(
+                        key ->
+                                new Setting(
+                                        defaults.get(key),
+                                        defaults.get(key),
+                                        defaults.containsKey(key) ? origin : null,
+                                        Integer.MIN_VALUE),
+                        defaults::keySet));
+    }
+
+    /** Returns these keys, followed by those of another configuration. */
+    public Configuration or(Configuration other) {
+        return new Configuration(
+                key -> {
+                    Setting own = source.apply(key);
+                    return own.written() == null ? other.source.apply(key) : own;
+                },
+                () -> {
+                    Set<String> all = new LinkedHashSet<>();
+                    names().forEach(all::add);
+                    other.names().forEach(all::add);
+                    return all;
+                });
+    }
+
+    /** Returns the configuration of a function, which lists no names unless it is one already. */
+    public static Configuration from(Function<String, Optional<String>> keys) {
+        return keys instanceof Configuration whole
+                ? whole
+                : new Configuration(
+                        key -> {
+                            String value = keys.apply(key).orElse(null);
+                            return new Setting(value, value, null, 0);
+                        },
+                        List::of);
+    }
+
     /** Returns the name of the source of a key that was read, if it has one. */
     public Optional<String> origin(String key) {
-        return Optional.ofNullable(source.apply(key).origin());
+        return Optional.ofNullable(setting(key).origin());
     }
 
     /** Returns the names of all keys that the sources list. */
@@ -179,7 +246,11 @@ public final class Configuration implements Function<String, Optional<String>> {
         }
 
         private static Setting setting(ConfigValue value) {
-            return new Setting(value.getRawValue(), value.getValue(), value.getSourceName());
+            return new Setting(
+                    value.getRawValue(),
+                    value.getValue(),
+                    value.getSourceName(),
+                    value.getSourceOrdinal());
         }
     }
 }

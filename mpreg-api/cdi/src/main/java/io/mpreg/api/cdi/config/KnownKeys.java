@@ -1,5 +1,6 @@
 package io.mpreg.api.cdi.config;
 
+import io.mpreg.wire.name.SettingName;
 import io.mpreg.wire.text.EditDistance;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -27,6 +28,7 @@ public final class KnownKeys {
 
     private final String prefix;
     private final Set<String> keys;
+    private final Set<String> spellings = new HashSet<>();
     private final Set<String> variables = new HashSet<>();
 
     /**
@@ -38,6 +40,10 @@ public final class KnownKeys {
         this.prefix = prefix;
         this.keys = new TreeSet<>(keys);
         for (String key : keys) {
+            spellings.add(key);
+            spellings.addAll(SettingName.otherSpellings(key));
+        }
+        for (String key : spellings) {
             variables.add(variable(key));
             variables.add(underscored(key));
         }
@@ -80,13 +86,29 @@ public final class KnownKeys {
             if (isVariable(name)) {
                 misspeltVariable(name).ifPresent(unknown::add);
             } else if (name.startsWith(prefix)
-                    && !keys.contains(name)
+                    && !spellings.contains(name)
                     // MicroProfile Config lists environment variables a second time, with dots.
                     && !set.contains(variable(name))) {
                 unknown.add(new Unknown(name, nearest(name, keys)));
             }
         }
         return List.copyOf(unknown);
+    }
+
+    /**
+     * Returns the unknown names, with the environment variables below the prefix that resemble no
+     * key.
+     */
+    public List<Unknown> allUnknown(Iterable<String> names) {
+        List<Unknown> all = new ArrayList<>(unknown(names));
+        for (String name : names) {
+            if (name.startsWith(variable(prefix))
+                    && !variables.contains(name)
+                    && misspeltVariable(name).isEmpty()) {
+                all.add(new Unknown(name, Optional.empty()));
+            }
+        }
+        return all;
     }
 
     /**

@@ -2,8 +2,10 @@ package io.mpreg.api.cdi.config;
 
 import io.mpreg.api.MpregConfigException;
 import io.mpreg.api.MpregRequestException;
+import io.mpreg.wire.text.SavedText;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -16,7 +18,8 @@ import java.util.regex.Pattern;
  */
 public record Placeholders(Function<String, Optional<String>> configuration) {
 
-    private static final Pattern PLACEHOLDER = Pattern.compile("\\$\\{([^${}:]+)(?::([^${}]*))?}");
+    private static final Pattern PLACEHOLDER =
+            Pattern.compile("\\$\\{([^${}:]+)(?::((?:[^${}]|\\{[^${}]*})*+))?}");
 
     /**
      * Returns a member's text with the values of its placeholders. An empty value counts as not
@@ -25,16 +28,36 @@ public record Placeholders(Function<String, Optional<String>> configuration) {
      * @throws MpregRequestException naming the member, if a key has neither value nor default
      */
     public String expand(String member, String text) {
+        return expand(member, text, key -> false);
+    }
+
+    /**
+     * Returns a member's text with the values of some placeholders.
+     *
+     * @param literal accepts the text between the braces of those that stay
+     */
+    public String expand(String member, String text, Predicate<String> literal) {
         String expanded =
                 PLACEHOLDER
                         .matcher(text)
-                        .replaceAll(found -> Matcher.quoteReplacement(value(member, found)));
-        if (expanded.contains("${")) {
+                        .replaceAll(
+                                found ->
+                                        Matcher.quoteReplacement(
+                                                found.group(2) == null
+                                                                && literal.test(found.group(1))
+                                                        ? found.group()
+                                                        : SavedText.strip(value(member, found))));
+        if (PLACEHOLDER.matcher(text).replaceAll("").contains("${")) {
             throw MpregRequestException.field(
                     member,
                     "it is '" + text + "'; write a placeholder as ${key} or ${key:default}");
         }
         return expanded.strip();
+    }
+
+    /** Returns whether a text is nothing but one placeholder. */
+    public static boolean isOne(String text) {
+        return PLACEHOLDER.matcher(text).matches();
     }
 
     private String value(String member, MatchResult placeholder) {

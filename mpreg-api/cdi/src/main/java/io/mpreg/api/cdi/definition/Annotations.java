@@ -5,6 +5,8 @@ import java.lang.annotation.Annotation;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
+import java.util.Map;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,6 +28,19 @@ public final class Annotations {
                                 type.getClassLoader(),
                                 new Class<?>[] {type},
                                 (self, member, arguments) -> value(found, member, arguments)));
+    }
+
+    /** Returns the members of an annotation, in a map that the caller may change. */
+    public static Map<String, Object> members(Annotation annotation) {
+        Map<String, Object> members = new TreeMap<>();
+        for (Method member : annotation.annotationType().getDeclaredMethods()) {
+            try {
+                members.put(member.getName(), value(annotation, member, null));
+            } catch (Throwable e) {
+                throw new IllegalStateException("cannot read " + member, e);
+            }
+        }
+        return members;
     }
 
     private static Object value(Annotation literal, Method member, Object @Nullable [] arguments)

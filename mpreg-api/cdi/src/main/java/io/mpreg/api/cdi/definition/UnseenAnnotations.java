@@ -1,8 +1,10 @@
 package io.mpreg.api.cdi.definition;
 
 import io.mpreg.api.lock.MpregElected;
+import io.mpreg.api.lock.MpregLocked;
 import io.mpreg.api.queue.MpregConsumer;
 import io.mpreg.api.rpc.MpregFunction;
+import io.mpreg.api.rpc.MpregProvider;
 import io.mpreg.api.schedule.MpregSchedule;
 import io.mpreg.api.topic.MpregSubscribe;
 import jakarta.enterprise.inject.Vetoed;
@@ -42,7 +44,9 @@ public final class UnseenAnnotations {
                     MpregSubscribe.class,
                     MpregFunction.class,
                     MpregSchedule.class,
-                    MpregElected.class);
+                    MpregElected.class,
+                    MpregProvider.class,
+                    MpregLocked.class);
 
     private static final List<String> SIGNS = KINDS.stream().map(Class::descriptorString).toList();
 
@@ -159,6 +163,12 @@ public final class UnseenAnnotations {
                     || Modifier.isAbstract(type.getModifiers())
                     || type.isAnnotationPresent(Vetoed.class)) {
                 return warnings;
+            }
+            if (type.isAnnotationPresent(MpregProvider.class)) {
+                warnings.add(
+                        "@MpregProvider on "
+                                + name
+                                + " has no effect, because it is no bean; give it a scope, such as @ApplicationScoped");
             }
             for (Method method : type.getDeclaredMethods()) {
                 KINDS.stream()

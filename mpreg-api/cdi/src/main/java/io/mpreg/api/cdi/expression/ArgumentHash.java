@@ -1,4 +1,4 @@
-package io.mpreg.api.cdi.cache;
+package io.mpreg.api.cdi.expression;
 
 import io.mpreg.wire.json.Utf8;
 import java.lang.reflect.Field;
@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * A hash of the properties of arguments that a key does not show: their classes, and the place
  * where each text or number ends. It is the same in every JVM, and for equal numbers of any class.
  */
-final class ArgumentHash {
+public final class ArgumentHash {
 
     private static final long MIX = 0x9E3779B97F4A7C15L;
 
@@ -23,7 +23,7 @@ final class ArgumentHash {
      * Adds a value whose end the key shows. Of a text or number only the kind counts, so most
      * methods have one hash for all calls.
      */
-    static long addDelimited(long seed, @Nullable Object value) {
+    public static long addDelimited(long seed, @Nullable Object value) {
         if (value instanceof String text && !Utf8.hasLoneSurrogate(text)) {
             return add(seed, "t");
         }
@@ -31,7 +31,7 @@ final class ArgumentHash {
     }
 
     /** Adds a value that has been converted to a key, and so has no cycle. */
-    static long add(long seed, @Nullable Object value) {
+    public static long add(long seed, @Nullable Object value) {
         long hash = (Long.rotateLeft(seed, 29) + 1) * MIX;
         if (value == null) {
             return hash;

@@ -1,4 +1,4 @@
-package io.mpreg.api.cdi.cache;
+package io.mpreg.api.cdi.expression;
 
 import io.mpreg.api.cache.CacheKey;
 import java.lang.reflect.Method;
@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param parts the literals and placeholders, in order
  */
-record KeyExpression(List<Part> parts) {
+public record KeyExpression(List<Part> parts) {
 
     /** A literal or a placeholder. */
     interface Part {
@@ -37,7 +37,7 @@ record KeyExpression(List<Part> parts) {
     }
 
     /** Returns the default expression: one segment for each parameter. */
-    static KeyExpression ofAll(Method method) {
+    public static KeyExpression ofAll(Method method) {
         if (method.getParameterCount() == 0) {
             throw new IllegalArgumentException(
                     "it has no parameters that could be the key; name one, such as key = \"all\"");
@@ -57,7 +57,36 @@ record KeyExpression(List<Part> parts) {
      *
      * @throws IllegalArgumentException if the expression is invalid
      */
-    static KeyExpression parse(String text, Method method) {
+    public static KeyExpression parse(String text, Method method) {
+        return parse(text, path -> placeholder(path, method));
+    }
+
+    /**
+     * Parses an expression whose placeholders are properties of one value, the only argument.
+     *
+     * @throws IllegalArgumentException if the expression is invalid
+     */
+    public static KeyExpression ofValue(String text, Class<?> type) {
+        return parse(
+                text,
+                path -> {
+                    ValuePath values = new ValuePath("{" + path + "}", steps(path));
+                    values.checkStrictly(type);
+                    return new Placeholder(0, values);
+                });
+    }
+
+    /** Returns whether the text between two braces is a parameter, or a path into one. */
+    public static boolean namesParameter(String path, Method method) {
+        try {
+            placeholder(path, method);
+            return true;
+        } catch (IllegalArgumentException e) {
+            return false;
+        }
+    }
+
+    private static KeyExpression parse(String text, Function<String, Part> placeholder) {
         List<Part> parts = new ArrayList<>();
         int at = 0;
         while (at < text.length()) {
@@ -76,7 +105,7 @@ record KeyExpression(List<Part> parts) {
             if (close < 0) {
                 throw new IllegalArgumentException("'" + text + "' has a { without its }");
             }
-            parts.add(placeholder(text.substring(open + 1, close), method));
+            parts.add(placeholder.apply(text.substring(open + 1, close)));
             at = close + 1;
         }
         if (parts.isEmpty()) {
@@ -85,11 +114,16 @@ record KeyExpression(List<Part> parts) {
         return new KeyExpression(List.copyOf(parts));
     }
 
-    private static Part placeholder(String path, Method method) {
+    private static List<String> steps(String path) {
         List<String> steps = List.of(path.split("\\.", -1));
         if (steps.stream().anyMatch(String::isBlank)) {
             throw new IllegalArgumentException("{" + path + "} has an empty step");
         }
+        return steps;
+    }
+
+    private static Part placeholder(String path, Method method) {
+        List<String> steps = steps(path);
         int parameter = parameter(steps.get(0), method);
         ValuePath values = new ValuePath("{" + path + "}", steps.subList(1, steps.size()));
         values.check(method.getParameterTypes()[parameter]);
@@ -123,8 +157,16 @@ record KeyExpression(List<Part> parts) {
     }
 
     /** Returns the key for these arguments. Each placeholder is escaped to one segment. */
-    String key(@Nullable Object[] arguments) {
-        return CacheKey.bounded(text(arguments, CacheKey::segment));
+    public String key(@Nullable Object[] arguments) {
+        return CacheKey.bounded(segments(arguments));
+    }
+
+    /**
+     * Returns the text for these arguments, however long. Each placeholder is escaped to one
+     * segment.
+     */
+    public String segments(@Nullable Object[] arguments) {
+        return text(arguments, CacheKey::segment);
     }
 
     /**
@@ -132,7 +174,7 @@ record KeyExpression(List<Part> parts) {
      * arguments {@code "a-b", "c"} and {@code "a", "b-c"} of <code>{0}-{1}</code>, or {@code 1} and
      * {@code "1"}.
      */
-    long distinction(String application, @Nullable Object[] arguments) {
+    public long distinction(String application, @Nullable Object[] arguments) {
         long hash = ArgumentHash.add(0, application);
         for (int i = 0; i < parts.size(); i++) {
             if (parts.get(i) instanceof Placeholder at) {
@@ -155,7 +197,7 @@ record KeyExpression(List<Part> parts) {
     }
 
     /** Returns the text for these arguments, without escaping. */
-    String plain(@Nullable Object[] arguments) {
+    public String plain(@Nullable Object[] arguments) {
         return text(arguments, CacheKey::text);
     }
 

@@ -1,4 +1,4 @@
-package io.mpreg.api.cdi.cache;
+package io.mpreg.api.cdi.expression;
 
 import io.mpreg.api.MpregRequestException;
 import java.lang.reflect.InvocationTargetException;
@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,6 +37,30 @@ record ValuePath(String source, List<String> steps) {
                         source + ": " + at.getName() + " has no '" + step + "'");
             }
             at = accessor.get().getReturnType();
+        }
+    }
+
+    /**
+     * Also refuses a first step that an abstract type lacks, unless it is sealed and each case has
+     * it.
+     */
+    void checkStrictly(Class<?> type) {
+        if (accessor(type, steps.get(0)).isPresent()
+                || Map.class.isAssignableFrom(type)
+                || List.class.isAssignableFrom(type)) {
+            check(type);
+        } else if (type.isSealed()) {
+            Stream.of(type.getPermittedSubclasses()).forEach(this::checkStrictly);
+        } else {
+            throw new IllegalArgumentException(
+                    source
+                            + ": "
+                            + type.getName()
+                            + " has no '"
+                            + steps.get(0)
+                            + "'; name a record component or a getter, or write $"
+                            + source
+                            + " for a configuration key");
         }
     }
 

@@ -1,6 +1,8 @@
 package io.mpreg.api.cdi.lock;
 
 import io.mpreg.api.Attachment;
+import io.mpreg.api.ErrorCode;
+import io.mpreg.api.MpregException;
 import io.mpreg.api.Registration;
 import io.mpreg.api.cdi.node.AttachedNode;
 import io.mpreg.api.cdi.node.NodeTracker;
@@ -14,6 +16,7 @@ import io.mpreg.api.lock.LockSpec;
 import io.mpreg.wire.text.LogText;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
@@ -51,10 +54,26 @@ public final class InjectedLocks implements LockClient {
 
     @Override
     public Optional<FencedLock> tryAcquire(LockSpec spec) {
+        return acquire(spec).map(this::watched);
+    }
+
+    /** Acquires a lock for a caller that keeps it until its transaction has ended. */
+    FencedLock hold(LockSpec spec) {
+        return acquire(spec)
+                .orElseThrow(
+                        () ->
+                                MpregException.of(
+                                        ErrorCode.TIMED_OUT,
+                                        "lock '"
+                                                + spec.name()
+                                                + "' has not become free in time; raise waitFor, or see its holder with 'mpreg lock ls'",
+                                        Map.of("lock", spec.name())));
+    }
+
+    private Optional<FencedLock> acquire(LockSpec spec) {
         AttachedNode at = node.attach();
         Optional<FencedLock> lock = at.client().locks().tryAcquire(spec);
-        return (at.attachment() == Attachment.SHARED ? lock.map(direct::track) : lock)
-                .map(this::watched);
+        return at.attachment() == Attachment.SHARED ? lock.map(direct::track) : lock;
     }
 
     /* The node's client knows whether it holds the lock itself. */
@@ -81,7 +100,7 @@ public final class InjectedLocks implements LockClient {
                 if (inTransaction.getAsBoolean() && !warned.getAndSet(true)) {
                     LOG.log(
                             System.Logger.Level.WARNING,
-                            "application ''{0}'' releases lock ''{1}'' before its JTA transaction has committed, so the next holder can read the old rows and overwrite the update. An EJB method has a transaction by default. Take the lock in a caller without one, around the transactional method",
+                            "application ''{0}'' releases lock ''{1}'' before its JTA transaction has committed, so the next holder can read the old rows and overwrite the update. An EJB method has a transaction by default. Use @MpregLocked, which waits for the commit",
                             node.application().name(),
                             LogText.of(name()));
                 }

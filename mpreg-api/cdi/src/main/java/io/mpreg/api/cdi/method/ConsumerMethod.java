@@ -17,6 +17,7 @@ import io.mpreg.api.jta.MpregTransactions;
 import io.mpreg.api.queue.Consumer;
 import io.mpreg.api.queue.ConsumerSpec;
 import io.mpreg.api.queue.Delivery;
+import io.mpreg.api.queue.MpregAbortOn;
 import io.mpreg.api.queue.MpregConsumer;
 import io.mpreg.api.queue.MpregReplicas;
 import io.mpreg.api.queue.MpregThrottle;
@@ -50,6 +51,7 @@ record ConsumerMethod(
         DeclaredQueues declared,
         ConsumerTransaction transaction,
         ObservedCalls observed,
+        FinalFailures finalFailures,
         Input input)
         implements ServedMethod {
 
@@ -92,6 +94,12 @@ record ConsumerMethod(
                         MpregThrottle.class,
                         method,
                         "the method is no @MpregConsumer; add that annotation, which names the queue");
+            }
+            if (found.has(MpregAbortOn.class) && !scheduled) {
+                problems.add(
+                        MpregAbortOn.class,
+                        method,
+                        "only a @MpregConsumer or @MpregSchedule has dead letters; remove it");
             }
             if (found.has(MpregStream.class)) {
                 problems.add(
@@ -139,6 +147,7 @@ record ConsumerMethod(
                                                 found.type(),
                                                 found.annotated()),
                                         observed,
+                                        FinalFailures.of(found),
                                         Input.of(signature.payloads().get(0))));
     }
 
@@ -226,7 +235,8 @@ record ConsumerMethod(
                         maxRunTime,
                         "its maxRunTime or " + ApplicationSettings.MAX_RUN_TIME,
                         application.threads());
-        FailedDeliveries failed = new FailedDeliveries(receiver, running, application.threads());
+        FailedDeliveries failed =
+                new FailedDeliveries(receiver, running, application.threads(), finalFailures);
         receiver.maxRunTime(maxRunTime);
         ConsumerCalls calls =
                 new ConsumerCalls(this, invoker, running, node, receiver, failed, maxRunTime);

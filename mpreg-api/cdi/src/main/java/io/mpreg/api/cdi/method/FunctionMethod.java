@@ -13,6 +13,7 @@ import io.mpreg.api.cdi.node.NodeTracker;
 import io.mpreg.api.cdi.node.TrackedRegistration;
 import io.mpreg.api.cdi.security.Callers;
 import io.mpreg.api.cdi.security.MethodGuard;
+import io.mpreg.api.rpc.CurrentCall;
 import io.mpreg.api.rpc.FunctionSpec;
 import io.mpreg.api.rpc.MpregFunction;
 import io.mpreg.api.rpc.RpcContext;
@@ -108,7 +109,7 @@ record FunctionMethod(
     public TrackedRegistration<Registration> tracked(
             BeanInvoker invoker, CallsInFlight running, NodeTracker node, Receiver receiver) {
         receiver.maxRunTime(node.application().settings().maxRunTime());
-        FunctionSpec spec = spec();
+        FunctionSpec spec = spec(node.application().settings().dev());
         ArgumentBinder arguments = new ArgumentBinder(annotation.value(), signature);
         return new TrackedRegistration<>(
                 "function "
@@ -129,7 +130,7 @@ record FunctionMethod(
                                                         receiver)));
     }
 
-    private FunctionSpec spec() {
+    private FunctionSpec spec(boolean dev) {
         FunctionSpec spec =
                 FunctionSpec.named(annotation.value())
                         .version(annotation.version())
@@ -157,7 +158,7 @@ record FunctionMethod(
                     guard.name());
             return spec;
         }
-        return kept.isPresent() ? spec.cacheable(kept.get(), annotation.cacheTags()) : spec;
+        return kept.isPresent() && !dev ? spec.cacheable(kept.get(), annotation.cacheTags()) : spec;
     }
 
     private @Nullable Object call(
@@ -178,7 +179,12 @@ record FunctionMethod(
         try {
             Identity caller = guard.admit(context, callers);
             Object result =
-                    guard.call(caller, callers, () -> invoker.call(arguments.bind(context)));
+                    guard.call(
+                            caller,
+                            callers,
+                            () ->
+                                    CurrentCall.with(
+                                            context, () -> invoker.call(arguments.bind(context))));
             if (result instanceof CompletionStage<?> stage) {
                 later = true;
                 return running.untilAbandoned(stage)

@@ -164,6 +164,7 @@ final class ScheduledMethods {
                 new ConsumerTransaction(
                         transactions, method.bean(), method.type(), method.annotated()),
                 observed,
+                FinalFailures.of(method),
                 new ConsumerMethod.Input(
                         Payload.class, delivery -> schedule.arguments(method.method(), delivery)));
     }

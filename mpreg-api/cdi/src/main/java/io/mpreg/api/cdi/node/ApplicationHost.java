@@ -6,8 +6,11 @@ import io.mpreg.api.spi.MpregNode;
 import io.mpreg.api.spi.NodeRegistry;
 import io.mpreg.api.spi.ServerRuntime;
 import java.lang.reflect.Method;
+import java.time.Clock;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
+import javax.naming.InitialContext;
+import javax.naming.NamingException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -49,4 +52,26 @@ public interface ApplicationHost {
 
     /** Notes the end of a call of a leader's method, with its failure if it had one. */
     default void leaderCalled(Method method, @Nullable Throwable failure) {}
+
+    /**
+     * Looks a service of JTA up. On WildFly, an EJB module has {@code java:comp} only within an
+     * EJB.
+     */
+    @SuppressWarnings("BanJNDI") // constant names
+    default Object transactionService(String service) throws NamingException {
+        try {
+            return InitialContext.doLookup("java:comp/" + service);
+        } catch (NamingException standard) {
+            try {
+                return InitialContext.doLookup("java:jboss/" + service);
+            } catch (NamingException anotherServer) {
+                throw standard;
+            }
+        }
+    }
+
+    /** Returns the time of day. */
+    default Clock clock() {
+        return Clock.systemUTC();
+    }
 }

@@ -18,6 +18,7 @@ import io.mpreg.api.rpc.MpregFunction;
 import io.mpreg.api.rpc.MpregService;
 import io.mpreg.api.rpc.RpcContext;
 import io.mpreg.api.rpc.RpcResult;
+import io.mpreg.api.selector.MpregSelector;
 import io.mpreg.api.topic.MpregSubscribe;
 import io.mpreg.api.topic.OnTopic;
 import jakarta.enterprise.inject.spi.AnnotatedMethod;
@@ -63,6 +64,7 @@ public final class DeclaredPayloads {
     private record Use(String place, Type type, boolean read) {}
 
     private final Set<Use> uses = ConcurrentHashMap.newKeySet();
+    private final QueueEnds ends = new QueueEnds();
 
     /** Collects the parameters and results of a bean's annotated methods. */
     public void inspect(AnnotatedType<?> bean) {
@@ -79,6 +81,18 @@ public final class DeclaredPayloads {
             }
             if (annotated.isAnnotationPresent(MpregFunction.class)) {
                 result(MpregFunction.class, method, false);
+            }
+            // A selector may keep the other types away.
+            if (annotated.isAnnotationPresent(MpregConsumer.class)
+                    && !annotated.isAnnotationPresent(MpregSelector.class)
+                    && method.getParameterCount() == 1) {
+                Type taken = method.getGenericParameterTypes()[0];
+                ends.consumer(
+                        annotated.getAnnotation(MpregConsumer.class).queue(),
+                        DefinitionErrors.name(method),
+                        ENVELOPES.contains(GenericTypes.raw(taken))
+                                ? MethodSignature.argument(taken)
+                                : taken);
             }
             if (annotated.isAnnotationPresent(MpregCached.class)) {
                 result(MpregCached.class, method, true);
@@ -118,6 +132,12 @@ public final class DeclaredPayloads {
         }
     }
 
+    /** Collects the type of a sender, and its queue if it has one. */
+    public void sent(String place, Type type, Optional<String> queue) {
+        add(place, type, false);
+        queue.ifPresent(name -> ends.sender(name, place, type));
+    }
+
     private void parameters(Class<? extends Annotation> kind, Method method, boolean read) {
         for (Parameter parameter : method.getParameters()) {
             Type type = parameter.getParameterizedType();
@@ -152,7 +172,7 @@ public final class DeclaredPayloads {
 
     /** Logs the warnings and returns the errors. */
     public List<String> check(MappingRules rules) {
-        List<String> errors = new ArrayList<>();
+        List<String> errors = new ArrayList<>(ends.misfits(rules));
 
         for (Use use : uses.stream().sorted(Comparator.comparing(Use::place)).toList()) {
             for (PayloadProblem problem : PayloadProblem.of(use.type(), rules)) {

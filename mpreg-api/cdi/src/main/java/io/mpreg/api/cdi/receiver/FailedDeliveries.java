@@ -12,6 +12,7 @@ import io.mpreg.wire.text.LogText;
 import java.time.Duration;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.function.Predicate;
 
 /**
  * The settlement of the failed deliveries of one consumer. A failure that is not the message's
@@ -29,8 +30,18 @@ public final class FailedDeliveries {
     private final Receiver receiver;
     private final CallsInFlight running;
     private final ClientThreads threads;
+    private final Predicate<Throwable> isFinal;
 
     public FailedDeliveries(Receiver receiver, CallsInFlight running, ClientThreads threads) {
+        this(receiver, running, threads, any -> false);
+    }
+
+    public FailedDeliveries(
+            Receiver receiver,
+            CallsInFlight running,
+            ClientThreads threads,
+            Predicate<Throwable> isFinal) {
+        this.isFinal = isFinal;
         this.receiver = receiver;
         this.running = running;
         this.threads = threads;
@@ -69,7 +80,11 @@ public final class FailedDeliveries {
                             + "', attempt "
                             + delivery.attempt(),
                     LogText.of(failure));
-            logFailure(delivery.nack(RootCause.describe(failure)));
+            String reason = RootCause.describe(failure);
+            logFailure(
+                    isFinal.test(failure)
+                            ? delivery.nack(Refusal.deadLetter(reason))
+                            : delivery.nack(reason));
         }
     }
 

@@ -89,8 +89,8 @@ public final class ApplicationTransactions {
     @Nullable Jta findJta() {
         if (jta == null) {
             try {
-                Object registry = TransactionNames.lookUp(REGISTRY);
-                jta = new Jta(registry);
+                Object registry = node.host().transactionService(REGISTRY);
+                jta = new Jta(registry, node.host());
             } catch (NamingException | RuntimeException e) {
                 LOG.log(System.Logger.Level.DEBUG, "no JTA on this thread: {0}", e.toString());
             } catch (LinkageError e) {
@@ -105,7 +105,8 @@ public final class ApplicationTransactions {
     }
 
     private boolean tryOut(Callable<Boolean> work) throws Exception {
-        return findJta() != null && Jta.tryOut(work);
+        Jta service = findJta();
+        return service != null && service.tryOut(work);
     }
 
     /** Returns the calls of methods with Fault Tolerance's {@code @Retry}. */
@@ -302,6 +303,25 @@ public final class ApplicationTransactions {
         }
         service.work(committed, TransactionEnd.class, () -> outcome -> end(committed, outcome));
         return committed;
+    }
+
+    /** Returns a guard of the calling thread's transaction. */
+    public Optional<TransactionGuard> guard(Object key) {
+        Jta service = findJta();
+        return service != null && service.inTransaction() ? service.guard(key) : Optional.empty();
+    }
+
+    /**
+     * Adds a guard to the calling thread's transaction, and returns false if that has it already or
+     * cannot commit.
+     */
+    public boolean addGuard(Object key, TransactionGuard guard) {
+        Jta service = findJta();
+        try {
+            return service != null && service.inTransaction() && service.addGuard(key, guard);
+        } catch (MpregException ending) {
+            return false;
+        }
     }
 
     /** Runs a clean-up, which may fail, if the present transaction or try is rolled back. */

@@ -2,6 +2,7 @@ package io.mpreg.api.cdi.transaction;
 
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
+import io.mpreg.api.cdi.node.ApplicationHost;
 import io.mpreg.api.cdi.transaction.TransactionEnd.Outcome;
 import io.mpreg.api.spi.RootCause;
 import jakarta.transaction.NotSupportedException;
@@ -36,8 +37,10 @@ final class Jta {
 
     private final TransactionSynchronizationRegistry registry;
     private final FalseCommits falseCommits;
+    private final ApplicationHost host;
 
-    Jta(Object registry) {
+    Jta(Object registry, ApplicationHost host) {
+        this.host = host;
         this.registry = (TransactionSynchronizationRegistry) registry;
         this.falseCommits = new FalseCommits(registry);
     }
@@ -74,7 +77,14 @@ final class Jta {
                 return known.get();
             }
             T work = create.get();
-            registry.registerInterposedSynchronization(new Completion(work));
+            Guards guards = guards();
+            guards.expectCompletion();
+            try {
+                registry.registerInterposedSynchronization(new Completion(work, guards));
+            } catch (RuntimeException e) {
+                guards.completed();
+                throw e;
+            }
             registry.putResource(owner, work);
             return work;
         } catch (IllegalStateException e) {
@@ -85,6 +95,28 @@ final class Jta {
     /** Returns the work that an owner has in the transaction, if it has any. */
     <T extends TransactionEnd> Optional<T> findWork(Object owner, Class<T> type) {
         return Optional.ofNullable(registry.getResource(owner)).map(type::cast);
+    }
+
+    /** Returns the guard of the transaction under a key. */
+    Optional<TransactionGuard> guard(Object key) {
+        return Optional.ofNullable((Guards) registry.getResource(Guards.class))
+                .flatMap(guards -> guards.find(key));
+    }
+
+    /** Adds a guard, and returns false if the transaction has one under that key. */
+    boolean addGuard(Object key, TransactionGuard guard) {
+        Guards guards = guards();
+        work(guards, TransactionEnd.class, () -> outcome -> {});
+        return guards.add(key, guard);
+    }
+
+    private Guards guards() {
+        if (registry.getResource(Guards.class) instanceof Guards known) {
+            return known;
+        }
+        Guards made = new Guards();
+        registry.putResource(Guards.class, made);
+        return made;
     }
 
     private static MpregException cannotJoin(String state, @Nullable Throwable cause) {
@@ -139,7 +171,7 @@ final class Jta {
     }
 
     /** Runs work in a new transaction, rolls it back, and returns the work's result. */
-    static boolean tryOut(Callable<Boolean> work) throws Exception {
+    boolean tryOut(Callable<Boolean> work) throws Exception {
         UserTransaction transaction = userTransaction();
         transaction.begin();
         try {
@@ -155,17 +187,19 @@ final class Jta {
     }
 
     /** Looks it up each time, because Liberty ties it to a component. */
-    private static UserTransaction userTransaction() throws NamingException {
-        return (UserTransaction) TransactionNames.lookUp("UserTransaction");
+    private UserTransaction userTransaction() throws NamingException {
+        return (UserTransaction) host.transactionService("UserTransaction");
     }
 
     /** The server's callbacks for one transaction. */
     private final class Completion implements Synchronization {
         private final TransactionEnd work;
+        private final Guards guards;
         private final @Nullable Object transaction = falseCommits.current();
         private volatile boolean aborted;
 
-        Completion(TransactionEnd work) {
+        Completion(TransactionEnd work, Guards guards) {
+            this.guards = guards;
             this.work = work;
         }
 
@@ -182,10 +216,19 @@ final class Jta {
                 }
                 operations.beforeCommit();
             }
+            guards.check();
         }
 
         @Override
         public void afterCompletion(int status) {
+            try {
+                end(status);
+            } finally {
+                guards.completed();
+            }
+        }
+
+        private void end(int status) {
             if (aborted || status == Status.STATUS_ROLLEDBACK) {
                 work.ended(Outcome.ROLLED_BACK);
             } else if (status == Status.STATUS_COMMITTED && !falseCommits.isDoubtful(transaction)) {

@@ -25,8 +25,8 @@ class KnownKeysTest {
 
     @Test
     void misspeltOnesAreNamedOnceWithTheNearestKnown() {
-        assertThat(unknown("MPREG_QUEUE_MAXDEPTH", "mpreg.queue.maxdepth"))
-                .containsExactly("MPREG_QUEUE_MAXDEPTH -> MPREG_QUEUE_MAX_DEPTH");
+        assertThat(unknown("MPREG_QUEUE_MAXDEPT", "mpreg.queue.maxdept"))
+                .containsExactly("MPREG_QUEUE_MAXDEPT -> MPREG_QUEUE_MAX_DEPTH");
         assertThat(unknown("mpreg.queue.max.depth"))
                 .containsExactly("mpreg.queue.max.depth -> mpreg.queue.max-depth");
         assertThat(unknown("mpreg.something.else")).containsExactly("mpreg.something.else -> ?");

@@ -23,7 +23,11 @@ class MisplacedKeysTest {
                     "mpreg.queue.max-depth", "server.xml variables");
 
     private record Value(
-            String getName, String getValue, String getRawValue, String getSourceName) {}
+            String getName,
+            String getValue,
+            String getRawValue,
+            String getSourceName,
+            int getSourceOrdinal) {}
 
     Iterable<String> getPropertyNames() {
         return SOURCES.keySet();
@@ -34,7 +38,7 @@ class MisplacedKeysTest {
     }
 
     ConfigValue getConfigValue(String name) {
-        return Partial.of(ConfigValue.class, new Value(name, "1", "1", SOURCES.get(name)));
+        return Partial.of(ConfigValue.class, new Value(name, "1", "1", SOURCES.get(name), 100));
     }
 
     @Test

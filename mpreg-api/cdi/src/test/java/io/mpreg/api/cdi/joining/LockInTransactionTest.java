@@ -24,10 +24,7 @@ class LockInTransactionTest extends TransactionFixture {
         committed(() -> mpreg.locks().acquire("stock", Duration.ofSeconds(1)).close());
         committed(() -> mpreg.locks().tryAcquire("stock").orElseThrow().close());
 
-        assertThat(warnings())
-                .singleElement()
-                .asString()
-                .contains("lock 'stock'", "Take the lock in a caller without one");
+        assertThat(warnings()).singleElement().asString().contains("lock 'stock'", "@MpregLocked");
         assertThat(node.registered()).isEmpty();
     }
 

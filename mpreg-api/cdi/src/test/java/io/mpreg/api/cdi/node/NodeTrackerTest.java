@@ -97,7 +97,8 @@ class NodeTrackerTest {
                                             Duration.ofMinutes(30),
                                             TransactionSettings.DEFAULTS,
                                             IdentitySettings.NONE,
-                                            Compatibility.CURRENT),
+                                            Compatibility.CURRENT,
+                                            false),
                                     threads,
                                     Runnable::run,
                                     Codecs.standard(getClass().getClassLoader())));

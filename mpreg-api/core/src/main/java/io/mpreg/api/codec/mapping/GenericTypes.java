@@ -90,7 +90,7 @@ public final class GenericTypes {
     }
 
     /** Returns a supertype with the arguments that a type gives it. */
-    static Type supertype(Type type, Class<?> wanted) {
+    public static Type supertype(Type type, Class<?> wanted) {
         if (type instanceof TypeVariable<?> variable) {
             return supertype(variable.getBounds()[0], wanted);
         }

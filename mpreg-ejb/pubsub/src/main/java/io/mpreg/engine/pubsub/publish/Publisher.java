@@ -489,9 +489,14 @@ public final class Publisher {
         }
         boolean before = shared.blockedOffers.mayBlock(waits);
         try {
-            return spread == null
-                    ? dispatch(caller, message)
-                    : exported(caller, message, spread.targets()) + spread.deliver();
+            int matched =
+                    spread == null
+                            ? dispatch(caller, message)
+                            : exported(caller, message, spread.targets()) + spread.deliver();
+            if (matched == 0 && shared.settings.logUnmatched()) {
+                UnmatchedPublications.log(shared, message);
+            }
+            return matched;
         } finally {
             shared.blockedOffers.mayBlock(before);
         }

@@ -43,6 +43,8 @@ import java.time.Duration;
  *     mpreg.node.memory}, the oldest are evicted.
  * @param onSlow {@code mpreg.pubsub.on-slow}: the default slow-consumer policy, also for annotated
  *     methods. {@code DISCONNECT} stops such a method until its application restarts.
+ * @param logUnmatched {@code mpreg.pubsub.log-unmatched}: whether each publication that reaches
+ *     nobody is logged
  */
 public record PubSubSettings(
         int maxSubscriptions,
@@ -61,7 +63,8 @@ public record PubSubSettings(
         int dropLedger,
         Duration quietTime,
         Duration dedupeWindow,
-        SlowConsumerPolicy onSlow) {
+        SlowConsumerPolicy onSlow,
+        boolean logUnmatched) {
 
     public PubSubSettings {
         atLeast("maxSubscriptions", maxSubscriptions, 1);
@@ -99,6 +102,7 @@ public record PubSubSettings(
                 256,
                 Duration.ofSeconds(30),
                 Duration.ofMinutes(5),
-                SlowConsumerPolicy.DROP_OLDEST);
+                SlowConsumerPolicy.DROP_OLDEST,
+                false);
     }
 }
