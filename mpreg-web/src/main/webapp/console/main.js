@@ -21,25 +21,35 @@ import { Schedule, Schedules } from "./views/schedules.js";
 import { Topics } from "./views/topics.js";
 import { Workflow, Workflows } from "./views/workflows.js";
 
-/* A page with a key is in the menu, and opens by `g` and that key. `Item` is its view for one name. */
-const PAGES = [
-  { page: "overview", title: "Overview", key: "o", View: Overview },
-  { page: "queues", title: "Queues", key: "q", View: Queues, Item: Queue },
-  { page: "topics", title: "Topics", key: "t", View: Topics },
-  { page: "calls", title: "Calls", key: "r", View: Calls, Item: Call },
-  { page: "workflows", title: "Workflows", key: "w", View: Workflows, Item: Workflow },
-  { page: "cache", title: "Cache", key: "c", View: Cache, Item: Region },
-  { page: "schedules", title: "Schedules", key: "h", View: Schedules, Item: Schedule },
-  { page: "locks", title: "Locks", key: "l", View: Locks },
-  { page: "applications", title: "Applications", key: "p", View: Applications },
-  { page: "definitions", title: "Definitions", key: "d", View: Definitions },
-  { page: "cluster", title: "Cluster", key: "n", View: Cluster, Item: Configuration },
-  { page: "backup", title: "Backup", key: "b", View: Backup },
-  { page: "clients", title: "Clients", key: "s", View: Clients },
-  { page: "access", title: "Access", key: "a", View: Access },
-  { page: "events", title: "Events", key: "e", View: Events, Item: Timeline },
-  { page: "find", title: "Find", View: Find },
-];
+/* The menu. A page also opens by `g` and its key. `Item` is its view for one name. */
+const GROUPS = {
+  Status: [
+    { page: "overview", title: "Overview", key: "o", View: Overview },
+    { page: "applications", title: "Applications", key: "p", View: Applications },
+    { page: "clients", title: "Clients", key: "s", View: Clients },
+    { page: "events", title: "Events", key: "e", View: Events, Item: Timeline },
+  ],
+  Messages: [
+    { page: "queues", title: "Queues", key: "q", View: Queues, Item: Queue },
+    { page: "topics", title: "Topics", key: "t", View: Topics },
+  ],
+  Work: [
+    { page: "calls", title: "Calls", key: "r", View: Calls, Item: Call },
+    { page: "workflows", title: "Workflows", key: "w", View: Workflows, Item: Workflow },
+    { page: "schedules", title: "Schedules", key: "h", View: Schedules, Item: Schedule },
+  ],
+  State: [
+    { page: "cache", title: "Cache", key: "c", View: Cache, Item: Region },
+    { page: "locks", title: "Locks", key: "l", View: Locks },
+  ],
+  Admin: [
+    { page: "cluster", title: "Cluster", key: "n", View: Cluster, Item: Configuration },
+    { page: "definitions", title: "Definitions", key: "d", View: Definitions },
+    { page: "backup", title: "Backup", key: "b", View: Backup },
+    { page: "access", title: "Access", key: "a", View: Access },
+  ],
+};
+const PAGES = [...Object.values(GROUPS).flat(), { page: "find", title: "Find", View: Find }];
 const UNKNOWN = { title: "Not found", View: () => html`<h1>There is no such page</h1>` };
 
 function Page({ route, me }) {
@@ -61,17 +71,22 @@ function Console() {
   const [route, setRoute] = useState(currentRoute);
   const me = useResource("me", 30_000).data ?? { may: [] };
   window.onhashchange = () => setRoute(currentRoute());
-  const menu = PAGES.filter(({ key }) => key).map(
+  const open = Object.values(GROUPS).find((pages) => pages.some(({ page }) => page === route.page));
+  const groups = Object.entries(GROUPS).map(
+    ([name, pages]) => html`<a href=${href(pages[0].page)} aria-current=${pages === open ? "true" : null}>${name}</a>`,
+  );
+  const menu = open?.map(
     ({ page, title, key }) => html`<a href=${href(page)} title="g ${key}" aria-current=${page === route.page ? "page" : null}>${title}</a>`,
   );
   return html`<header>
       <b>MPREG</b>
-      <nav aria-label="Pages">${menu}</nav>
+      <nav aria-label="Groups">${groups}</nav>
       <form role="search" onSubmit=${onSubmit(({ text }) => go("find", text))}>
         <input id="find" name="text" type="search" required aria-label="Find" placeholder="Topic, queue, function, message id   /" />
       </form>
       <small>${me.cluster && `${me.cluster} · ${me.user || "no login"}`}</small>
     </header>
+  ${menu && html`<nav class="pages" aria-label="Pages">${menu}</nav>`}
     <main tabindex="-1"><${Page} key=${href(route.page, route.name)} route=${route} me=${me} /></main>`;
 }
 

@@ -31,6 +31,10 @@ export function Table({ columns: all, rows, empty = "None", sort, onSort }) {
   </table></div>`;
 }
 
+/** A checkbox whose state is a parameter of the page's address. */
+export const toggle = (name, label) =>
+  html`<label><input type="checkbox" checked=${!!currentRoute().query[name]} onChange=${({ target }) => setQuery({ [name]: target.checked })} /> ${label}</label>`;
+
 /**
  * A list of the REST interface. The page's address keeps its filter and order. `filter` is the hint of the filter
  * field, `ordered` says that the order is fixed, and an `optional` list is hidden while it is empty. `notice` gets

@@ -6,7 +6,7 @@ import { href } from "../route.js";
 import { CommandGraph } from "../ui/command-graph.js";
 import { confirmed } from "../ui/dialog.js";
 import { code, idLink, Resource, state } from "../ui/parts.js";
-import { derived, List, numeric, prose, Table, text } from "../ui/table.js";
+import { derived, List, numeric, prose, Table, text, toggle } from "../ui/table.js";
 
 export const FUNCTION_COLUMNS = [
   text("Function", "function", code),
@@ -50,9 +50,10 @@ const asBox = (command) => ({
   lines: [command.function, caption(command)],
 });
 
-export const Calls = () => html`<h1>Calls</h1>
+export const Calls = ({ query }) => html`<h1>Calls</h1>
   <${List} title="Running and recent" from="calls" query=${{ finished: true }} limit=${10} columns=${CALLS} />
-  <${List} title="Functions" from="functions" filter="Part of a name, or a pattern" columns=${FUNCTION_COLUMNS} />`;
+  <${List} title="Functions" from="functions" filter="Part of a name, or a pattern" query=${{ hideOwn: !query.own }}
+    columns=${FUNCTION_COLUMNS} empty="No functions">${toggle("own", "MPREG's own")}<//>`;
 
 export function Call({ name }) {
   const address = path`calls/${name}`;

@@ -3,19 +3,20 @@ package io.mpreg.cli.command;
 import static io.mpreg.cli.connection.RestClient.path;
 
 import io.mpreg.api.ErrorCode;
+import io.mpreg.api.MpregRequestException;
 import io.mpreg.cli.cluster.Patience;
 import io.mpreg.cli.connection.Connector;
 import io.mpreg.cli.terminal.CommandFailure;
 import io.mpreg.cli.terminal.Formats;
 import io.mpreg.cli.terminal.Row;
 import io.mpreg.cli.terminal.Table;
-import io.mpreg.wire.DurationText;
-import io.mpreg.wire.SizeText;
-import java.time.Duration;
+import io.mpreg.wire.json.Json;
+import io.mpreg.wire.queue.SpelledSettings;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -40,7 +41,7 @@ public final class QueueCommands extends BaseCommand {
                             "consumers",
                             row -> row.text("consumers") + " " + row.text("applications"));
     private static final String SETTINGS =
-            "As in 'queue info', such as maxRetries=3 or ttlMs=5m. Either of retainMs=7d and"
+            "As in annotations, keys or 'queue info': backoff=5s, max-retries=3, ttlMs=500. Either of retainTime=7d and"
                     + " retainBytes=10GiB makes a stream. ratePerSecond=0.5 and maxInFlight=4 limit the deliveries; 0 removes a limit.";
 
     public QueueCommands(Connector connector) {
@@ -175,7 +176,7 @@ public final class QueueCommands extends BaseCommand {
             throws InterruptedException {
         String path = path("queues", queue);
         Row change = body(settings);
-        String asked = settings.getOrDefault("replicas", "").strip();
+        String asked = change.text("replicas");
         int replicas = asked.matches("\\d") ? Integer.parseInt(asked) : 0;
         if (replicas > 0 && replicas < rest().get(path).row("settings").number("replicas")) {
             confirmation.require(terminal, queue + " will survive the loss of fewer nodes.");
@@ -314,35 +315,18 @@ public final class QueueCommands extends BaseCommand {
 
     private static Row body(Map<String, String> settings) {
         Map<String, Object> body = new LinkedHashMap<>();
-        settings.forEach((name, text) -> body.put(name, value(name, text)));
-        return new Row(body);
-    }
-
-    private static Object value(String name, String text) {
-        if (name.equals("retainBytes")) {
-            return SizeText.parse(text)
-                    .orElseThrow(() -> unreadable(name, text, "a size such as 500MB or 10GiB"));
+        settings.forEach(
+                (name, text) ->
+                        body.put(
+                                name,
+                                name.matches("(?i).*bytes")
+                                        ? text
+                                        : Objects.requireNonNullElse(
+                                                Json.parse(Payloads.parse(text).bytes()), text)));
+        try {
+            return new Row(SpelledSettings.toFields(body));
+        } catch (MpregRequestException e) {
+            throw CommandFailure.wrongUse(String.valueOf(e.getMessage()));
         }
-        if (name.equals("retainMs")) {
-            DurationText.ambiguity(text)
-                    .ifPresent(
-                            reason -> {
-                                throw CommandFailure.wrongUse(name + ": " + reason);
-                            });
-        }
-        if (name.endsWith("Ms") && !text.matches("\\d+")) {
-            Optional<Duration> duration = DurationText.parse(text);
-            if (duration.isPresent()) {
-                return duration.get().toMillis();
-            }
-            if (name.equals("retainMs")) {
-                throw unreadable(name, text, "a duration such as 12h or 7d");
-            }
-        }
-        return Payloads.json(Payloads.parse(text));
-    }
-
-    private static CommandFailure unreadable(String name, String text, String expected) {
-        return CommandFailure.wrongUse(name + ": '" + text + "' is not " + expected);
     }
 }

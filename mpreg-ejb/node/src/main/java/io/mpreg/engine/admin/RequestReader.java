@@ -11,6 +11,7 @@ import io.mpreg.wire.json.Json;
 import io.mpreg.wire.json.JsonException;
 import io.mpreg.wire.json.RawPaths;
 import io.mpreg.wire.name.NameGrammar;
+import io.mpreg.wire.queue.SpelledSettings;
 import io.mpreg.wire.rpc.CallWriter;
 import io.mpreg.wire.text.LogText;
 import io.mpreg.wire.text.MalformedTextException;
@@ -42,6 +43,8 @@ final class RequestReader {
                     "commands.after.default",
                     "commands.after.condition",
                     "commands.when");
+
+    private static final Set<String> OF_SETTINGS = Set.of("putQueue", "configureQueue");
 
     private final OpenApi api;
     private final int maxBody;
@@ -76,7 +79,11 @@ final class RequestReader {
         if (match.operation().object("requestBody").object("content").has(Upload.TYPE)) {
             return fields.with(Upload.FIELD, new Upload(request.body()));
         }
-        fields.putAll(body(request.body(), api.schema(match.operation().object("requestBody"))));
+        fields.putAll(
+                body(
+                        request.body(),
+                        api.schema(match.operation().object("requestBody")),
+                        OF_SETTINGS.contains(match.operation().text("operationId"))));
         return fields;
     }
 
@@ -161,7 +168,7 @@ final class RequestReader {
     }
 
     /* The media type is ignored, because curl sends that of a form unless it is told otherwise. */
-    private Row body(InputStream stream, Fields schema) {
+    private Row body(InputStream stream, Fields schema, boolean settings) {
         try {
             byte[] bytes = stream.readNBytes(maxBody);
             if (stream.read() >= 0) {
@@ -174,7 +181,7 @@ final class RequestReader {
             if (!(tree instanceof Map<?, ?>)) {
                 throw MpregRequestException.field("body", "it must be a JSON object");
             }
-            Row body = Row.of(tree);
+            Row body = settings ? Row.of(SpelledSettings.toFields(Row.of(tree))) : Row.of(tree);
             checkObject("", body, schema);
             return body;
         } catch (JsonException | MalformedTextException e) {

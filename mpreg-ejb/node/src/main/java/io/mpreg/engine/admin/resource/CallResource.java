@@ -16,6 +16,7 @@ import io.mpreg.engine.gate.Action;
 import io.mpreg.engine.gate.Permissions;
 import io.mpreg.engine.metric.Metric;
 import io.mpreg.engine.rpc.spi.CallView;
+import io.mpreg.engine.topic.TopicName;
 import io.mpreg.wire.form.FieldTypes;
 import io.mpreg.wire.rpc.RpcForms;
 import java.util.ArrayList;
@@ -61,7 +62,17 @@ final class CallResource {
             Row sum = Row.sum(all.stream().map(part -> Row.of(part.get(name))).toList());
             rows.add(function(in, name, providers.getOrDefault(name, List.of()), sum));
         }
-        return Paging.by("function", "function").page(in, rows.stream(), all.silent());
+        return Paging.by("function", "function")
+                .page(
+                        in,
+                        rows.stream()
+                                .filter(
+                                        row ->
+                                                !in.given().flag("hideOwn")
+                                                        || !String.valueOf(row.get("function"))
+                                                                .startsWith(
+                                                                        TopicName.CONTROL_PREFIX)),
+                        all.silent());
     }
 
     private static Row function(

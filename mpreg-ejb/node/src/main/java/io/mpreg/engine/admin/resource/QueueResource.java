@@ -96,6 +96,11 @@ final class QueueResource {
         QueueAdministration queues = in.queues();
         return in.node().queues().gauges().entrySet().stream()
                 .filter(queue -> in.permissions().seesQueue(queue.getKey()))
+                .filter(
+                        queue ->
+                                !in.given().flag("hideOwn")
+                                        || !QueueKind.of(queue.getKey()).isReserved()
+                                        || queue.getValue().dead() > 0)
                 .filter(queue -> !in.given().flag("dead") || queue.getValue().dead() > 0)
                 .map(queue -> row(in, queues, queue.getKey(), queue.getValue()));
     }

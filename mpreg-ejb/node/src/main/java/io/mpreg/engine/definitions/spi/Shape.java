@@ -8,6 +8,7 @@ import io.mpreg.wire.form.Form;
 import io.mpreg.wire.json.Json;
 import io.mpreg.wire.json.RawJson;
 import io.mpreg.wire.json.SavedJson;
+import io.mpreg.wire.name.SettingName;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -106,7 +107,7 @@ public final class Shape<T> {
             List<String> others,
             Problems problems) {
         Map<String, Integer> lines = new HashMap<>();
-        json.fields().forEach((key, value) -> lines.put(keyOf(key), value.line()));
+        json.fields().forEach((key, value) -> lines.put(keyOf(respelled(key)), value.line()));
         Place place = new Place(kind, name, json.line(), lines);
         if (!(json.value() instanceof Map<?, ?>)) {
             problems.add(place, "it must be an object of settings; write {} for the defaults");
@@ -118,7 +119,7 @@ public final class Shape<T> {
                 .forEach(
                         (key, value) -> {
                             if (!others.contains(key)) {
-                                readKey(key, value, fields, others, place, problems);
+                                readKey(respelled(key), value, fields, others, place, problems);
                             }
                         });
         if (problems.count() > before) {
@@ -132,6 +133,12 @@ public final class Shape<T> {
             problems.add(place, e);
             return Optional.empty();
         }
+    }
+
+    private String respelled(String name) {
+        return SettingName.isMillis(name)
+                ? name
+                : SettingName.find(name, keys.keySet()).orElse(name);
     }
 
     /* The protocol's name of a duration is taken too, so that settings can be copied from REST. */
