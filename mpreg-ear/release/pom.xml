@@ -64,6 +64,11 @@
       <groupId>io.mpreg</groupId>
       <artifactId>mpreg-packaging</artifactId>
     </dependency>
+    <dependency>
+      <groupId>io.mpreg</groupId>
+      <artifactId>mpreg-web</artifactId>
+      <type>war</type>
+    </dependency>
   </dependencies>
 
   <build>
@@ -110,31 +115,7 @@
                   <replacefilter token="@wildfly.version@" value="${wildfly.version}"/>
                 </replace>
 
-                <!-- A Maven repository with the artifacts that applications and their tests depend on. -->
-                <property name="group" location="${folder}/repository/io/mpreg"/>
-                <macrodef name="publish">
-                  <attribute name="artifact"/>
-                  <attribute name="module"/>
-                  <attribute name="type" default="jar"/>
-                  <sequential>
-                    <copy file="${root}/@{module}/pom.xml" tofile="${group}/@{artifact}/${project.version}/@{artifact}-${project.version}.pom"/>
-                    <copy file="${io.mpreg:@{artifact}:@{type}}" tofile="${group}/@{artifact}/${project.version}/@{artifact}-${project.version}.jar"/>
-                  </sequential>
-                </macrodef>
-                <copy file="${root}/pom.xml" tofile="${group}/mpreg/${project.version}/${release}.pom"/>
-                <publish artifact="mpreg-api" module="mpreg-api"/>
-                <publish artifact="mpreg-jms" module="mpreg-api/jms"/>
-                <publish artifact="mpreg-jcache" module="mpreg-api/jcache"/>
-                <publish artifact="mpreg-reactive" module="mpreg-api/reactive"/>
-                <publish artifact="mpreg-test" module="mpreg-ejb/test-kit"/>
-                <publish artifact="mpreg-ejb" module="mpreg-ejb" type="ejb"/>
-                <copy file="${folder}/mpreg-api-javadoc.jar" tofile="${group}/mpreg-api/${project.version}/mpreg-api-${project.version}-javadoc.jar"/>
-                <zip basedir="${root}/mpreg-ejb/test-kit/src/main/java" destfile="${group}/mpreg-test/${project.version}/mpreg-test-${project.version}-sources.jar">
-                  <fileset dir="${root}/mpreg-ejb/test-kit/target/generated-sources/engine"/>
-                </zip>
-                <checksum algorithm="SHA-1" fileext=".sha1">
-                  <fileset dir="${group}"/>
-                </checksum>
+                <ant antfile="repository.xml"/>
 
                 <!-- The manual's links follow the files that have moved. Links to samples and benchmarks become text. -->
                 <fileset id="manual" dir="${folder}" includes="**/*.md"/>
