@@ -1,7 +1,8 @@
 package io.mpreg.sample.orders;
 
-import io.mpreg.api.MpregClient;
+import io.mpreg.api.Sender;
 import io.mpreg.api.queue.MpregConsumer;
+import io.mpreg.api.topic.MpregTopic;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.persistence.EntityManager;
@@ -15,7 +16,10 @@ public class Billing {
     static final String QUEUE = "order-desk-invoices";
 
     @PersistenceContext EntityManager database;
-    @Inject MpregClient mpreg;
+
+    @Inject
+    @MpregTopic("order-desk.invoiced")
+    Sender<PlacedOrder> invoiced;
 
     /**
      * Writes an invoice. It needs no check for duplicates: the inbox records the message in the
@@ -25,6 +29,6 @@ public class Billing {
     @Transactional
     public void invoice(PlacedOrder order) {
         database.persist(new Invoice(order));
-        mpreg.topics().publish("order-desk.invoiced", order);
+        invoiced.send(order);
     }
 }

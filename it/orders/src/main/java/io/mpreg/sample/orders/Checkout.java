@@ -14,7 +14,7 @@ import io.mpreg.api.workflow.WorkflowStatus;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.transaction.Transactional;
-import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -43,7 +43,10 @@ public class Checkout {
         flow.await(PAID, Duration.ofDays(3)).when(payment.field(Payment::pending), true);
         flow.run(steps::ship, order, form.address())
                 .delay(Duration.ofSeconds(1))
-                .retry(Retry.attempts(3).backoff(Duration.ofMillis(400)).on(IOException.class));
+                .retry(
+                        Retry.attempts(3)
+                                .backoff(Duration.ofMillis(400))
+                                .on(UncheckedIOException.class));
         flow.onEnd(EndTarget.queue(ENDED)).start();
         return order;
     }

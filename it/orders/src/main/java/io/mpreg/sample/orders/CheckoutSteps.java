@@ -1,12 +1,13 @@
 package io.mpreg.sample.orders;
 
 import io.mpreg.api.MpregRefusalException;
-import io.mpreg.api.rpc.MpregFunction;
-import io.mpreg.api.rpc.RpcContext;
+import io.mpreg.api.rpc.CurrentCall;
+import io.mpreg.api.rpc.MpregProvider;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.transaction.Transactional;
-import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.ConnectException;
 
 /**
  * The functions of the {@link Checkout}. They stand for a warehouse, a bank and a carrier, which
@@ -17,42 +18,47 @@ import java.io.IOException;
  */
 @ApplicationScoped
 @Transactional
-public class CheckoutSteps {
+@MpregProvider
+public class CheckoutSteps implements Fulfilment {
 
     @Inject Bookings bookings;
 
-    @MpregFunction("order-desk.reserve")
-    public void reserve(PlacedOrder order, RpcContext call) {
-        bookings.book(call.idempotencyKey(), order.id(), "reserved");
+    @Override
+    public void reserve(PlacedOrder order) {
+        bookings.book(key(), order.id(), "reserved");
     }
 
-    @MpregFunction("order-desk.release")
-    public void release(PlacedOrder order, RpcContext call) {
-        bookings.book(call.idempotencyKey(), order.id(), "released");
+    @Override
+    public void release(PlacedOrder order) {
+        bookings.book(key(), order.id(), "released");
     }
 
     /** Returns the id of the payment. A refusal is an answer, so it is not tried again. */
-    @MpregFunction("order-desk.charge")
-    public Payment charge(PlacedOrder order, String card, RpcContext call) {
+    @Override
+    public Payment charge(PlacedOrder order, String card) {
         if (card.equals("expired")) {
             throw new MpregRefusalException("CardDeclined", "The card has expired.");
         }
-        bookings.book(call.idempotencyKey(), order.id(), "charged");
-        return new Payment(call.idempotencyKey(), card.equals("transfer"));
+        bookings.book(key(), order.id(), "charged");
+        return new Payment(key(), card.equals("transfer"));
     }
 
     /** Books under the payment's id, so that no payment is refunded twice. */
-    @MpregFunction("order-desk.refund")
+    @Override
     public void refund(PlacedOrder order, String payment) {
         bookings.book("refund of " + payment, order.id(), "refunded");
     }
 
-    /** Hands the order to the carrier. An {@code IOException} is tried again. */
-    @MpregFunction("order-desk.ship")
-    public void ship(PlacedOrder order, String address, RpcContext call) throws IOException {
+    /** Hands the order to the carrier. An {@code UncheckedIOException} is tried again. */
+    @Override
+    public void ship(PlacedOrder order, String address) {
         if (address.equals("Atlantis")) {
-            throw new IOException("The carrier does not answer.");
+            throw new UncheckedIOException("The carrier does not answer.", new ConnectException());
         }
-        bookings.book(call.idempotencyKey(), order.id(), "shipped");
+        bookings.book(key(), order.id(), "shipped");
+    }
+
+    private static String key() {
+        return CurrentCall.context().idempotencyKey();
     }
 }

@@ -1,6 +1,8 @@
 package io.mpreg.sample.orders;
 
-import io.mpreg.api.MpregClient;
+import io.mpreg.api.Sender;
+import io.mpreg.api.queue.MpregQueue;
+import io.mpreg.api.topic.MpregTopic;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.persistence.EntityManager;
@@ -14,7 +16,14 @@ public class OrderDesk {
     private static final long CREDIT_LIMIT_CENTS = 100_000;
 
     @PersistenceContext EntityManager database;
-    @Inject MpregClient mpreg;
+
+    @Inject
+    @MpregQueue(Billing.QUEUE)
+    Sender<PlacedOrder> billing;
+
+    @Inject
+    @MpregTopic("order-desk.placed")
+    Sender<PlacedOrder> news;
 
     /**
      * Places an order. The row, the queue message and the publication take effect together.
@@ -27,8 +36,8 @@ public class OrderDesk {
         database.persist(order);
 
         PlacedOrder placed = order.placed();
-        mpreg.queues().send(Billing.QUEUE, placed);
-        mpreg.topics().publish("order-desk.placed", placed);
+        billing.send(placed);
+        news.send(placed);
 
         // Checked last to show that a rollback takes back both messages.
         if (placed.cents() > CREDIT_LIMIT_CENTS) {
