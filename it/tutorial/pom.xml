@@ -119,8 +119,8 @@
                         </exec>
                       </sequential>
                     </macrodef>
-                    <follow server="liberty" home="wlp" skip="4,7,11"/>
-                    <follow server="wildfly" home="wildfly-${wildfly.version}" skip="2,4,7,8,9,10,11,12"/>
+                    <follow server="liberty" home="wlp" skip="3,6,10"/>
+                    <follow server="wildfly" home="wildfly-${wildfly.version}" skip="2,3,6,7,8,9,10,11"/>
                   </target>
                 </configuration>
               </execution>

@@ -78,7 +78,24 @@
   </dependencies>
 
   <build>
+    <resources>
+      <!-- The project of mpreg new, whose POM gets the versions of this build. -->
+      <resource>
+        <directory>src/main/starter</directory>
+        <targetPath>starter</targetPath>
+        <filtering>true</filtering>
+      </resource>
+    </resources>
     <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-resources-plugin</artifactId>
+        <configuration>
+          <useDefaultDelimiters>false</useDefaultDelimiters>
+          <delimiters><delimiter>@</delimiter></delimiters>
+          <propertiesEncoding>UTF-8</propertiesEncoding>
+        </configuration>
+      </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-antrun-plugin</artifactId>

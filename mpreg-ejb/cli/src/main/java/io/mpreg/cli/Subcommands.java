@@ -30,6 +30,7 @@ import io.mpreg.cli.coordination.LockCommands;
 import io.mpreg.cli.coordination.ScheduleCommands;
 import io.mpreg.cli.definitions.DefinitionsCommands;
 import io.mpreg.cli.install.InstallCommand;
+import io.mpreg.cli.install.NewCommand;
 import io.mpreg.cli.install.UninstallCommand;
 import io.mpreg.cli.jms.JmsCommands;
 import io.mpreg.cli.message.RepairCommands;
@@ -90,6 +91,7 @@ final class Subcommands {
         Collections.addAll(
                 all,
                 new JournalCommands(terminal),
+                new NewCommand(terminal),
                 new InstallCommand(terminal),
                 new UninstallCommand(terminal),
                 JmsCommands.create(connector),

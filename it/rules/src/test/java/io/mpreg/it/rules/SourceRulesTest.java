@@ -14,7 +14,8 @@ class SourceRulesTest {
     static final String PART =
             "/(core|client|cdi|journal|cluster|cache|queue|pubsub|rpc|federation|node)";
 
-    private static final List<String> MAIN = Repository.files("/src/main/java/.*\\.java$");
+    private static final List<String> MAIN =
+            Repository.files("(?<!/starter)/src/main/java/.*\\.java$");
 
     @Test
     void everyPackageIsDocumentedAndNullMarked() {

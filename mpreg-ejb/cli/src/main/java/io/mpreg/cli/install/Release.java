@@ -61,6 +61,23 @@ record Release(Path folder) {
         return Files.readAllBytes(file);
     }
 
+    Path repository() {
+        Path found =
+                folder.resolve(
+                                isClone()
+                                        ? "mpreg-ear/release/target/mpreg-"
+                                                + Release.class
+                                                        .getPackage()
+                                                        .getImplementationVersion()
+                                        : "")
+                        .resolve("repository");
+        if (!Files.isDirectory(found)) {
+            throw CommandFailure.wrongUse(
+                    found + " is missing; use the command of the release, or give --repository");
+        }
+        return found;
+    }
+
     String text(String name) throws IOException {
         return new String(bytes(name), UTF_8).replace("\r\n", "\n");
     }

@@ -1,0 +1,66 @@
+package io.mpreg.cli.install;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.List;
+import java.util.Objects;
+import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * The files of a new project. The templates are the project {@code shop} of the group {@code
+ * org.example}.
+ */
+record Starter(String name, String group, String javaPackage, String repository) {
+
+    private static final List<String> FILES =
+            List.of(
+                    "README.md",
+                    "gitignore",
+                    "pom.xml",
+                    "src/main/java/shop/Billing.java",
+                    "src/main/java/shop/Order.java",
+                    "src/main/java/shop/Orders.java",
+                    "src/main/java/shop/RestApplication.java",
+                    "src/main/liberty/config/server.xml",
+                    "src/main/resources/META-INF/microprofile-config.properties",
+                    "src/main/webapp/WEB-INF/jboss-deployment-structure.xml",
+                    "src/test/java/shop/OrdersIT.java",
+                    "src/test/java/shop/OrdersTest.java",
+                    "src/test/resources/arquillian.xml");
+
+    private static final Pattern VARIABLE =
+            Pattern.compile("(?<=package )(shop)|\\bshop\\b|org\\.example|REPOSITORY");
+
+    void writeTo(Path folder) throws IOException {
+        for (String file : FILES) {
+            try (InputStream template =
+                    Objects.requireNonNull(
+                            Starter.class.getResourceAsStream("/starter/" + file), file)) {
+                String text =
+                        VARIABLE.matcher(
+                                        new String(template.readAllBytes(), StandardCharsets.UTF_8))
+                                .replaceAll(found -> Matcher.quoteReplacement(value(found)));
+                Path target =
+                        folder.resolve(
+                                file.replace("gitignore", ".gitignore")
+                                        .replace("shop", javaPackage.replace('.', '/')));
+                Files.createDirectories(Plan.folderOf(target));
+                Files.writeString(target, text, StandardOpenOption.CREATE_NEW);
+            }
+        }
+    }
+
+    private String value(MatchResult found) {
+        return switch (found.group()) {
+            case "shop" -> found.group(1) == null ? name : javaPackage;
+            case "org.example" -> group;
+            default -> repository.replace("&", "&amp;");
+        };
+    }
+}

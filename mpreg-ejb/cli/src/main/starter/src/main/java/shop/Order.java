@@ -1,0 +1,3 @@
+package shop;
+
+public record Order(int id, String article, int quantity) {}
