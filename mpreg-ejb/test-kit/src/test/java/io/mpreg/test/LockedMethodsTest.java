@@ -77,6 +77,7 @@ public class LockedMethodsTest {
         assertThatThrownBy(() -> inner.later(id, work)).hasMessageContaining("raise waitFor");
 
         work.complete(true);
+        node.settle();
         assertThat(held(node)).isEmpty();
     }
 
@@ -109,5 +110,15 @@ public class LockedMethodsTest {
         node.takeOver("parcel.7");
 
         assertThat(Duration.between(start, node.now())).isGreaterThan(Duration.ofSeconds(11));
+    }
+
+    @Test
+    void whatFollowsAStageFindsTheLockFree(Inner inner, TestNode node) {
+        CompletableFuture<Boolean> work = new CompletableFuture<>();
+        CompletionStage<List<String>> next = inner.later("7", work).thenApply(done -> held(node));
+        work.complete(true);
+        node.settle();
+
+        assertThat(next).isCompletedWithValue(List.of());
     }
 }

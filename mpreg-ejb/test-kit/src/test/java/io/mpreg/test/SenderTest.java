@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.mpreg.api.Sender;
+import io.mpreg.api.cdi.Literals;
 import io.mpreg.api.jta.MpregTransactions;
 import io.mpreg.api.jta.TransactionMode;
 import io.mpreg.api.queue.ConsumerSpec;
@@ -15,6 +16,8 @@ import io.mpreg.api.topic.MpregTopic;
 import jakarta.enterprise.event.Event;
 import jakarta.enterprise.event.Observes;
 import jakarta.enterprise.event.TransactionPhase;
+import jakarta.enterprise.inject.Any;
+import jakarta.enterprise.inject.Instance;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
 import jakarta.transaction.Transactional;
@@ -54,6 +57,7 @@ public class SenderTest {
         Sender<String> audit;
 
         @Inject Event<Order> events;
+        @Inject @Any Instance<Sender<Order>> senders;
 
         @Transactional
         public void place(Order order) {
@@ -183,5 +187,14 @@ public class SenderTest {
         node.settle();
 
         assertThat(unsettled).containsExactly(0, 1);
+    }
+
+    @Test
+    void aSenderCanBeChosenAtRunTime(Shop shop, TestNode node) {
+        shop.senders.select(Literals.queue("labels")).get().send(new Order("eu", 1));
+        shop.senders.select(Literals.topic("orders.{id}.placed")).get().send(new Order("eu", 2));
+        node.settle();
+
+        assertThat(shop.seen).containsExactlyInAnyOrder("label 1", "orders.2.placed");
     }
 }

@@ -108,16 +108,26 @@ public final class LockedCalls {
                 grant.release();
             }
             Object result = call.proceed();
-            if (result instanceof CompletionStage<?> stage && grant.share()) {
-                stage.whenComplete((value, failure) -> grant.release());
-            }
-            return result;
+            return result instanceof CompletionStage<?> stage && grant.share()
+                    ? releaseAfter(stage, grant, call.getMethod().getReturnType())
+                    : result;
         } finally {
             if (outermost) {
                 running.remove(ofThread);
             }
             grant.release();
         }
+    }
+
+    /* The caller's stage ends after the release, because what follows it may need the lock. A release blocks, so it leaves the completing thread. */
+    private Object releaseAfter(CompletionStage<?> stage, Grant grant, Class<?> returned) {
+        Object released =
+                stage.whenCompleteAsync(
+                                (value, failure) -> grant.release(),
+                                node.application().threads().callbacks())
+                        // A caller that cancels this one does not cancel the release.
+                        .thenApply(value -> value);
+        return returned.isInstance(released) ? released : stage;
     }
 
     /* A message-driven bean is intercepted, but is no bean of CDI. */
