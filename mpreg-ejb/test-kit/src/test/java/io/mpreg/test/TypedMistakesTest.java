@@ -180,6 +180,11 @@ NoConsumer  | remove it
             seen.add(json);
         }
 
+        @MpregConsumer(queue = "a", group = "text")
+        public void text(String json) {
+            seen.add(json);
+        }
+
         @MpregConsumer(queue = "a", group = "raw")
         public void raw(Payload payload) {
             seen.add(payload);
@@ -192,6 +197,6 @@ NoConsumer  | remove it
         bean.sender.send(new Order("eu"));
         node.settle();
 
-        assertThat(bean.seen).hasSize(4);
+        assertThat(bean.seen).hasSize(5);
     }
 }

@@ -94,7 +94,9 @@ final class QueueEnds {
 
     private static Shape shape(Type type, boolean writing, MappingRules rules) {
         Class<?> raw = GenericTypes.raw(type);
-        if (raw == byte[].class
+        // A String takes the JSON text of any value.
+        if ((raw == String.class && !writing)
+                || raw == byte[].class
                 || raw == Value.class
                 || (!GenericTypes.isJdk(raw) && rules.converter(type, writing) != null)) {
             return Shape.UNKNOWN;
