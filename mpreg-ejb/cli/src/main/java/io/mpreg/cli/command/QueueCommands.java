@@ -16,7 +16,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -316,13 +315,16 @@ public final class QueueCommands extends BaseCommand {
     private static Row body(Map<String, String> settings) {
         Map<String, Object> body = new LinkedHashMap<>();
         settings.forEach(
-                (name, text) ->
-                        body.put(
-                                name,
-                                name.matches("(?i).*bytes")
-                                        ? text
-                                        : Objects.requireNonNullElse(
-                                                Json.parse(Payloads.parse(text).bytes()), text)));
+                (name, text) -> {
+                    Object value =
+                            name.matches("(?i).*bytes")
+                                    ? text
+                                    : Json.parse(Payloads.parse(text).bytes());
+                    // As over REST, null keeps a setting.
+                    if (value != null) {
+                        body.put(name, value);
+                    }
+                });
         try {
             return new Row(SpelledSettings.toFields(body));
         } catch (MpregRequestException e) {
