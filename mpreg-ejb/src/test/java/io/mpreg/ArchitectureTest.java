@@ -89,10 +89,20 @@ class ArchitectureTest {
     static final ArchRule onlyItsAdapterKnowsMicroRaft =
             noClasses()
                     .that()
-                    .resideOutsideOfPackage("io.mpreg.engine.consensus.raft")
+                    .resideOutsideOfPackages(
+                            "io.mpreg.engine.consensus.raft", "io.mpreg.engine.consensus.microraft")
                     .should()
                     .dependOnClassesThat()
                     .resideInAPackage("io.microraft..");
+
+    @ArchTest
+    static final ArchRule onePackageKnowsTheInternalsOfMicroRaft =
+            noClasses()
+                    .that()
+                    .resideOutsideOfPackage("io.mpreg.engine.consensus.microraft")
+                    .should()
+                    .dependOnClassesThat()
+                    .resideInAPackage("io.microraft..impl..");
 
     @ArchTest
     static final ArchRule onlySelectorsKnowArtemis =

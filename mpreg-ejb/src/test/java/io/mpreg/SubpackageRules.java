@@ -28,7 +28,7 @@ class SubpackageRules {
                             "cache",
                             "member cluster cluster.protocol operation region store structure spi"),
                     Map.entry("cluster", "catalog link spi"),
-                    Map.entry("consensus", "raft log spi"),
+                    Map.entry("consensus", "raft microraft log spi"),
                     Map.entry("definitions", "spi"),
                     Map.entry("transaction", "deposit"),
                     Map.entry(

@@ -1,11 +1,11 @@
 package io.mpreg.engine.consensus.raft;
 
 import io.microraft.RaftEndpoint;
-import io.microraft.impl.RaftNodeImpl;
 import io.microraft.model.message.PreVoteRequest;
 import io.microraft.model.message.PreVoteResponse;
 import io.microraft.model.message.RaftMessage;
 import io.microraft.model.message.VoteRequest;
+import io.mpreg.engine.consensus.microraft.LibraryNode;
 import io.mpreg.engine.consensus.raft.RaftReplica.LogEnd;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -23,7 +23,7 @@ import java.util.Set;
  * <p><b>Threads.</b> Used by the replica's thread.
  */
 final class ElectionGuard {
-    private final RaftNodeImpl node;
+    private final LibraryNode node;
     private final StoreAge age;
 
     private final Map<RaftEndpoint, LogEnd> ends = new HashMap<>();
@@ -32,7 +32,7 @@ final class ElectionGuard {
     /** The end of the leader's log at the first contact in a term. */
     private LogEnd goal = new LogEnd(0, Long.MAX_VALUE);
 
-    ElectionGuard(RaftNodeImpl node, StoreAge age) {
+    ElectionGuard(LibraryNode node, StoreAge age) {
         this.node = node;
         this.age = age;
     }
@@ -73,13 +73,13 @@ final class ElectionGuard {
     }
 
     private boolean hasHeardAll() {
-        return node.state().remoteVotingMembers().stream()
+        return node.remoteVotingMembers().stream()
                 .allMatch(voter -> ends.containsKey(voter) || lost.contains(voter));
     }
 
     /** Notes that a member's node has answered that it does not have it. */
     void unknown(RaftEndpoint member) {
-        lost.retainAll(node.state().remoteMembers());
+        lost.retainAll(node.remoteMembers());
         lost.add(member);
         ends.remove(member);
     }
@@ -89,21 +89,18 @@ final class ElectionGuard {
     }
 
     boolean hasCaughtUp() {
-        return node.state().commitIndex() >= goal.index();
+        return node.commitIndex() >= goal.index();
     }
 
     /** Returns whether the replica waits for an absent voter, because its own log is old. */
     boolean abstains() {
-        return age.isOutdated()
-                && !hasCaughtUp()
-                && node.state().leader() == null
-                && !hasHeardAll();
+        return age.isOutdated() && !hasCaughtUp() && node.leader() == null && !hasHeardAll();
     }
 
     /** Returns whether so many voters are lost that no leader can ever be elected. */
     boolean isOrphaned() {
-        return node.state().leader() == null
-                && 2 * node.state().remoteVotingMembers().stream().filter(lost::contains).count()
-                        >= node.state().votingMemberCount();
+        return node.leader() == null
+                && 2 * node.remoteVotingMembers().stream().filter(lost::contains).count()
+                        >= node.votingMemberCount();
     }
 }

@@ -1,8 +1,8 @@
 package io.mpreg.engine.consensus.raft;
 
-import io.microraft.impl.RaftNodeImpl;
 import io.mpreg.engine.cluster.Cluster;
 import io.mpreg.engine.cluster.spi.Member;
+import io.mpreg.engine.consensus.microraft.LibraryNode;
 import io.mpreg.engine.consensus.spi.MachineFiles;
 import io.mpreg.engine.consensus.spi.MachineFiles.Block;
 import io.mpreg.engine.consensus.spi.MachineFiles.Range;
@@ -27,7 +27,7 @@ final class FileFetch {
 
     private final Cluster cluster;
     private final String group;
-    private final RaftNodeImpl node;
+    private final LibraryNode node;
     private final MachineFiles files;
     private boolean asking;
 
@@ -37,7 +37,7 @@ final class FileFetch {
             Runnable onComplete,
             ObjLongConsumer<Range> onLack) {}
 
-    FileFetch(Cluster cluster, String group, RaftNodeImpl node, MachineFiles files) {
+    FileFetch(Cluster cluster, String group, LibraryNode node, MachineFiles files) {
         this.cluster = cluster;
         this.group = group;
         this.node = node;
@@ -80,7 +80,7 @@ final class FileFetch {
                         .ask(source, ConsensusProtocol.FILES, wanted)
                         .thenApply(Optional::of)
                         .exceptionally(this::failed)
-                        .thenAccept(block -> node.getExecutor().submit(() -> then.accept(block)));
+                        .thenAccept(block -> node.submit(() -> then.accept(block)));
     }
 
     private Optional<Block> failed(Throwable cause) {
@@ -94,7 +94,7 @@ final class FileFetch {
             return;
         }
         List<Member> others =
-                node.state().remoteMembers().stream()
+                node.remoteMembers().stream()
                         .flatMap(other -> cluster.member(RaftMember.nodeOf(other)).stream())
                         .filter(other -> !other.equals(job.source))
                         .toList();

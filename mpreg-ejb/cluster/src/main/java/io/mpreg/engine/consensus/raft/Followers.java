@@ -1,15 +1,14 @@
 package io.mpreg.engine.consensus.raft;
 
 import io.microraft.RaftEndpoint;
-import io.microraft.impl.RaftNodeImpl;
-import io.microraft.impl.state.FollowerState;
-import io.microraft.impl.state.LeaderState;
 import io.microraft.model.message.AppendEntriesFailureResponse;
 import io.microraft.model.message.AppendEntriesSuccessResponse;
 import io.microraft.model.message.RaftMessage;
 import io.mpreg.engine.cluster.Cluster;
 import io.mpreg.engine.cluster.spi.Member;
 import io.mpreg.engine.consensus.log.ReplicaLog;
+import io.mpreg.engine.consensus.microraft.LibraryLeader;
+import io.mpreg.engine.consensus.microraft.LibraryNode;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -39,8 +38,8 @@ final class Followers {
     private static final long SILENT_MS = 2_500;
 
     private final Cluster cluster;
-    private final RaftNodeImpl node;
-    private final LeaderState leader;
+    private final LibraryNode node;
+    private final LibraryLeader leader;
     private final ReplicaLog log;
     private long since;
 
@@ -81,12 +80,12 @@ final class Followers {
         }
     }
 
-    Followers(Cluster cluster, RaftNodeImpl node, ReplicaLog log) {
+    Followers(Cluster cluster, LibraryNode node, ReplicaLog log) {
         this.cluster = cluster;
         this.node = node;
-        this.leader = node.state().leaderState();
+        this.leader = node.leadership();
         this.log = log;
-        this.since = node.getClock().millis();
+        this.since = node.millis();
         membersChanged();
     }
 
@@ -97,26 +96,25 @@ final class Followers {
             since = now();
             confirmedAt = since;
         }
-        alone = node.state().votingMemberCount() == 1;
+        alone = node.votingMemberCount() == 1;
     }
 
-    /** Sends to a member at once, because its replica has just been created. */
+    /** Sends to a member at once, without waiting for its response. */
     void hurry(RaftEndpoint member) {
-        FollowerState follower = leader.getFollowerStateOrNull(member);
-        if (follower != null && node.state().leaderState() == leader) {
-            follower.resetRequestBackoff();
-            node.sendAppendEntriesRequest(member);
+        if (leader.leads(member)) {
+            leader.endBackoff(member);
+            leader.send(member);
         }
     }
 
     /** Notes a frame, and returns true if MicroRaft must not get it from the caller. */
     boolean intercept(RaftFrame frame) {
         RaftMessage message = frame.message();
-        FollowerState follower = leader.getFollowerStateOrNull(message.getSender());
-        if (follower == null || message.getTerm() != node.state().term()) {
+        RaftEndpoint member = message.getSender();
+        if (!leader.leads(member) || message.getTerm() != node.term()) {
             return false;
         }
-        Progress one = of(message.getSender());
+        Progress one = of(member);
         one.heard = now();
         one.unknownSince = Long.MAX_VALUE;
         one.stopping = frame.stopping();
@@ -131,19 +129,19 @@ final class Followers {
             confirmedAt = ofMajority(each -> each.stamp);
         }
         if (message instanceof AppendEntriesFailureResponse mismatch
-                && mismatch.getExpectedNextIndex() == follower.nextIndex()) {
-            if (follower.nextIndex() == follower.matchIndex() + 1) {
+                && mismatch.getExpectedNextIndex() == leader.nextIndex(member)) {
+            if (leader.nextIndex(member) == leader.matchIndex(member) + 1) {
                 // The follower lacks an entry that it has confirmed: it was restored from a backup.
-                follower.matchIndex(0);
+                leader.forgetMatch(member);
                 one.stored = 0;
                 one.held = null;
             }
             continueAt(
-                    message.getSender(),
+                    member,
                     mismatch.getFlowControlSequenceNumber(),
                     Math.max(
-                            follower.matchIndex() + 1,
-                            Math.min(follower.nextIndex() - 1, frame.lastIndex() + 1)));
+                            leader.matchIndex(member) + 1,
+                            Math.min(leader.nextIndex(member) - 1, frame.lastIndex() + 1)));
             return true;
         }
         if (message instanceof AppendEntriesSuccessResponse success) {
@@ -160,33 +158,32 @@ final class Followers {
 
     /* With an even number of voters, a response waits until a true majority has its entries. */
     private void release() {
-        for (RaftEndpoint member : node.state().remoteMembers()) {
+        for (RaftEndpoint member : node.remoteMembers()) {
             Progress one = of(member);
             AppendEntriesSuccessResponse success = one.held;
             if (success == null) {
                 continue;
             }
             long index = success.getLastLogIndex();
-            if (node.state().votingMemberCount() % 2 == 0 && index > node.state().commitIndex()) {
+            if (node.votingMemberCount() % 2 == 0 && index > node.commitIndex()) {
                 if (index > ofMajority(each -> each.stored)) {
                     continue;
                 }
-                node.state().log().flush();
+                node.flush();
             }
             one.held = null;
-            if (isGone(index + 1) && index > leader.getFollowerState(member).matchIndex()) {
+            if (isGone(index + 1) && index > leader.matchIndex(member)) {
                 continueAt(member, success.getFlowControlSequenceNumber(), index + 1);
             } else {
-                node.handle(success);
+                node.api().handle(success);
             }
         }
     }
 
     private void continueAt(RaftEndpoint member, long flowNumber, long next) {
-        FollowerState follower = leader.getFollowerState(member);
-        follower.responseReceived(flowNumber, now());
-        follower.nextIndex(isGone(next) ? 1 : next);
-        node.sendAppendEntriesRequest(member);
+        leader.responded(member, flowNumber);
+        leader.nextIndex(member, isGone(next) ? 1 : next);
+        leader.send(member);
     }
 
     /**
@@ -194,9 +191,9 @@ final class Followers {
      * snapshot.
      */
     void floorRaised() {
-        for (FollowerState follower : leader.getFollowerStates().values()) {
-            if (isGone(follower.nextIndex())) {
-                follower.nextIndex(1);
+        for (RaftEndpoint member : leader.followers()) {
+            if (isGone(leader.nextIndex(member))) {
+                leader.nextIndex(member, 1);
             }
         }
     }
@@ -209,9 +206,9 @@ final class Followers {
      * Returns the highest value that enough voters have reached to form a majority with the leader.
      */
     private long ofMajority(ToLongFunction<Progress> value) {
-        long[] values = new long[node.state().votingMemberCount()];
+        long[] values = new long[node.votingMemberCount()];
         int count = 0;
-        for (RaftEndpoint voter : node.state().remoteVotingMembers()) {
+        for (RaftEndpoint voter : node.remoteVotingMembers()) {
             values[count++] = value.applyAsLong(of(voter));
         }
         values[count] = Long.MAX_VALUE / 2;
@@ -221,15 +218,13 @@ final class Followers {
 
     void tick() {
         earlierCommit = recentCommit;
-        recentCommit = node.state().commitIndex();
-        progress.keySet().retainAll(node.state().remoteMembers());
-        node.state().remoteMembers().forEach(this::noticeReturn);
+        recentCommit = node.commitIndex();
+        progress.keySet().retainAll(node.remoteMembers());
+        node.remoteMembers().forEach(this::noticeReturn);
         findFullNode();
         // A heartbeat answers no request, so MicroRaft would pause for longer than the follower
         // waits.
-        node.state().remoteMembers().stream()
-                .filter(this::isLeftOut)
-                .forEach(member -> leader.getFollowerState(member).resetRequestBackoff());
+        node.remoteMembers().stream().filter(this::isLeftOut).forEach(leader::endBackoff);
         Map<String, Long> lacking = new HashMap<>();
         progress.forEach(
                 (member, one) -> {
@@ -251,29 +246,29 @@ final class Followers {
         if (!process.equals(of(member).process)) {
             of(member).process = process;
             of(member).verified = false;
-            leader.getFollowerState(member).resetRequestBackoff();
+            leader.endBackoff(member);
         }
     }
 
     private void findFullNode() {
         fullNode =
-                votersWithSpace() + 1 > node.state().votingMemberCount() / 2
+                votersWithSpace() + 1 > node.votingMemberCount() / 2
                         ? Optional.empty()
-                        : node.state().remoteVotingMembers().stream()
+                        : node.remoteVotingMembers().stream()
                                 .filter(member -> of(member).full && answers(member))
                                 .map(RaftMember::nodeOf)
                                 .findFirst();
     }
 
     private long votersWithSpace() {
-        return node.state().remoteVotingMembers().stream()
+        return node.remoteVotingMembers().stream()
                 .filter(member -> !of(member).full && answers(member))
                 .count();
     }
 
     /** Returns whether the followers with space are a majority by themselves. */
     boolean canSpareLeader() {
-        return votersWithSpace() > node.state().votingMemberCount() / 2;
+        return votersWithSpace() > node.votingMemberCount() / 2;
     }
 
     /**
@@ -316,7 +311,7 @@ final class Followers {
     }
 
     long silence(RaftEndpoint member) {
-        return member.equals(node.getLocalEndpoint()) ? 0 : now() - of(member).heard;
+        return member.equals(node.api().getLocalEndpoint()) ? 0 : now() - of(member).heard;
     }
 
     boolean answers(RaftEndpoint member) {
@@ -328,7 +323,7 @@ final class Followers {
      * moment ago.
      */
     boolean isCurrent(RaftEndpoint member) {
-        return member.equals(node.getLocalEndpoint())
+        return member.equals(node.api().getLocalEndpoint())
                 || (answers(member)
                         && of(member).verified
                         && !of(member).incomplete
@@ -336,13 +331,12 @@ final class Followers {
     }
 
     boolean isAnyCatchingUp() {
-        return node.state().remoteMembers().stream()
+        return node.remoteMembers().stream()
                 .anyMatch(
                         member ->
                                 answers(member)
                                         && !isLeftOut(member)
-                                        && !(isCurrent(member)
-                                                && node.state().isVotingMember(member)));
+                                        && !(isCurrent(member) && node.isVotingMember(member)));
     }
 
     /**
@@ -351,7 +345,7 @@ final class Followers {
      */
     Stream<RaftEndpoint> successors() {
         List<RaftEndpoint> able =
-                node.state().remoteVotingMembers().stream()
+                node.remoteVotingMembers().stream()
                         .filter(member -> isCurrent(member) && !of(member).stopping)
                         .toList();
         boolean choosy = able.stream().anyMatch(this::isSound);
@@ -361,7 +355,7 @@ final class Followers {
     }
 
     boolean hasWholeLog(RaftEndpoint member) {
-        return of(member).stored == node.state().log().lastLogOrSnapshotIndex();
+        return of(member).stored == node.lastIndex();
     }
 
     private Progress of(RaftEndpoint member) {
@@ -373,6 +367,6 @@ final class Followers {
     }
 
     private long now() {
-        return node.getClock().millis();
+        return node.millis();
     }
 }

@@ -1,7 +1,7 @@
 package io.mpreg.engine.consensus.raft;
 
 import io.microraft.RaftRole;
-import io.microraft.impl.RaftNodeImpl;
+import io.mpreg.engine.consensus.microraft.LibraryNode;
 import io.mpreg.engine.consensus.spi.MachineFiles;
 import io.mpreg.engine.consensus.spi.MachineFiles.Range;
 import java.util.HashMap;
@@ -18,7 +18,7 @@ final class GapRepair {
     /** The time in which the followers of a new leader apply what their logs hold. */
     private static final long SETTLE_MS = 5_000;
 
-    private final RaftNodeImpl node;
+    private final LibraryNode node;
     private final MachineFiles files;
     private final FileFetch fetch;
 
@@ -31,7 +31,7 @@ final class GapRepair {
 
     private record Lack(Range gap, long heldFrom, long at) {}
 
-    GapRepair(RaftNodeImpl node, MachineFiles files, FileFetch fetch) {
+    GapRepair(LibraryNode node, MachineFiles files, FileFetch fetch) {
         this.node = node;
         this.files = files;
         this.fetch = fetch;
@@ -42,12 +42,11 @@ final class GapRepair {
             return;
         }
         List<Range> gaps = files.gaps();
-        List<String> others =
-                node.state().remoteMembers().stream().map(RaftMember::nodeOf).toList();
-        boolean leads = node.state().role() == RaftRole.LEADER;
-        if (leads && ledTerm != node.state().term()) {
-            ledTerm = node.state().term();
-            ledSince = node.getClock().millis();
+        List<String> others = node.remoteMembers().stream().map(RaftMember::nodeOf).toList();
+        boolean leads = node.role() == RaftRole.LEADER;
+        if (leads && ledTerm != node.term()) {
+            ledTerm = node.term();
+            ledSince = node.millis();
         }
         boolean skipped = false;
         for (Range gap : leads ? gaps : List.<Range>of()) {
@@ -66,8 +65,7 @@ final class GapRepair {
                     source,
                     gaps,
                     lacks::clear,
-                    (gap, heldFrom) ->
-                            lacks.put(source, new Lack(gap, heldFrom, node.getClock().millis())));
+                    (gap, heldFrom) -> lacks.put(source, new Lack(gap, heldFrom, node.millis())));
         }
     }
 

@@ -2,11 +2,11 @@ package io.mpreg.engine.consensus.raft;
 
 import io.microraft.RaftEndpoint;
 import io.microraft.RaftNodeStatus;
-import io.microraft.impl.RaftNodeImpl;
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.engine.consensus.log.EntryHandle;
 import io.mpreg.engine.consensus.log.ReplicaLog;
+import io.mpreg.engine.consensus.microraft.LibraryNode;
 import io.mpreg.engine.consensus.spi.Attachment;
 import io.mpreg.engine.consensus.spi.ElasticMachine;
 import io.mpreg.engine.consensus.spi.EntryContent;
@@ -54,7 +54,7 @@ final class LeaderTerm implements Leadership {
     final Followers followers;
     final MembershipRules rules;
     final CompletableFuture<Void> ended = new CompletableFuture<>();
-    private final RaftNodeImpl node;
+    private final LibraryNode node;
     private final ReplicaLog log;
     private final ReplicatedMachine machine;
     private final Runnable onReady;
@@ -76,7 +76,7 @@ final class LeaderTerm implements Leadership {
 
     LeaderTerm(
             ReplicaHost host,
-            RaftNodeImpl node,
+            LibraryNode node,
             ReplicaLog log,
             ReplicatedMachine machine,
             Runnable onReady) {
@@ -84,7 +84,7 @@ final class LeaderTerm implements Leadership {
         this.log = log;
         this.machine = machine;
         this.onReady = onReady;
-        this.electedAt = node.getClock().millis();
+        this.electedAt = node.millis();
         this.clockOffset = log.vote().clockOffset();
         this.followers = new Followers(host.cluster(), node, log);
         this.rules = new MembershipRules(host, log.identity(), node, followers);
@@ -129,7 +129,7 @@ final class LeaderTerm implements Leadership {
             if (entry == null) {
                 return;
             }
-            if (node.replicate(new EntryHandle(entry)).isCompletedExceptionally()) {
+            if (node.api().replicate(new EntryHandle(entry)).isCompletedExceptionally()) {
                 // No later entry may pass this one.
                 stepDown();
             } else if (dispensable && isFull()) {
@@ -139,7 +139,7 @@ final class LeaderTerm implements Leadership {
     }
 
     private long uncommitted() {
-        return node.state().log().lastLogOrSnapshotIndex() - node.state().commitIndex();
+        return node.lastIndex() - node.commitIndex();
     }
 
     void tick(Placement placement) {
@@ -148,7 +148,7 @@ final class LeaderTerm implements Leadership {
             stepDown();
             return;
         }
-        node.broadcastAppendEntriesRequest();
+        node.broadcast();
         if (due && !begun) {
             begin();
             if (!begun && followers.successors().findAny().isPresent()) {
@@ -170,8 +170,7 @@ final class LeaderTerm implements Leadership {
                     .anyMatch(
                             next ->
                                     followers.isSound(next)
-                                            || node.getClock().millis() - electedAt
-                                                    > DAMAGED_TURN_MS);
+                                            || node.millis() - electedAt > DAMAGED_TURN_MS);
         }
         return dispensable && isFull();
     }
@@ -181,7 +180,10 @@ final class LeaderTerm implements Leadership {
     }
 
     private void keepMembers(Placement placement) {
-        if (ready && !leaving && node.getStatus() == RaftNodeStatus.ACTIVE && !rules.isPlacing()) {
+        if (ready
+                && !leaving
+                && node.api().getStatus() == RaftNodeStatus.ACTIVE
+                && !rules.isPlacing()) {
             List<String> successors = voting == null ? rules.step(placement) : voting.step();
             if (successors(successors::contains).findAny().isPresent()) {
                 handOver(successors::contains);
@@ -193,7 +195,7 @@ final class LeaderTerm implements Leadership {
     void handOver(Predicate<String> eligible) {
         if (!leaving) {
             leaving = true;
-            continueHandOver(eligible, node.getClock().millis());
+            continueHandOver(eligible, node.millis());
         }
     }
 
@@ -201,7 +203,7 @@ final class LeaderTerm implements Leadership {
         if (ended.isDone()) {
             return;
         }
-        long passed = node.getClock().millis() - began;
+        long passed = node.millis() - began;
         boolean quiet =
                 (!begun || machine.quiesce(passed < PATIENCE_MS && !isFull()))
                         && uncommitted() == 0;
@@ -216,11 +218,11 @@ final class LeaderTerm implements Leadership {
                     .ifPresent(
                             next ->
                                     transferred =
-                                            !node.transferLeadership(next)
+                                            !node.api()
+                                                    .transferLeadership(next)
                                                     .isCompletedExceptionally());
         }
-        node.getExecutor()
-                .schedule(() -> continueHandOver(eligible, began), POLL_MS, TimeUnit.MILLISECONDS);
+        node.schedule(() -> continueHandOver(eligible, began), POLL_MS, TimeUnit.MILLISECONDS);
     }
 
     private Stream<RaftEndpoint> successors(Predicate<String> eligible) {
@@ -229,47 +231,44 @@ final class LeaderTerm implements Leadership {
 
     private void stepDown() {
         if (!ended.isDone()) {
-            node.toFollower(node.state().term());
+            node.stepDown();
         }
     }
 
     @Override
     public void ready() {
-        node.getExecutor()
-                .submit(
-                        () -> {
-                            ready = true;
-                            onReady.run();
-                        });
+        node.submit(
+                () -> {
+                    ready = true;
+                    onReady.run();
+                });
     }
 
     @Override
     public void resign(RuntimeException cause) {
-        node.getExecutor()
-                .submit(
-                        () -> {
-                            if (!ended.isDone()) {
-                                throw cause;
-                            }
-                        });
+        node.submit(
+                () -> {
+                    if (!ended.isDone()) {
+                        throw cause;
+                    }
+                });
     }
 
     @Override
     public void wake() {
-        node.getExecutor().submit(this::propose);
+        node.submit(this::propose);
     }
 
     @Override
     public void review() {
-        node.getExecutor()
-                .submit(
-                        () -> {
-                            boolean idle = reviews == 0;
-                            reviews = REVIEWS;
-                            if (idle) {
-                                reviewNow();
-                            }
-                        });
+        node.submit(
+                () -> {
+                    boolean idle = reviews == 0;
+                    reviews = REVIEWS;
+                    if (idle) {
+                        reviewNow();
+                    }
+                });
     }
 
     private void reviewNow() {
@@ -277,9 +276,12 @@ final class LeaderTerm implements Leadership {
             return;
         }
         keepMembers(Placement.NONE);
-        reviews = voting.isSettled() && node.getStatus() == RaftNodeStatus.ACTIVE ? 0 : reviews - 1;
+        reviews =
+                voting.isSettled() && node.api().getStatus() == RaftNodeStatus.ACTIVE
+                        ? 0
+                        : reviews - 1;
         if (reviews > 0) {
-            node.getExecutor().schedule(this::reviewNow, POLL_MS, TimeUnit.MILLISECONDS);
+            node.schedule(this::reviewNow, POLL_MS, TimeUnit.MILLISECONDS);
         }
     }
 
@@ -291,8 +293,8 @@ final class LeaderTerm implements Leadership {
     @Override
     public List<String> nodes() {
         return Stream.concat(
-                        Stream.of(node.getLocalEndpoint()),
-                        node.getCommittedMembers().getVotingMembers().stream())
+                        Stream.of(node.api().getLocalEndpoint()),
+                        node.api().getCommittedMembers().getVotingMembers().stream())
                 .map(RaftMember::nodeOf)
                 .distinct()
                 .toList();

@@ -5,9 +5,9 @@ import static io.mpreg.engine.consensus.raft.RaftMember.nodeOf;
 import io.microraft.MembershipChangeMode;
 import io.microraft.Ordered;
 import io.microraft.RaftEndpoint;
-import io.microraft.impl.RaftNodeImpl;
 import io.microraft.report.RaftGroupMembers;
 import io.mpreg.engine.cluster.spi.Member;
+import io.mpreg.engine.consensus.microraft.LibraryNode;
 import io.mpreg.engine.consensus.spi.ReplicaId;
 import io.mpreg.engine.consensus.spi.ReplicaIdentity;
 import java.lang.System.Logger;
@@ -16,7 +16,7 @@ import java.util.concurrent.CompletableFuture;
 
 /** The single changes of a group's members that a leader makes. Used by the replica's thread. */
 record MemberChanges(
-        ReplicaHost host, ReplicaIdentity identity, RaftNodeImpl node, Followers followers) {
+        ReplicaHost host, ReplicaIdentity identity, LibraryNode node, Followers followers) {
     private static final Logger LOG = System.getLogger(MemberChanges.class.getName());
 
     /** The silence after which a replica that is being filled is given up. */
@@ -47,7 +47,7 @@ record MemberChanges(
         host.cluster()
                 .questions()
                 .ask(member, host.frames().join(), joining)
-                .thenRun(() -> node.getExecutor().submit(() -> followers.hurry(learner)));
+                .thenRun(() -> node.submit(() -> followers.hurry(learner)));
     }
 
     void promote(RaftEndpoint learner) {
@@ -57,7 +57,7 @@ record MemberChanges(
     /** Removes a member, if a number of voters remain and most of them are current. */
     void remove(RaftEndpoint member, int remaining, String reason) {
         List<RaftEndpoint> rest =
-                node.getCommittedMembers().getVotingMembers().stream()
+                node.api().getCommittedMembers().getVotingMembers().stream()
                         .filter(voter -> !voter.equals(member))
                         .toList();
         if (rest.size() >= remaining
@@ -74,6 +74,7 @@ record MemberChanges(
                 identity.group(),
                 nodeOf(member),
                 event);
-        return node.changeMembership(member, mode, node.getCommittedMembers().getLogIndex());
+        return node.api()
+                .changeMembership(member, mode, node.api().getCommittedMembers().getLogIndex());
     }
 }

@@ -3,7 +3,7 @@ package io.mpreg.engine.consensus.raft;
 import static io.mpreg.engine.consensus.raft.RaftMember.nodeOf;
 
 import io.microraft.RaftEndpoint;
-import io.microraft.impl.RaftNodeImpl;
+import io.mpreg.engine.consensus.microraft.LibraryNode;
 import io.mpreg.engine.consensus.spi.Placement;
 import io.mpreg.engine.consensus.spi.ReplicaIdentity;
 import java.lang.System.Logger;
@@ -34,13 +34,13 @@ final class MembershipRules {
 
     private final ReplicaHost host;
     private final ReplicaIdentity identity;
-    private final RaftNodeImpl node;
+    private final LibraryNode node;
     private final Followers followers;
     private final MemberChanges changes;
     private CompletableFuture<?> placing = CompletableFuture.completedFuture(null);
 
     MembershipRules(
-            ReplicaHost host, ReplicaIdentity identity, RaftNodeImpl node, Followers followers) {
+            ReplicaHost host, ReplicaIdentity identity, LibraryNode node, Followers followers) {
         this.host = host;
         this.identity = identity;
         this.node = node;
@@ -53,8 +53,8 @@ final class MembershipRules {
      * usually none.
      */
     List<String> step(Placement placement) {
-        Collection<RaftEndpoint> members = node.getCommittedMembers().getMembers();
-        Collection<RaftEndpoint> voters = node.getCommittedMembers().getVotingMembers();
+        Collection<RaftEndpoint> members = node.api().getCommittedMembers().getMembers();
+        Collection<RaftEndpoint> voters = node.api().getCommittedMembers().getVotingMembers();
         boolean placed = !placement.nodes().isEmpty();
         if (!placed
                 && members.size() == identity.size()
@@ -95,7 +95,7 @@ final class MembershipRules {
                     wanted);
             place(Placement.NONE);
         } else if (voters.size() > identity.size()) {
-            if (unwanted.orElseThrow().equals(node.getLocalEndpoint())) {
+            if (unwanted.orElseThrow().equals(node.api().getLocalEndpoint())) {
                 return wanted;
             }
             remove(unwanted.get(), "it has been replaced");
@@ -142,7 +142,7 @@ final class MembershipRules {
 
     private boolean isGone(RaftEndpoint member) {
         long limit =
-                node.state().isVotingMember(member)
+                node.isVotingMember(member)
                         ? host.replaceAfter().toMillis()
                         : MemberChanges.LEARNER_SILENCE_MS;
         return limit > 0
@@ -153,7 +153,7 @@ final class MembershipRules {
     /* A pod without a volume does not return, and the next one stops as soon as its successor is ready. */
     private boolean isSucceeded(String name) {
         List<String> voters =
-                node.getCommittedMembers().getVotingMembers().stream()
+                node.api().getCommittedMembers().getVotingMembers().stream()
                         .map(RaftMember::nodeOf)
                         .toList();
         return host.cluster().standing().hasStopped(name)
@@ -162,7 +162,7 @@ final class MembershipRules {
 
     /** Replicates a placement. */
     CompletableFuture<?> place(Placement placement) {
-        placing = node.replicate(RaftCodec.handle(placement));
+        placing = node.api().replicate(RaftCodec.handle(placement));
         return placing;
     }
 

@@ -4,7 +4,6 @@ import io.microraft.MembershipChangeMode;
 import io.microraft.RaftEndpoint;
 import io.microraft.model.RaftModelFactory;
 import io.microraft.model.groupop.UpdateRaftGroupMembersOp;
-import io.microraft.model.impl.DefaultRaftModelFactory;
 import io.microraft.model.log.LogEntry;
 import io.microraft.model.log.RaftGroupMembersView;
 import io.microraft.model.log.SnapshotChunk;
@@ -21,6 +20,7 @@ import io.microraft.model.message.VoteRequest;
 import io.microraft.model.message.VoteResponse;
 import io.mpreg.engine.consensus.log.EntryHandle;
 import io.mpreg.engine.consensus.log.ReplicaLog;
+import io.mpreg.engine.consensus.microraft.LibraryNode;
 import io.mpreg.engine.consensus.spi.EntryContent;
 import io.mpreg.engine.consensus.spi.Placement;
 import io.mpreg.engine.consensus.spi.ReplicaId;
@@ -33,7 +33,7 @@ import java.util.List;
 
 /** The encoding of MicroRaft's messages, entries and member lists. */
 final class RaftCodec {
-    static final RaftModelFactory MODELS = new DefaultRaftModelFactory();
+    static final RaftModelFactory MODELS = LibraryNode.MODELS;
 
     /** The size after which a request takes no further entry. */
     private static final int REQUEST_BYTES = 1 << 20;

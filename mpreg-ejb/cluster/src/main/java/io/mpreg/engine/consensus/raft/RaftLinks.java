@@ -1,7 +1,6 @@
 package io.mpreg.engine.consensus.raft;
 
 import io.microraft.RaftEndpoint;
-import io.microraft.impl.RaftNodeImpl;
 import io.microraft.model.log.BaseLogEntry;
 import io.microraft.model.message.AppendEntriesRequest;
 import io.microraft.model.message.InstallSnapshotRequest;
@@ -17,6 +16,7 @@ import io.mpreg.engine.cluster.spi.OutboxPolicy;
 import io.mpreg.engine.cluster.spi.SendResult;
 import io.mpreg.engine.consensus.log.EntryHandle;
 import io.mpreg.engine.consensus.log.ReplicaLog;
+import io.mpreg.engine.consensus.microraft.LibraryNode;
 import io.mpreg.engine.consensus.spi.MachineFiles;
 import io.mpreg.engine.consensus.spi.ReplicaId;
 import io.mpreg.engine.journal.spi.StorageDamage;
@@ -47,7 +47,7 @@ final class RaftLinks implements Transport {
     private final MachineFiles files;
     private final RaftClock clock;
     private final RunFailure failure;
-    private final Supplier<RaftNodeImpl> node;
+    private final Supplier<LibraryNode> node;
     private final long campaignsFrom;
     private final Map<String, Long> lastSent = new HashMap<>();
     private final MemberOutboxes waiting;
@@ -67,7 +67,7 @@ final class RaftLinks implements Transport {
             MachineFiles files,
             RaftClock clock,
             RunFailure failure,
-            Supplier<RaftNodeImpl> node,
+            Supplier<LibraryNode> node,
             long campaignsFrom) {
         this.host = host;
         this.log = log;
@@ -87,7 +87,7 @@ final class RaftLinks implements Transport {
     void deliver(RaftFrame frame) {
         RaftMessage message = frame.message();
         echo =
-                RaftFrame.isFromLeader(message) && message.getTerm() >= node.get().state().term()
+                RaftFrame.isFromLeader(message) && message.getTerm() >= node.get().term()
                         ? frame.stamp()
                         : 0;
         if (echo != 0) {
@@ -100,14 +100,14 @@ final class RaftLinks implements Transport {
             neededUntil = clock.millis() + NEEDED_MS;
         }
         try {
-            node.get().handle(message);
+            node.get().api().handle(message);
         } finally {
             echo = 0;
         }
     }
 
     private boolean isBehind(PreVoteRequest candidate) {
-        BaseLogEntry last = node.get().state().log().lastLogOrSnapshotEntry();
+        BaseLogEntry last = node.get().lastEntry();
         return candidate.getLastLogTerm() == last.getTerm()
                 ? candidate.getLastLogIndex() < last.getIndex()
                 : candidate.getLastLogTerm() < last.getTerm();
@@ -190,7 +190,7 @@ final class RaftLinks implements Transport {
                         log.isDamaged(),
                         RaftFrame.isFromLeader(message) ? now : echo,
                         host.platform().clock().millis() + log.vote().clockOffset(),
-                        node.get().state().log().lastLogOrSnapshotIndex(),
+                        node.get().lastIndex(),
                         message)
                 .write(buffer, log);
         buffer.end();

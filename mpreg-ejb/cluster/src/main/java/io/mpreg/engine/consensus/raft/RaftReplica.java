@@ -1,9 +1,9 @@
 package io.mpreg.engine.consensus.raft;
 
-import io.microraft.impl.RaftNodeImpl;
 import io.microraft.model.log.BaseLogEntry;
 import io.mpreg.api.spi.Backoff;
 import io.mpreg.engine.consensus.log.ReplicaLog;
+import io.mpreg.engine.consensus.microraft.LibraryNode;
 import io.mpreg.engine.consensus.spi.Attachment;
 import io.mpreg.engine.consensus.spi.EntryContent;
 import io.mpreg.engine.consensus.spi.MachineFiles;
@@ -242,8 +242,8 @@ public final class RaftReplica {
         public static final Comparator<LogEnd> ORDER =
                 Comparator.comparingInt(LogEnd::term).thenComparingLong(LogEnd::index);
 
-        static LogEnd of(RaftNodeImpl node) {
-            BaseLogEntry last = node.state().log().lastLogOrSnapshotEntry();
+        static LogEnd of(LibraryNode node) {
+            BaseLogEntry last = node.lastEntry();
             return new LogEnd(last.getTerm(), last.getIndex());
         }
     }

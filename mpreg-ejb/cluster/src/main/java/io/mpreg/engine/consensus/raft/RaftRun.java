@@ -5,11 +5,11 @@ import io.microraft.RaftNode;
 import io.microraft.RaftNodeStatus;
 import io.microraft.RaftRole;
 import io.microraft.executor.RaftNodeExecutor;
-import io.microraft.impl.RaftNodeImpl;
 import io.microraft.report.RaftGroupMembers;
 import io.microraft.statemachine.StateMachine;
 import io.mpreg.engine.consensus.log.EntryHandle;
 import io.mpreg.engine.consensus.log.ReplicaLog;
+import io.mpreg.engine.consensus.microraft.LibraryNode;
 import io.mpreg.engine.consensus.spi.ElasticMachine;
 import io.mpreg.engine.consensus.spi.EntryContent;
 import io.mpreg.engine.consensus.spi.GroupStatus;
@@ -65,7 +65,7 @@ final class RaftRun implements StateMachine, RaftNodeExecutor {
     private final Random random;
     private final RaftStorage storage;
     private final RaftLinks links;
-    private final RaftNodeImpl node;
+    private final LibraryNode node;
     private final SnapshotFetch fetch;
     private final GapRepair repair;
     private final ElectionGuard guard;
@@ -97,7 +97,7 @@ final class RaftRun implements StateMachine, RaftNodeExecutor {
                 new RaftClock(host.platform().clock()::nanos, fresh ? LEADER_TIMEOUT_MS : 1);
         boolean firstLeader = fresh && identity.founders().get(0).equals(identity.self());
         random = new Random(host.tokens().getAsLong());
-        storage = new RaftStorage(log, machine, failure, () -> node().state().commitIndex());
+        storage = new RaftStorage(log, machine, failure, () -> node().commitIndex());
         links =
                 new RaftLinks(
                         host,
@@ -108,7 +108,7 @@ final class RaftRun implements StateMachine, RaftNodeExecutor {
                         this::node,
                         firstLeader ? 0 : clock.millis() + LEADER_TIMEOUT_MS);
         node =
-                (RaftNodeImpl)
+                new LibraryNode(
                         RaftNode.newBuilder()
                                 .setGroupId(identity.group())
                                 .setConfig(CONFIG)
@@ -120,7 +120,7 @@ final class RaftRun implements StateMachine, RaftNodeExecutor {
                                 .setRaftNodeReportListener(report -> failure.record(this::changed))
                                 .setRandom(random)
                                 .setClock(clock)
-                                .build();
+                                .build());
         FileFetch blocks = new FileFetch(host.cluster(), identity.group(), node, machine.files());
         fetch = new SnapshotFetch(host, log, node, links, machine.files(), blocks);
         guard = new ElectionGuard(node, host.age());
@@ -128,7 +128,7 @@ final class RaftRun implements StateMachine, RaftNodeExecutor {
         snapshots = new SnapshotSchedule(log, machine);
     }
 
-    private RaftNodeImpl node() {
+    private LibraryNode node() {
         return node;
     }
 
@@ -138,9 +138,9 @@ final class RaftRun implements StateMachine, RaftNodeExecutor {
                     if (log.snapshotIndex() == 0) {
                         machine.restore(null);
                     }
-                    node.start().join();
+                    node.api().start().join();
                     log.entries().stream()
-                            .filter(entry -> entry.index() > node.state().lastApplied())
+                            .filter(entry -> entry.index() > node.lastApplied())
                             .forEach(storage::preview);
                     tick();
                 });
@@ -222,7 +222,7 @@ final class RaftRun implements StateMachine, RaftNodeExecutor {
         if (leading != null) {
             leading.propose();
         }
-        if (node.getStatus() == RaftNodeStatus.TERMINATED) {
+        if (node.api().getStatus() == RaftNodeStatus.TERMINATED) {
             throw new IllegalStateException("MicroRaft has stopped");
         }
         snapshots.run(node, leading == null ? null : leading.followers);
@@ -240,14 +240,10 @@ final class RaftRun implements StateMachine, RaftNodeExecutor {
         }
         if (leading != null) {
             leading.tick(placement);
-        } else if (node.state().role() == RaftRole.FOLLOWER
-                && node.state().leader() != null
-                && node.isLeaderHeartbeatTimeoutElapsed()) {
-            // MicroRaft itself looks only once a second.
-            node.leader(null);
-            node.runPreVote();
+        } else {
+            node.campaignIfLeaderIsSilent();
         }
-        long lastIndex = node.state().log().lastLogOrSnapshotIndex();
+        long lastIndex = node.lastIndex();
         if (lastIndex == lastIndexAtTick) {
             log.trimCache(0);
             links.trim();
@@ -261,7 +257,7 @@ final class RaftRun implements StateMachine, RaftNodeExecutor {
                         guard.abstains(),
                         guard.isOrphaned(),
                         fetch.isWedged(),
-                        node.state().role() == RaftRole.LEARNER);
+                        node.role() == RaftRole.LEARNER);
         announce();
     }
 
@@ -278,8 +274,8 @@ final class RaftRun implements StateMachine, RaftNodeExecutor {
     private void changed() {
         boolean leads =
                 !stopped
-                        && node.state().role() == RaftRole.LEADER
-                        && node.getStatus() != RaftNodeStatus.TERMINATED;
+                        && node.role() == RaftRole.LEADER
+                        && node.api().getStatus() != RaftNodeStatus.TERMINATED;
         LeaderTerm term = leading;
         if (term == null) {
             if (leads) {
@@ -303,7 +299,7 @@ final class RaftRun implements StateMachine, RaftNodeExecutor {
 
     private void announce() {
         LeaderTerm term = leading;
-        RaftGroupMembers members = node.getCommittedMembers();
+        RaftGroupMembers members = node.api().getCommittedMembers();
         boolean leads = term != null && term.isReady();
         List<String> behind =
                 term == null
@@ -320,7 +316,7 @@ final class RaftRun implements StateMachine, RaftNodeExecutor {
                 new GroupStatus(
                         log.identity().group(),
                         log.identity().size(),
-                        node.state().term(),
+                        node.term(),
                         leads,
                         members.getLogIndex(),
                         RaftMember.ids(members.getMembers()),
@@ -353,7 +349,7 @@ final class RaftRun implements StateMachine, RaftNodeExecutor {
             announce();
         } else if (entry.kind() == EntryContent.Kind.NEW_TERM
                 && leading != null
-                && entry.term() == node.state().term()) {
+                && entry.term() == node.term()) {
             leading.begin();
         }
     }
@@ -391,12 +387,12 @@ final class RaftRun implements StateMachine, RaftNodeExecutor {
 
     @Override
     public void execute(Runnable task) {
-        failure.record(() -> LibraryTasks.run(node(), task));
+        failure.record(() -> node().run(task));
     }
 
     @Override
     public void submit(Runnable task) {
-        failure.record(() -> thread.execute(() -> step(() -> LibraryTasks.run(node(), task))));
+        failure.record(() -> thread.execute(() -> step(() -> node().run(task))));
     }
 
     @Override

@@ -1,11 +1,11 @@
 package io.mpreg.engine.consensus.raft;
 
-import io.microraft.impl.RaftNodeImpl;
 import io.microraft.model.message.InstallSnapshotRequest;
 import io.mpreg.engine.cluster.Cluster;
 import io.mpreg.engine.cluster.spi.Member;
 import io.mpreg.engine.cluster.spi.MemberQuestion;
 import io.mpreg.engine.consensus.log.ReplicaLog;
+import io.mpreg.engine.consensus.microraft.LibraryNode;
 import io.mpreg.engine.consensus.spi.Attachment;
 import io.mpreg.engine.consensus.spi.MachineFiles;
 import io.mpreg.engine.consensus.spi.MachineImage;
@@ -28,7 +28,7 @@ final class SnapshotFetch {
     private final Cluster cluster;
     private final MemberQuestion<ConsensusProtocol.Wanted, List<Attachment>> question;
     private final ReplicaLog log;
-    private final RaftNodeImpl node;
+    private final LibraryNode node;
     private final RaftLinks links;
     private final MachineFiles files;
     private final FileFetch blocks;
@@ -41,7 +41,7 @@ final class SnapshotFetch {
     SnapshotFetch(
             ReplicaHost host,
             ReplicaLog log,
-            RaftNodeImpl node,
+            LibraryNode node,
             RaftLinks links,
             MachineFiles files,
             FileFetch blocks) {
@@ -83,7 +83,7 @@ final class SnapshotFetch {
                     (range, heldFrom) -> held = null);
             return;
         }
-        missing = log.missing(image.refs(), node.state().commitIndex());
+        missing = log.missing(image.refs(), node.commitIndex());
         wedged =
                 missing.length > 0
                         && log.isFull()
@@ -116,8 +116,8 @@ final class SnapshotFetch {
     }
 
     private boolean isNeeded(InstallSnapshotRequest request) {
-        return request.getTerm() >= node.state().term()
-                && request.getSnapshotIndex() > node.state().commitIndex()
+        return request.getTerm() >= node.term()
+                && request.getSnapshotIndex() > node.commitIndex()
                 && !node.isSnapshotMatchingLog(
                         request.getSnapshotIndex(), request.getSnapshotTerm());
     }
@@ -136,8 +136,7 @@ final class SnapshotFetch {
                 cluster.questions()
                         .ask(member.get(), question, wanted)
                         .exceptionally(failure -> List.of())
-                        .thenAccept(
-                                found -> node.getExecutor().submit(() -> received(refs, found)));
+                        .thenAccept(found -> node.submit(() -> received(refs, found)));
     }
 
     private void received(long[] refs, List<Attachment> found) {

@@ -1,8 +1,8 @@
 package io.mpreg.engine.consensus.raft;
 
 import io.microraft.RaftRole;
-import io.microraft.impl.RaftNodeImpl;
 import io.mpreg.engine.consensus.log.ReplicaLog;
+import io.mpreg.engine.consensus.microraft.LibraryNode;
 import io.mpreg.engine.consensus.spi.ReplicatedMachine;
 import org.jspecify.annotations.Nullable;
 
@@ -38,11 +38,11 @@ final class SnapshotSchedule {
      * Takes a snapshot and releases old entries if that is due; {@code followers} is null unless
      * the replica leads.
      */
-    void run(RaftNodeImpl node, @Nullable Followers followers) {
+    void run(LibraryNode node, @Nullable Followers followers) {
         if (log.floor() == log.snapshotIndex()) {
             log.releaseAttachments();
         }
-        long now = node.getClock().millis();
+        long now = node.millis();
         long due =
                 Math.max(log.bytesSinceSnapshot() / intervalBytes, (now - takenAt) / INTERVAL_MS);
         boolean urgent =
@@ -51,13 +51,13 @@ final class SnapshotSchedule {
                         && log.attachmentCount() - machine.attachments()
                                 > log.attachmentCount() / WORTHWHILE;
         // MicroRaft applies entries before a snapshot, which a candidate must not.
-        if (node.state().role() != RaftRole.CANDIDATE
-                && node.state().lastApplied() > log.snapshotIndex()
+        if (node.role() != RaftRole.CANDIDATE
+                && node.lastApplied() > log.snapshotIndex()
                 && (urgent
                         || due >= STRETCH
                         || (due > 0 && (followers == null || !followers.isAnyCatchingUp())))) {
             takenAt = now;
-            node.takeSnapshot().join();
+            node.api().takeSnapshot().join();
         }
         if (log.floor() < log.snapshotIndex() && (log.isFull() || now - takenAt > KEEP_MS)) {
             log.raiseFloor(log.snapshotIndex());

@@ -44,8 +44,9 @@ final class VoterRules {
      * usually none.
      */
     List<String> step() {
-        Collection<RaftEndpoint> members = changes.node().getCommittedMembers().getMembers();
-        Collection<RaftEndpoint> voters = changes.node().getCommittedMembers().getVotingMembers();
+        Collection<RaftEndpoint> members = changes.node().api().getCommittedMembers().getMembers();
+        Collection<RaftEndpoint> voters =
+                changes.node().api().getCommittedMembers().getVotingMembers();
         ElasticMachine.VoterPlan plan =
                 machine.plan(voters.stream().map(RaftMember::nodeOf).toList()).orElse(null);
         settled = false;

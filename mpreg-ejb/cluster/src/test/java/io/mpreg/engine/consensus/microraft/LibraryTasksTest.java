@@ -1,4 +1,4 @@
-package io.mpreg.engine.consensus.raft;
+package io.mpreg.engine.consensus.microraft;
 
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;

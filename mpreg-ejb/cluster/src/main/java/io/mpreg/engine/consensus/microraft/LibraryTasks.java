@@ -1,4 +1,4 @@
-package io.mpreg.engine.consensus.raft;
+package io.mpreg.engine.consensus.microraft;
 
 import io.microraft.RaftNodeStatus;
 import io.microraft.exception.RaftNodeFatalException;
