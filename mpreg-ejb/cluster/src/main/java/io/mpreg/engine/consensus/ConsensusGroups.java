@@ -42,8 +42,8 @@ import java.util.function.Supplier;
  * <p><b>Threads.</b> Thread-safe.
  */
 public final class ConsensusGroups implements AutoCloseable {
-    /** The number of groups of each size. */
-    private static final int SLOTS = 8;
+    /** The least number of groups of each size. A larger cluster has one for each node to lead. */
+    private static final int MIN_SLOTS = 8;
 
     private record Slot(String name, int size) {}
 
@@ -187,8 +187,9 @@ public final class ConsensusGroups implements AutoCloseable {
                 .toList();
     }
 
-    private static String slot(String name, int size) {
-        return size + "-" + Math.floorMod(name.hashCode(), SLOTS) + "-";
+    private String slot(String name, int size) {
+        int slots = Math.max(MIN_SLOTS, directory.hosts().size());
+        return size + "-" + Math.floorMod(name.hashCode(), slots) + "-";
     }
 
     /**
@@ -207,11 +208,8 @@ public final class ConsensusGroups implements AutoCloseable {
             return CompletableFuture.completedFuture(Nothing.VALUE);
         }
         List<ReplicaId> founders =
-                directory.nodesByLoad().stream()
-                        .limit(size)
-                        .map(node -> Map.entry(node, directory.leaderships(node)))
-                        .sorted(Map.Entry.comparingByValue())
-                        .map(node -> new ReplicaId(node.getKey(), token()))
+                directory.founders(size).stream()
+                        .map(node -> new ReplicaId(node, token()))
                         .toList();
         if (founders.size() < size) {
             throw MpregException.of(

@@ -18,6 +18,7 @@ import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -231,6 +232,19 @@ public final class GroupDirectory {
                                         Comparator.comparing(node -> isMarked(node, Mark.FULL)))
                                 .thenComparing(Map.Entry.comparingByValue()))
                 .map(Map.Entry::getKey)
+                .toList();
+    }
+
+    /**
+     * Returns the nodes for a new group: its leader, which leads the fewest, and then those with
+     * the fewest replicas.
+     */
+    List<String> founders(int size) {
+        Optional<String> leader =
+                nodesWithSpace().stream().min(Comparator.comparingLong(this::leaderships));
+        return Stream.concat(leader.stream(), nodesByLoad().stream())
+                .distinct()
+                .limit(size)
                 .toList();
     }
 

@@ -47,6 +47,7 @@ public final class SimulatedNetwork {
     private List<String> seeds = List.of();
     private UnaryOperator<String> clusterOf = node -> "";
     private double loss;
+    private long distanceNanos;
     private long bytes;
     private long views;
 
@@ -128,6 +129,11 @@ public final class SimulatedNetwork {
     /** Sets the share of packets that need a retransmission. */
     public synchronized void loss(double share) {
         loss = share;
+    }
+
+    /** Adds a delay to every message, in each direction. */
+    public synchronized void distance(Duration oneWay) {
+        distanceNanos = oneWay.toNanos();
     }
 
     public synchronized void intercept(Interceptor hook) {
@@ -303,7 +309,7 @@ public final class SimulatedNetwork {
         /** Returns whether the window has room for more. */
         boolean add(byte[] message, Runnable done) {
             if (carriers == null) {
-                long delay = 100_000L + random.nextInt(900_000);
+                long delay = distanceNanos + 100_000L + random.nextInt(900_000);
                 while (random.nextDouble() < loss) {
                     delay += 50_000_000;
                 }

@@ -61,6 +61,8 @@ class FaultRun {
         lab.queues("a").create(queue.replicas(3).maxRetries(1_000).backoff(Duration.ZERO).build());
         lab.awaitHealth();
         network.loss(random.nextBoolean() ? 0 : 0.02);
+        // At a distance, several entries are in flight.
+        network.distance(Duration.ofMillis(random.nextInt(3) * 10L));
     }
 
     private void start(String id) {
@@ -215,8 +217,9 @@ class FaultRun {
     /* It ends while messages are under way. */
     void load(int millis) {
         for (int passed = 0; passed < millis; passed += 100) {
-            lab.pass(100);
+            lab.pass(95);
             for (int i = random.nextInt(6); i > 0; i--) {
+                lab.pass(random.nextInt(4));
                 send(any());
             }
         }

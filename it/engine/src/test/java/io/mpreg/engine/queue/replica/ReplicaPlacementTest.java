@@ -150,4 +150,18 @@ class ReplicaPlacementTest {
         lab.awaitHealth();
         assertThat(lab.leader()).isEqualTo(id);
     }
+
+    @Test
+    void everyNodeOfALargeClusterLeadsAGroup() {
+        String[] nodes = IntStream.range(0, 12).mapToObj(i -> "n" + i).toArray(String[]::new);
+        try (ReplicaSteps large = new ReplicaSteps(1, Map.of()).start(nodes)) {
+            for (int i = 0; i < 40; i++) {
+                large.queues("n0").create(QueueSpec.builder("q" + i).replicas(3).build());
+            }
+
+            assertThat(large.replicas().groups())
+                    .extracting(group -> group.leader().orElseThrow())
+                    .containsExactlyInAnyOrder(nodes);
+        }
+    }
 }

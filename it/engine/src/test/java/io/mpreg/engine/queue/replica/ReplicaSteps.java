@@ -4,6 +4,7 @@ import io.mpreg.api.queue.QueueClient;
 import io.mpreg.api.replica.ReplicaClient;
 import io.mpreg.api.replica.ReplicaGroup;
 import io.mpreg.config.NodeConfiguration;
+import io.mpreg.engine.cluster.spi.Lane;
 import io.mpreg.engine.journal.SimDisk;
 import io.mpreg.engine.journal.disk.DiskFile;
 import io.mpreg.engine.node.LoggedProblems;
@@ -108,6 +109,24 @@ public final class ReplicaSteps extends SimulatedNodes {
                 .filter(name -> name.endsWith(".stream"))
                 .map(name -> new String(disk.bytes(name), StandardCharsets.ISO_8859_1))
                 .collect(Collectors.joining());
+    }
+
+    /**
+     * Drops a replica's requests that carry a text, as a full inbox does: the link notices no gap.
+     */
+    void dropRequests(String text, BooleanSupplier now) {
+        network()
+                .intercept(
+                        (from, to, batch) -> {
+                            if (batch[2] == Lane.REPLICATION.ordinal()
+                                    && new String(batch, StandardCharsets.ISO_8859_1).contains(text)
+                                    && now.getAsBoolean()) {
+                                // The first frame, behind the header, gets a type that nobody
+                                // knows.
+                                batch[batch[1]] = (byte) 255;
+                            }
+                            return batch;
+                        });
     }
 
     public QueueClient queues(String id) {

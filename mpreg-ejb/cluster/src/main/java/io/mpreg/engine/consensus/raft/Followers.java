@@ -57,6 +57,7 @@ final class Followers {
     private long earlierCommit;
 
     private static final class Progress {
+        final SendWindow window = new SendWindow();
         long heard;
         long stamp = -LEASE_MS;
         long stored;
@@ -107,6 +108,38 @@ final class Followers {
         }
     }
 
+    SendWindow window(RaftEndpoint member) {
+        return of(member).window;
+    }
+
+    /** Sends the new entries to the followers for whose responses MicroRaft would wait. */
+    void sendAhead() {
+        for (RaftEndpoint member : node.remoteMembers()) {
+            SendWindow window = window(member);
+            long end = window.end();
+            if (window.canExtend()
+                    && end < node.lastIndex()
+                    && !isGone(end + 1)
+                    && isStreaming(member)) {
+                leader.sendAhead(member, end + 1);
+                if (window.end() == end) {
+                    // The request did not leave. Each new attempt would postpone MicroRaft's
+                    // repetition.
+                    window.lost();
+                }
+            }
+        }
+    }
+
+    /** Returns whether the open requests of a follower continue a log that is known to match. */
+    private boolean isStreaming(RaftEndpoint member) {
+        return leader.leads(member)
+                && leader.isInBackoff(member)
+                && leader.matchIndex(member) > 0
+                && leader.nextIndex(member) == leader.matchIndex(member) + 1
+                && !isLeftOut(member);
+    }
+
     /** Notes a frame, and returns true if MicroRaft must not get it from the caller. */
     boolean intercept(RaftFrame frame) {
         RaftMessage message = frame.message();
@@ -144,7 +177,15 @@ final class Followers {
                             Math.min(leader.nextIndex(member) - 1, frame.lastIndex() + 1)));
             return true;
         }
+        if (message instanceof AppendEntriesFailureResponse gap
+                && one.window.wasSentAhead(gap.getFlowControlSequenceNumber())) {
+            // An earlier request was dropped, so the follower refuses all later ones too.
+            one.window.lost();
+            hurry(member);
+            return true;
+        }
         if (message instanceof AppendEntriesSuccessResponse success) {
+            one.window.confirmed(success.getLastLogIndex());
             one.verified = true;
             one.stored = Math.max(one.stored, success.getLastLogIndex());
             if (one.held == null || success.getLastLogIndex() >= one.held.getLastLogIndex()) {

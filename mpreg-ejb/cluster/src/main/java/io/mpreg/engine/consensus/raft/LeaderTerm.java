@@ -30,12 +30,6 @@ import org.jspecify.annotations.Nullable;
  * <p><b>Threads.</b> Used by the replica's thread, apart from the methods of {@link Leadership}.
  */
 final class LeaderTerm implements Leadership {
-    /**
-     * The limit of uncommitted entries. Only full ones follow the first, so commands gather during
-     * a round trip.
-     */
-    private static final int MAX_UNCOMMITTED = 4;
-
     /** The time for which a hand-over lets work in progress finish. */
     private static final long PATIENCE_MS = 1_000;
 
@@ -57,11 +51,13 @@ final class LeaderTerm implements Leadership {
     private final LibraryNode node;
     private final ReplicaLog log;
     private final ReplicatedMachine machine;
+    private final EntryPacer pacer;
     private final Runnable onReady;
     private final long clockOffset;
     private final long electedAt;
     private final @Nullable VoterRules voting;
     private int reviews;
+    private boolean pausing;
     private boolean due;
     private boolean begun;
     private boolean ready;
@@ -79,7 +75,9 @@ final class LeaderTerm implements Leadership {
             LibraryNode node,
             ReplicaLog log,
             ReplicatedMachine machine,
+            EntryPacer pacer,
             Runnable onReady) {
+        this.pacer = pacer;
         this.node = node;
         this.log = log;
         this.machine = machine;
@@ -124,11 +122,13 @@ final class LeaderTerm implements Leadership {
 
     /** Replicates the entries that are due. */
     void propose() {
-        while (begun && !ended.isDone() && uncommitted() < MAX_UNCOMMITTED) {
-            EntryContent entry = machine.nextEntry(uncommitted() > 0);
+        pacer.committed(node.commitIndex());
+        while (begun && !ended.isDone() && pacer.hasRoom()) {
+            EntryContent entry = machine.nextEntry(uncommitted() > 0 && mustGather());
             if (entry == null) {
-                return;
+                break;
             }
+            pacer.proposed(node.lastIndex() + 1, entry.size());
             if (node.api().replicate(new EntryHandle(entry)).isCompletedExceptionally()) {
                 // No later entry may pass this one.
                 stepDown();
@@ -136,6 +136,23 @@ final class LeaderTerm implements Leadership {
                 handOver(any -> true);
             }
         }
+        if (!ended.isDone() && pacer.isDistant()) {
+            followers.sendAhead();
+        }
+    }
+
+    /**
+     * Returns whether writes still gather behind the uncommitted entries, and sets a timer for the
+     * end of that.
+     */
+    private boolean mustGather() {
+        long delay = machine.isPipelined() ? pacer.delay() : EntryPacer.UNTIL_COMMIT;
+        if (delay > 0 && delay != EntryPacer.UNTIL_COMMIT && !pausing) {
+            pausing = true;
+            // Each task of the replica is followed by a proposal.
+            node.schedule(() -> pausing = false, delay, TimeUnit.NANOSECONDS);
+        }
+        return delay > 0;
     }
 
     private long uncommitted() {

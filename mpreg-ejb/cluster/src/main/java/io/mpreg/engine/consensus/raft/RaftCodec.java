@@ -51,7 +51,20 @@ final class RaftCodec {
 
     private RaftCodec() {}
 
-    static void write(BinaryWriter out, RaftMessage message, ReplicaLog log) {
+    /** Begins a request with the sender, term and log position of another. */
+    static AppendEntriesRequest.AppendEntriesRequestBuilder startingLike(
+            AppendEntriesRequest request) {
+        return MODELS.createAppendEntriesRequestBuilder()
+                .setGroupId(request.getGroupId())
+                .setSender(request.getSender())
+                .setTerm(request.getTerm())
+                .setPreviousLogTerm(request.getPreviousLogTerm())
+                .setPreviousLogIndex(request.getPreviousLogIndex());
+    }
+
+    /** Writes a message, and returns the index of the last entry that fitted, or 0. */
+    static long write(BinaryWriter out, RaftMessage message, ReplicaLog log) {
+        long last = 0;
         out.number(message.getTerm());
         if (message instanceof AppendEntriesRequest m) {
             out.octet(APPEND)
@@ -65,6 +78,7 @@ final class RaftCodec {
                 }
                 log.content(handle(entry))
                         .write(out.number(entry.getIndex()).number(entry.getTerm()));
+                last = entry.getIndex();
             }
             out.number(0);
         } else if (message instanceof AppendEntriesSuccessResponse m) {
@@ -100,6 +114,7 @@ final class RaftCodec {
             TriggerLeaderElectionRequest m = (TriggerLeaderElectionRequest) message;
             out.octet(TAKE_OVER).number(m.getLastLogTerm()).number(m.getLastLogIndex());
         }
+        return last;
     }
 
     static RaftMessage read(BinaryReader in, String group, RaftEndpoint from) {

@@ -1,5 +1,6 @@
 package io.mpreg.engine.consensus.raft;
 
+import io.microraft.model.log.LogEntry;
 import io.microraft.model.message.AppendEntriesRequest;
 import io.microraft.model.message.InstallSnapshotRequest;
 import io.microraft.model.message.RaftMessage;
@@ -7,6 +8,9 @@ import io.mpreg.engine.consensus.log.ReplicaLog;
 import io.mpreg.engine.consensus.spi.ReplicaId;
 import io.mpreg.wire.bin.BinaryReader;
 import io.mpreg.wire.bin.BinaryWriter;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A message between replicas, with the sender's condition.
@@ -28,12 +32,13 @@ record RaftFrame(
         long groupTime,
         long lastIndex,
         RaftMessage message) {
-    void write(BinaryWriter out, ReplicaLog log) {
+    /** Writes the frame, and returns the index of the last entry that fitted, or 0. */
+    long write(BinaryWriter out, ReplicaLog log) {
         out.octet((full ? 1 : 0) | (stopping ? 2 : 0) | (incomplete ? 4 : 0) | (damaged ? 8 : 0))
                 .number(stamp)
                 .number(groupTime)
                 .number(lastIndex);
-        RaftCodec.write(out, message, log);
+        return RaftCodec.write(out, message, log);
     }
 
     static RaftFrame read(BinaryReader in, String group, ReplicaId from) {
@@ -47,6 +52,39 @@ record RaftFrame(
                 in.number(),
                 in.number(),
                 RaftCodec.read(in, group, new RaftMember(from)));
+    }
+
+    /**
+     * Returns the request that the leader could have sent in place of this one and the next, or
+     * null if the next does not continue it.
+     */
+    @Nullable RaftFrame joinedWith(RaftFrame next) {
+        if (!(message instanceof AppendEntriesRequest first)
+                || !(next.message instanceof AppendEntriesRequest second)
+                || first.getTerm() != second.getTerm()
+                || first.getLogEntries().isEmpty()
+                || second.getLogEntries().isEmpty()
+                || first.getPreviousLogIndex() + first.getLogEntries().size()
+                        != second.getPreviousLogIndex()) {
+            return null;
+        }
+        List<LogEntry> entries = new ArrayList<>(first.getLogEntries());
+        entries.addAll(second.getLogEntries());
+        RaftMessage both =
+                RaftCodec.startingLike(first)
+                        .setCommitIndex(second.getCommitIndex())
+                        .setFlowControlSequenceNumber(second.getFlowControlSequenceNumber())
+                        .setLogEntries(entries)
+                        .build();
+        return new RaftFrame(
+                next.full,
+                next.stopping,
+                next.incomplete,
+                next.damaged,
+                next.stamp,
+                next.groupTime,
+                next.lastIndex,
+                both);
     }
 
     static boolean isFromLeader(RaftMessage message) {

@@ -158,13 +158,7 @@ final class RaftLinks implements Transport {
                                                 && one.hasAttachments())) {
             return message;
         }
-        return RaftCodec.MODELS
-                .createAppendEntriesRequestBuilder()
-                .setGroupId(request.getGroupId())
-                .setSender(request.getSender())
-                .setTerm(request.getTerm())
-                .setPreviousLogTerm(request.getPreviousLogTerm())
-                .setPreviousLogIndex(request.getPreviousLogIndex())
+        return RaftCodec.startingLike(request)
                 .setCommitIndex(Math.min(request.getCommitIndex(), request.getPreviousLogIndex()))
                 .setLogEntries(List.of())
                 .build();
@@ -183,26 +177,40 @@ final class RaftLinks implements Transport {
                 .number(to.token())
                 .number(log.identity().self().token())
                 .number(log.identity().groupHash());
-        new RaftFrame(
-                        log.isFull() || files.isFull(),
-                        stopping,
-                        !files.isComplete(),
-                        log.isDamaged(),
-                        RaftFrame.isFromLeader(message) ? now : echo,
-                        host.platform().clock().millis() + log.vote().clockOffset(),
-                        node.get().lastIndex(),
-                        message)
-                .write(buffer, log);
+        long last =
+                new RaftFrame(
+                                log.isFull() || files.isFull(),
+                                stopping,
+                                !files.isComplete(),
+                                log.isDamaged(),
+                                RaftFrame.isFromLeader(message) ? now : echo,
+                                host.platform().clock().millis() + log.vote().clockOffset(),
+                                node.get().lastIndex(),
+                                message)
+                        .write(buffer, log);
         buffer.end();
-        transmit(member, buffer.array(), buffer.size());
+        if (transmit(member, buffer.array(), buffer.size())
+                && last > 0
+                && followers != null
+                && message instanceof AppendEntriesRequest request) {
+            followers
+                    .window(new RaftMember(to))
+                    .sent(
+                            request.getFlowControlSequenceNumber(),
+                            request.getPreviousLogIndex(),
+                            last,
+                            buffer.size());
+        }
     }
 
     /* MicroRaft repeats a lost request only after a second, so the latest frame waits for a full lane. */
-    private void transmit(Member to, byte[] frame, int size) {
+    private boolean transmit(Member to, byte[] frame, int size) {
         FrameType type = host.frames().raft();
-        if (host.cluster().send(to, Lane.REPLICATION, type, frame, 0, size) == SendResult.FULL) {
+        SendResult result = host.cluster().send(to, Lane.REPLICATION, type, frame, 0, size);
+        if (result == SendResult.FULL) {
             waiting.to(to).replace(type, Arrays.copyOf(frame, size));
         }
+        return result == SendResult.QUEUED;
     }
 
     private boolean isWithheld(ReplicaId to, RaftMessage message, long now) {

@@ -19,7 +19,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -33,9 +32,6 @@ public final class RaftReplica {
 
     private static final Logger LOG = System.getLogger(RaftReplica.class.getName());
 
-    private static final long INBOX_BYTES = 16 << 20;
-    private static final int FRAME_OVERHEAD = 256;
-
     /** The length of a run after which earlier failures no longer lengthen the pause. */
     private static final Duration RECOVERED = Duration.ofMinutes(1);
 
@@ -43,7 +39,7 @@ public final class RaftReplica {
     private final ReplicaLog log;
     private final ReplicatedMachine machine;
     private final ReplicaThread thread;
-    private final AtomicLong inbox = new AtomicLong();
+    private final ReplicaInbox inbox = new ReplicaInbox();
     private final CompletableFuture<Void> closed = new CompletableFuture<>();
     private volatile @Nullable RaftRun run;
     private volatile boolean failsRepeatedly;
@@ -109,17 +105,15 @@ public final class RaftReplica {
 
     /** Handles a frame of a given size, or drops it if too many wait. */
     public void receive(ReplicaId from, BinaryReader in, int size) {
-        if (inbox.get() > INBOX_BYTES) {
+        if (inbox.isFull()) {
             host.dropped().increment();
             return;
         }
-        RaftFrame frame = RaftFrame.read(in, identity().group(), from);
-        long weight = (long) size + FRAME_OVERHEAD;
-        inbox.addAndGet(weight);
+        inbox.add(RaftFrame.read(in, identity().group(), from), size);
         thread.execute(
                 () -> {
-                    inbox.addAndGet(-weight);
-                    if (run != null) {
+                    RaftFrame frame = inbox.take();
+                    if (frame != null && run != null) {
                         run.receive(frame);
                     }
                 });

@@ -97,7 +97,13 @@ final class RaftRun implements StateMachine, RaftNodeExecutor {
                 new RaftClock(host.platform().clock()::nanos, fresh ? LEADER_TIMEOUT_MS : 1);
         boolean firstLeader = fresh && identity.founders().get(0).equals(identity.self());
         random = new Random(host.tokens().getAsLong());
-        storage = new RaftStorage(log, machine, failure, () -> node().commitIndex());
+        storage =
+                new RaftStorage(
+                        log,
+                        machine,
+                        failure,
+                        () -> node().commitIndex(),
+                        host.platform().clock()::nanos);
         links =
                 new RaftLinks(
                         host,
@@ -279,7 +285,9 @@ final class RaftRun implements StateMachine, RaftNodeExecutor {
         LeaderTerm term = leading;
         if (term == null) {
             if (leads) {
-                leading = new LeaderTerm(host, node, log, machine, this::announce);
+                EntryPacer pacer =
+                        new EntryPacer(host.platform().clock()::nanos, storage::forceNanos);
+                leading = new LeaderTerm(host, node, log, machine, pacer, this::announce);
                 links.followers = leading.followers;
                 guard.elected();
             }

@@ -24,13 +24,17 @@ final class RaftStorage implements RaftStore {
     private final ReplicatedMachine machine;
     private final RunFailure failure;
     private final LongSupplier commitIndex;
+    private final LongSupplier nanos;
     private long previousSnapshot;
+    private long forceNanos;
 
     RaftStorage(
             ReplicaLog log,
             ReplicatedMachine machine,
             RunFailure failure,
-            LongSupplier commitIndex) {
+            LongSupplier commitIndex,
+            LongSupplier nanos) {
+        this.nanos = nanos;
         this.log = log;
         this.machine = machine;
         this.failure = failure;
@@ -181,6 +185,13 @@ final class RaftStorage implements RaftStore {
 
     @Override
     public void flush() {
+        long began = nanos.getAsLong();
         failure.require(log::flush);
+        forceNanos += (nanos.getAsLong() - began - forceNanos) / 8;
+    }
+
+    /** Returns the moving average of the time that a force takes. */
+    long forceNanos() {
+        return forceNanos;
     }
 }

@@ -40,6 +40,11 @@ public interface ReplicatedMachine {
      */
     @Nullable EntryContent nextEntry(boolean onlyFull);
 
+    /** Returns whether an entry may be cut early, before those in front of it are applied. */
+    default boolean isPipelined() {
+        return false;
+    }
+
     /**
      * Winds down before a transfer of the leadership, and returns true once all writes are applied
      * and no more are accepted.

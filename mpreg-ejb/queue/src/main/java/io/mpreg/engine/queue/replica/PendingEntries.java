@@ -185,10 +185,7 @@ final class PendingEntries {
     private CommandBatch batch(boolean fresh) {
         CommandBatch last = waiting.peekLast();
         if (last == null || fresh || last.isFull(commandBytes)) {
-            // A commit looks for the next entry by itself.
-            if (last != null || proposed.isEmpty()) {
-                leadership.wake();
-            }
+            leadership.wake();
             last = new CommandBatch(shared.millis() + clockOffset);
             waiting.add(last);
         }

@@ -121,6 +121,11 @@ final class QueueMachine implements ReplicatedMachine {
     }
 
     @Override
+    public boolean isPipelined() {
+        return true;
+    }
+
+    @Override
     public @Nullable EntryContent nextEntry(boolean onlyFull) {
         return Objects.requireNonNull(led).store().entries().nextEntry(onlyFull);
     }
