@@ -184,7 +184,7 @@ class JsonReader extends JsonScanner {
         return new BigDecimal(text);
     }
 
-    private long whole(int start, int first) {
+    final long whole(int start, int first) {
         long number = 0;
         for (int i = first; i < at; i++) {
             number = number * 10 + (in[i] - '0');

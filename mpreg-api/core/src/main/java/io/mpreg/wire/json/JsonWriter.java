@@ -154,7 +154,8 @@ public final class JsonWriter {
         plain(number == 0 ? "0.0" : digits);
     }
 
-    private void whole(long number) {
+    /** Writes an integer. */
+    public void whole(long number) {
         if (number == Long.MIN_VALUE) {
             plain(Long.toString(number));
             return;
@@ -177,7 +178,8 @@ public final class JsonWriter {
         }
     }
 
-    private void string(String text) {
+    /** Writes a string. */
+    public void string(String text) {
         int length = text.length();
         ensure(length + 2);
         out[at++] = '"';
@@ -252,7 +254,8 @@ public final class JsonWriter {
         }
     }
 
-    private void plain(String ascii) {
+    /** Writes ASCII characters unchanged. */
+    public void plain(String ascii) {
         int length = ascii.length();
         ensure(length);
         for (int i = 0; i < length; i++) {

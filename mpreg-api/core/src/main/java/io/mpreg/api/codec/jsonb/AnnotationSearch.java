@@ -4,8 +4,10 @@ import io.mpreg.api.codec.mapping.Converter;
 import io.mpreg.api.codec.mapping.GenericTypes;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.AnnotatedElement;
+import java.lang.reflect.Constructor;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -14,6 +16,9 @@ import java.util.stream.Stream;
 
 /** Finds annotations in the places where JSON-B looks for them. <b>Threads.</b> Stateless. */
 final class AnnotationSearch {
+
+    private static final List<String> MAPPING =
+            List.of("jakarta.json.bind.", "org.eclipse.yasson.", "java.beans.");
 
     private AnnotationSearch() {}
 
@@ -37,6 +42,29 @@ final class AnnotationSearch {
             places.add(type.getPackage());
         }
         return find(kind, places);
+    }
+
+    /**
+     * Returns whether a class, a supertype, or their members or packages have an annotation that
+     * may change its JSON.
+     */
+    static boolean customizes(Class<?> type) {
+        List<AnnotatedElement> places = new ArrayList<>();
+        for (Class<?> at : GenericTypes.hierarchy(type)) {
+            Collections.addAll(places, at, at.getPackage());
+            Collections.addAll(places, at.getDeclaredFields());
+            Collections.addAll(places, at.getDeclaredMethods());
+            for (Constructor<?> constructor : at.getDeclaredConstructors()) {
+                places.add(constructor);
+                Collections.addAll(places, constructor.getParameters());
+            }
+        }
+        return places.stream()
+                .flatMap(place -> search(place, new HashSet<>()))
+                .anyMatch(
+                        one ->
+                                MAPPING.stream()
+                                        .anyMatch(one.annotationType().getName()::startsWith));
     }
 
     private static Stream<Annotation> search(AnnotatedElement place, Set<Class<?>> seen) {

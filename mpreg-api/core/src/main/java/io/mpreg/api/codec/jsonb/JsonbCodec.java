@@ -23,9 +23,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * The codec that uses JSON-B, with one {@code Jsonb} per application.
  *
- * <p>The provider converts every value that it can convert without loss. MPREG maps the others,
- * such as sealed types, under the same annotations and settings. A client outside a server passes
- * its own settings like this:
+ * <p>Plain records take a prepared path with the same results. The provider converts every other
+ * value that it can convert without loss. MPREG maps the others, such as sealed types, under the
+ * same annotations and settings. A client outside a server passes its own settings like this:
  *
  * <pre>{@code
  * options.codec(new JsonbCodec(new JsonbConfig().withNullValues(true)))
@@ -38,6 +38,7 @@ public final class JsonbCodec extends JsonCodec implements ApplicationCodec {
     private final JsonbRules rules;
     private final Jsonb jsonb;
     private final ProviderLimits limits;
+    private final RecordPlans plans;
     private final Shapes shapes;
     private final ProviderReader provider;
     private final TreeReader reader;
@@ -66,6 +67,7 @@ public final class JsonbCodec extends JsonCodec implements ApplicationCodec {
         this.rules = rules;
         this.jsonb = rules.converters().open();
         this.limits = new ProviderLimits(rules);
+        this.plans = new RecordPlans(rules, limits, jsonb);
         this.shapes = new Shapes(rules);
         this.provider = new ProviderReader(jsonb);
         this.reader = new TreeReader(rules);
@@ -74,6 +76,10 @@ public final class JsonbCodec extends JsonCodec implements ApplicationCodec {
 
     @Override
     protected byte[] write(Object value) {
+        byte[] planned = plans.write(value);
+        if (planned != null) {
+            return planned;
+        }
         try {
             if (limits.writes(value)) {
                 return Utf8.ofJson(jsonb.toJson(value));
@@ -98,7 +104,8 @@ public final class JsonbCodec extends JsonCodec implements ApplicationCodec {
 
     @Override
     protected @Nullable Object read(byte[] utf8, Type type) {
-        Object value = convert(utf8, type);
+        Object planned = plans.read(utf8, type);
+        Object value = planned != null ? planned : convert(utf8, type);
         foreign.check(utf8, type);
         return value;
     }

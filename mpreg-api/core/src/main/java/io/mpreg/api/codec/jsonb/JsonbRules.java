@@ -159,6 +159,10 @@ public final class JsonbRules extends MappingRules {
                 .orElse(PropertyNamingStrategy.IDENTITY);
     }
 
+    boolean areDefault() {
+        return config.getAsMap().isEmpty();
+    }
+
     boolean ignoresCase() {
         return naming().equals(PropertyNamingStrategy.CASE_INSENSITIVE);
     }
