@@ -56,7 +56,10 @@ public final class CacheKey {
     public static String text(@Nullable Object value) {
         return value == null
                 ? "null"
-                : value instanceof CharSequence || value instanceof Character
+                : value instanceof CharSequence
+                                || value instanceof Character
+                                || value instanceof Long
+                                || value instanceof Integer
                         ? value.toString()
                         : unquoted(canonical(Codecs.keys().encode(value)));
     }
@@ -83,11 +86,14 @@ public final class CacheKey {
         if (text.isEmpty()) {
             return "%";
         }
+        if (isPlain(text)) {
+            return text;
+        }
         StringBuilder escaped = new StringBuilder(text.length() + 8);
         text.codePoints()
                 .forEach(
                         c -> {
-                            if (Character.isLetterOrDigit(c) || PLAIN.indexOf(c) >= 0) {
+                            if (isPlain(c)) {
                                 escaped.appendCodePoint(c);
                             } else {
                                 for (byte b :
@@ -98,5 +104,18 @@ public final class CacheKey {
                             }
                         });
         return escaped.toString();
+    }
+
+    private static boolean isPlain(String text) {
+        for (int i = 0; i < text.length(); i++) {
+            if (!isPlain(text.charAt(i))) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private static boolean isPlain(int character) {
+        return Character.isLetterOrDigit(character) || PLAIN.indexOf(character) >= 0;
     }
 }

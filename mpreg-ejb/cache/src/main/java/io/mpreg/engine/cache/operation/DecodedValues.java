@@ -1,109 +1,104 @@
 package io.mpreg.engine.cache.operation;
 
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
+import io.mpreg.api.Payload;
+import io.mpreg.api.Value;
+import io.mpreg.api.codec.Compatibility;
 import io.mpreg.api.codec.ValueCodec;
-import io.mpreg.engine.cache.store.RegionEntry;
 import java.lang.ref.SoftReference;
 import java.lang.reflect.Type;
-import java.math.BigDecimal;
-import java.math.BigInteger;
-import java.time.Duration;
-import java.time.Instant;
-import java.time.LocalDate;
-import java.time.LocalDateTime;
-import java.util.Arrays;
-import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.UUID;
-import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A client's recently decoded values, kept to avoid decoding them again. Only immutable values are
- * kept: strings, boxed primitives, numbers, times, enums, and records of these.
+ * A client's codec for the values of one region, which decodes a stored value once. Later readers
+ * share its immutable parts and get their own copy of the rest; see {@link ValueCopier}. Other
+ * values are decoded each time.
  *
- * <p>The memory budget does not cover them, so they are held by a soft reference.
+ * <p>The memory budget does not cover the kept values, so they are bounded, and held by a soft
+ * reference.
  *
  * <p>They belong to the client rather than the entry, so that the node holds no object of an
  * undeployed application.
  *
- * <p><b>Threads.</b> Thread-safe: slots are immutable and may be lost.
+ * <p><b>Threads.</b> Thread-safe.
  */
-final class DecodedValues {
+final class DecodedValues implements ValueCodec {
 
-    private static final int SLOTS = 1024;
+    /** The limit of the encoded size of the kept values; the least used ones give way. */
+    private static final long MAX_BYTES = 4 << 20;
 
-    private static final Set<Class<?>> VALUES =
-            Set.of(
-                    String.class,
-                    Boolean.class,
-                    Character.class,
-                    Byte.class,
-                    Short.class,
-                    Integer.class,
-                    Long.class,
-                    Float.class,
-                    Double.class,
-                    BigDecimal.class,
-                    BigInteger.class,
-                    UUID.class,
-                    Instant.class,
-                    Duration.class,
-                    LocalDate.class,
-                    LocalDateTime.class);
+    private static final int ENTRY_BYTES = 64;
 
-    private record Slot(RegionEntry entry, Class<?> type, Optional<?> value) {}
+    private record Decoded(Type type, Optional<ValueCopier.Copies> copies) {}
 
     private final ValueCodec codec;
-    private final Map<Class<?>, Boolean> immutableTypes = new ConcurrentHashMap<>();
-    private volatile SoftReference<@Nullable Slot[]> slots = new SoftReference<>(null);
+    private final ValueCopier copier = new ValueCopier();
+
+    /** The keys are compared by identity, and each write stores another payload. */
+    private volatile SoftReference<Cache<Payload, Decoded>> kept = new SoftReference<>(null);
 
     DecodedValues(ValueCodec codec) {
         this.codec = codec;
     }
 
-    /** Returns the decoded value of an entry, or empty for JSON null. */
-    <T> Optional<T> of(RegionEntry entry, Class<T> type) {
-        @Nullable Slot[] table = slots.get();
-        int at = System.identityHashCode(entry) & SLOTS - 1;
-        if (table != null) {
-            Slot slot = table[at];
-            if (slot != null && slot.entry() == entry && slot.type() == type) {
-                @SuppressWarnings("unchecked") // it was decoded as that type
-                Optional<T> known = (Optional<T>) slot.value();
-                return known;
-            }
-        }
-        Optional<T> value = Optional.ofNullable(codec.decode(entry.value(), type));
-        if (isImmutable(type)) {
-            if (table == null) {
-                table = new Slot[SLOTS];
-                slots = new SoftReference<>(table);
-            }
-            table[at] = new Slot(entry, type, value);
-        }
-        return value;
+    @Override
+    public Payload encode(@Nullable Object value) {
+        return codec.encode(value);
     }
 
-    private boolean isImmutable(Class<?> type) {
-        Boolean known = immutableTypes.get(type);
-        if (known == null) {
-            known = isDeeplyImmutable(type, 4);
-            immutableTypes.put(type, known);
-        }
-        return known;
+    @Override
+    public Compatibility compatibility() {
+        return codec.compatibility();
     }
 
-    private static boolean isDeeplyImmutable(Type type, int depth) {
-        if (!(type instanceof Class<?> plain)) {
-            return false;
+    @Override
+    @SuppressWarnings({
+        "unchecked",
+        "TypeParameterUnusedInFormals"
+    }) // the Type argument determines T
+    public <T> @Nullable T decode(Payload payload, Type type) {
+        if (type == Value.class) {
+            return (T) new Value(payload, this);
         }
-        if (plain.isPrimitive() || plain.isEnum() || VALUES.contains(plain)) {
-            return true;
+        if (type == Payload.class || (type instanceof Class<?> plain && payload.holds(plain))) {
+            return codec.decode(payload, type);
         }
-        return plain.isRecord()
-                && depth > 0
-                && Arrays.stream(plain.getRecordComponents())
-                        .allMatch(part -> isDeeplyImmutable(part.getGenericType(), depth - 1));
+        Cache<Payload, Decoded> all = kept();
+        Decoded known = all.getIfPresent(payload);
+        if (known == null || !known.type.equals(type)) {
+            T value = codec.decode(payload, type);
+            if (payload.weight() < MAX_BYTES / 4) {
+                all.put(payload, new Decoded(type, copier.of(value)));
+            }
+            return value;
+        }
+        if (known.copies.isPresent()) {
+            try {
+                return (T) known.copies.get().next();
+            } catch (RuntimeException refusedNow) {
+                // A constructor may check against the clock. The codec reports that with its cause.
+                all.invalidate(payload);
+            }
+        }
+        return codec.decode(payload, type);
+    }
+
+    private Cache<Payload, Decoded> kept() {
+        Cache<Payload, Decoded> all = kept.get();
+        if (all == null) {
+            all =
+                    Caffeine.newBuilder()
+                            .weakKeys()
+                            .maximumWeight(MAX_BYTES)
+                            .weigher(
+                                    (Payload payload, Decoded any) ->
+                                            payload.weight() + ENTRY_BYTES)
+                            .executor(Runnable::run)
+                            .build();
+            kept = new SoftReference<>(all);
+        }
+        return all;
     }
 }

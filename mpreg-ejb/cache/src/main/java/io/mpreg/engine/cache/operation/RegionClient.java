@@ -62,6 +62,9 @@ public final class RegionClient implements CacheClient, RegionDifferences, Clust
     private final RegionWrites writes;
     private final DecodedValues decoded;
 
+    /** Not volatile: a thread that sees an older value only checks again. */
+    private CheckedOptions checked = new CheckedOptions(PutOptions.NONE, EntryOrigin.NONE);
+
     public RegionClient(CacheContext core, ClientContext context, String name, ChangeCause cause) {
         this.core = core;
         this.context = context;
@@ -72,7 +75,7 @@ public final class RegionClient implements CacheClient, RegionDifferences, Clust
         this.decoded = new DecodedValues(context.codec());
         this.handle = new RegionHandle(core, context, name, rights);
         this.reads = new RegionReads(core, handle, rights, cause);
-        this.loads = new RegionLoads(core, context, handle, rights, cause);
+        this.loads = new RegionLoads(core, context, handle, rights, cause, decoded);
         this.writes = new RegionWrites(core, context, handle, rights, cause);
     }
 
@@ -116,7 +119,9 @@ public final class RegionClient implements CacheClient, RegionDifferences, Clust
     @Override
     public <T> Optional<T> get(String key, Class<T> type) {
         RegionEntry entry = read(key, EntryOrigin.NONE);
-        return entry == null ? Optional.empty() : decoded.of(entry, type);
+        return entry == null
+                ? Optional.empty()
+                : Optional.ofNullable(decoded.decode(entry.value(), type));
     }
 
     @Override
@@ -156,8 +161,8 @@ public final class RegionClient implements CacheClient, RegionDifferences, Clust
     public <T> @Nullable T getOrLoad(
             String key, Class<T> type, CacheLoader<T> loader, PutOptions options) {
         CacheNames.key(key);
-        CacheNames.options(options);
-        String origin = EntryOrigin.of(options, type);
+        String given = originOf(options);
+        String origin = given.isEmpty() ? EntryOrigin.of(type) : given;
         String place = loads.keyFor(key, origin);
         RegionEntry entry = read(place, origin);
         try {
@@ -165,7 +170,7 @@ public final class RegionClient implements CacheClient, RegionDifferences, Clust
                 return loads.load(place, type, loader, options);
             }
             loads.refresh(place, type, loader, options, entry);
-            return decoded.of(entry, type).orElse(null);
+            return decoded.decode(entry.value(), type);
         } catch (MpregException e) {
             throw traffic.refused(e);
         }
@@ -174,8 +179,7 @@ public final class RegionClient implements CacheClient, RegionDifferences, Clust
     @Override
     public CacheLookup getOrReserve(String key, PutOptions options) {
         CacheNames.key(key);
-        CacheNames.options(options);
-        String origin = EntryOrigin.in(options.tags());
+        String origin = originOf(options);
         String place = loads.keyFor(key, origin);
         RegionEntry entry = read(place, origin);
         try {
@@ -378,6 +382,19 @@ public final class RegionClient implements CacheClient, RegionDifferences, Clust
     }
 
     /* A read takes nanoseconds, so it is counted without a lambda, here and in get. */
+    /** Validates the options of a load, and returns the origin among their tags. */
+    @SuppressWarnings(
+            "ReferenceEquality") // a cached method passes the same instance with each call
+    private String originOf(PutOptions options) {
+        CheckedOptions last = checked;
+        if (last.options != options) {
+            CacheNames.options(options);
+            last = new CheckedOptions(options, EntryOrigin.in(options.tags()));
+            checked = last;
+        }
+        return last.origin;
+    }
+
     private @Nullable RegionEntry read(String key, String origin) {
         RegionEntry entry;
         try {
@@ -401,4 +418,6 @@ public final class RegionClient implements CacheClient, RegionDifferences, Clust
     private Value value(Payload payload) {
         return new Value(payload, context.codec());
     }
+
+    private record CheckedOptions(PutOptions options, String origin) {}
 }

@@ -25,13 +25,16 @@ final class RegionLoads {
     private final RegionHandle handle;
     private final RegionRights rights;
     private final ChangeCause cause;
+    private final DecodedValues decoded;
 
     RegionLoads(
             CacheContext core,
             ClientContext context,
             RegionHandle handle,
             RegionRights rights,
-            ChangeCause cause) {
+            ChangeCause cause,
+            DecodedValues decoded) {
+        this.decoded = decoded;
         this.core = core;
         this.context = context;
         this.handle = handle;
@@ -117,6 +120,6 @@ final class RegionLoads {
     }
 
     private Value value(Payload payload) {
-        return new Value(payload, context.codec());
+        return new Value(payload, decoded);
     }
 }

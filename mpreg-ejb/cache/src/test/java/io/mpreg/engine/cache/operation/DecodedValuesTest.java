@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.mpreg.api.Payload;
 import io.mpreg.api.cache.CacheClient;
+import io.mpreg.api.cache.PutOptions;
 import io.mpreg.api.codec.ValueCodec;
 import io.mpreg.engine.cache.CacheFixture;
 import io.mpreg.engine.gate.ClientContext;
@@ -11,7 +12,12 @@ import io.mpreg.engine.gate.Gate;
 import io.mpreg.engine.gate.GateSettings;
 import java.lang.reflect.Type;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class DecodedValuesTest {
@@ -74,10 +80,68 @@ class DecodedValuesTest {
     }
 
     @Test
-    void decodesWhatCanBeChangedEachTime() {
+    void noReaderCanChangeTheListOfAnother() {
         client.put("k", "text");
-        client.get("k", Bag.class).orElseThrow().things().add("mine");
-        assertThat(client.get("k", Bag.class).orElseThrow().things()).isEmpty();
+        for (int i = 0; i < 3; i++) {
+            List<Object> typed = client.get("k", Bag.class).orElseThrow().things();
+            List<Object> looked =
+                    client.getOrReserve("k", PutOptions.NONE)
+                            .value()
+                            .orElseThrow()
+                            .as(Bag.class)
+                            .things();
+            assertThat(typed).isEmpty();
+            typed.add("mine");
+            assertThat(looked).isEmpty();
+            looked.add("mine");
+        }
+        assertThat(codec.decoded).isEqualTo(1);
+    }
+
+    record Growing(List<Object> things) {
+        Growing {
+            things.add("again");
+        }
+    }
+
+    record Guarded(List<Object> things) {
+        @Override
+        public List<Object> things() {
+            return List.copyOf(things);
+        }
+    }
+
+    @Test
+    void aCopySharesNothingMutableAtAnyDepth() {
+        List<Object> inner = new ArrayList<>(List.of(1));
+        Map<String, Object> value =
+                new HashMap<>(Map.of("a", new HashSet<>(Set.of(2)), "b", new Guarded(inner)));
+        ValueCopier.Copies copies = new ValueCopier().of(value).orElseThrow();
+        Map<?, ?> first = (Map<?, ?>) copies.next();
+
+        inner.clear();
+        value.clear();
+        ((Set<?>) first.get("a")).clear();
+        ((Guarded) first.get("b")).things.clear();
+
+        assertThat(copies.next()).isEqualTo(Map.of("a", Set.of(2), "b", new Guarded(List.of(1))));
+    }
+
+    @Test
+    void aValueThatCannotBeCopiedFaithfullyIsNotKept() {
+        List<Object> cycle = new ArrayList<>();
+        cycle.add(cycle);
+
+        for (Object value :
+                List.of(
+                        new Bag(List.of(new StringBuilder())),
+                        List.of(new ArrayList<>()),
+                        new Bag(Collections.unmodifiableList(new ArrayList<>())),
+                        new byte[1],
+                        new Growing(new ArrayList<>()),
+                        cycle)) {
+            assertThat(new ValueCopier().of(value)).isEmpty();
+        }
     }
 
     @Test
