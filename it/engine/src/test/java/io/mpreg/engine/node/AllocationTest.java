@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.management.ThreadMXBean;
 import io.mpreg.api.Payload;
+import io.mpreg.api.Value;
 import io.mpreg.api.cache.CacheClient;
+import io.mpreg.api.cache.PutOptions;
 import io.mpreg.api.codec.jsonb.JsonbCodec;
 import io.mpreg.api.queue.ConsumerSpec;
 import io.mpreg.api.queue.QueueClient;
@@ -13,6 +15,7 @@ import io.mpreg.api.queue.QueueSpec;
 import io.mpreg.api.rpc.FunctionSpec;
 import io.mpreg.api.rpc.RpcClient;
 import io.mpreg.api.topic.Publication;
+import io.mpreg.api.topic.SubscriptionSpec;
 import io.mpreg.api.topic.TopicClient;
 import java.lang.management.ManagementFactory;
 import java.math.BigDecimal;
@@ -72,7 +75,7 @@ class AllocationTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"a, 510", "b, 1430"})
+    @CsvSource({"a, 510", "b, 1580"})
     void aPublication(String receiver, long budget) {
         nodes.start("a", "b");
         nodes.client(receiver).topics().subscribe("t", Payload.class, message -> done++);
@@ -127,12 +130,60 @@ class AllocationTest {
         try (JsonbCodec codec = new JsonbCodec()) {
             check(
                     "a record through JSON-B",
-                    7200,
+                    1500,
                     () ->
                             done +=
                                     order.equals(codec.decode(codec.encode(order), Order.class))
                                             ? 1
                                             : 0);
         }
+    }
+
+    @Test
+    void aCachedRecordWithAList() {
+        nodes.start("a");
+        CacheClient cache = nodes.client("a").cache("r");
+        Order order =
+                new Order(
+                        4711,
+                        "customer",
+                        LocalDate.of(2027, 1, 31),
+                        List.of(new Item("tea", 2, BigDecimal.TEN)));
+        cache.put("k", order);
+        check(
+                "a hit as a cached method reads it",
+                280,
+                () ->
+                        done +=
+                                order.equals(
+                                                cache.getOrLoad(
+                                                                "k",
+                                                                Value.class,
+                                                                key -> null,
+                                                                PutOptions.NONE)
+                                                        .as(Order.class))
+                                        ? 1
+                                        : 0);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"a, 1000", "b, 2150"})
+    void aPublicationAmongAThousandSelectors(String receiver, long budget) {
+        nodes.start("a", "b");
+        for (int i = 0; i < 1_000; i++) {
+            nodes.client(receiver)
+                    .topics()
+                    .subscribe(
+                            SubscriptionSpec.of("t").selector("customer = 'c" + i + "'"),
+                            Payload.class,
+                            message -> done++);
+        }
+        nodes.advance(Duration.ofSeconds(1));
+        TopicClient topics = nodes.client("a").topics();
+        Publication publication = Publication.on("t").payload(PAYLOAD).header("customer", "c7");
+        check(
+                "a selected publication from a to " + receiver,
+                budget,
+                () -> topics.publishAsync(publication));
     }
 }

@@ -46,6 +46,15 @@ public interface Interest {
     }
 
     /**
+     * Returns the filter of a receiver, which is then spared most messages that fail it. Such a
+     * receiver is never {@link #disabled}, and reports a new filter to {@link
+     * Router#filterChanged}.
+     */
+    default MessageFilter filter() {
+        return MessageFilter.NONE;
+    }
+
+    /**
      * Returns whether every node of the cluster registers it and serves it for its own messages, so
      * that it is no receiver of this node in particular.
      */

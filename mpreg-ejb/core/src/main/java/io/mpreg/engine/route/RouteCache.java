@@ -51,13 +51,16 @@ final class RouteCache {
         this.routes =
                 Caffeine.newBuilder()
                         .maximumWeight(settings.cacheRoutes())
-                        .weigher(
-                                (Key key, CachedRoute cached) ->
-                                        1 + cached.result.targets().size() / TARGETS)
+                        .weigher((Key key, CachedRoute cached) -> weight(cached.result))
                         .expireAfterWrite(settings.cacheTtl())
                         .ticker(clock::nanos)
                         .executor(Runnable::run)
                         .build();
+    }
+
+    /* An index takes several times the space of its targets. */
+    private static int weight(RouteResult route) {
+        return 1 + route.targets().size() * (route.index().hasFilters() ? 4 : 1) / TARGETS;
     }
 
     /** Invalidates the routes of the topics that a pattern matches. */
@@ -122,7 +125,7 @@ final class RouteCache {
             return false;
         }
         // Interests are disabled and enabled without notice, so check them each time.
-        List<Target> targets = cached.result.targets();
+        List<Target> targets = cached.result.index().unfiltered();
         for (int i = 0; i < targets.size(); i++) {
             if (targets.get(i).interest().disabled().isPresent()) {
                 return false;

@@ -13,6 +13,7 @@ import java.util.List;
  * @param policy the id of the applied policy
  * @param cached whether it came from the route cache
  * @param fallback the reason why the route could not leave the cluster; otherwise empty
+ * @param index the targets by their filters
  */
 public record RouteResult(
         List<Target> targets,
@@ -22,7 +23,8 @@ public record RouteResult(
         long routeId,
         String policy,
         boolean cached,
-        String fallback) {
+        String fallback,
+        TargetIndex index) {
 
     public RouteResult {
         targets = List.copyOf(targets);
@@ -43,6 +45,14 @@ public record RouteResult(
     /** Returns a copy that is marked as cached. */
     RouteResult fromCache() {
         return new RouteResult(
-                targets, path, federationPath, estimatedLatencyMs, routeId, policy, true, fallback);
+                targets,
+                path,
+                federationPath,
+                estimatedLatencyMs,
+                routeId,
+                policy,
+                true,
+                fallback,
+                index);
     }
 }

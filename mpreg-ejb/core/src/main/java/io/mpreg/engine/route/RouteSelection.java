@@ -336,8 +336,17 @@ final class RouteSelection implements Consumer<RouteSelection.Entry> {
         List<String> path = new ArrayList<>(1 + farthest.path().size());
         path.add(node.node());
         path.addAll(farthest.path());
+        List<Target> fixed = List.copyOf(targets);
         return new RouteResult(
-                targets, path, federationPath, latencyMs, routeId, policy.id(), false, fallback);
+                fixed,
+                path,
+                federationPath,
+                latencyMs,
+                routeId,
+                policy.id(),
+                false,
+                fallback,
+                new TargetIndex(fixed));
     }
 
     private Target target(Entry entry) {

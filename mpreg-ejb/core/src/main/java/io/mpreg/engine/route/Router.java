@@ -50,6 +50,15 @@ public interface Router {
     /** Returns the interests that a policy keeps such a message from, each with the reason. */
     Map<Interest, String> excludedByPolicy(TopicName topic, MessageKind kind, Priority priority);
 
+    /** Returns false if finding the receivers of a publication may take a look at many filters. */
+    boolean isQuick(TopicName topic, Priority priority);
+
+    /** Returns the index that the route of a publication will have, and counts no message. */
+    TargetIndex prepare(TopicName topic, Priority priority);
+
+    /** Notes that an interest with this pattern has another {@link Interest#filter}. */
+    void filterChanged(TopicPattern pattern);
+
     /**
      * Routes a message and hands it to every {@link RouteReceiver} that it reaches, on the calling
      * thread.

@@ -48,6 +48,11 @@ public final class UnifiedRouter implements Router {
     private final Explainer explainer;
     private volatile PolicyTable policies = new PolicyTable(List.of(), DEFAULT);
 
+    /**
+     * Whether any route has had many filters. Until then, no publication pays for looking ahead.
+     */
+    private volatile boolean filtering;
+
     private volatile @Nullable ClusterRouting cluster;
     private volatile @Nullable InterestObserver observer;
     private volatile @Nullable OtherClusters otherClusters;
@@ -261,18 +266,10 @@ public final class UnifiedRouter implements Router {
     }
 
     private RouteResult route(Query query, @Nullable UnifiedMessage message) {
-        // Most control topics occur once, so caching their routes would not help.
-        if (!query.isCacheable() || query.kind() == MessageKind.CONTROL) {
-            return compute(query, policies).result();
-        }
         PolicyTable now = policies;
-        TopicName topic = query.topic();
-        RouteCache.Key key =
-                new RouteCache.Key(
-                        topic,
-                        query.kind(),
-                        now.byPriority() ? query.effectivePriority() : Priority.NORMAL);
-        RouteCache.CachedRoute cached = cache.find(key, topic);
+        // Most control topics occur once, so caching their routes would not help.
+        boolean cacheable = query.isCacheable() && query.kind() != MessageKind.CONTROL;
+        RouteCache.CachedRoute cached = cacheable ? cached(query, now) : null;
         if (cached != null) {
             meters.hit(cached.counters());
             if (message != null) {
@@ -280,16 +277,61 @@ public final class UnifiedRouter implements Router {
             }
             return cached.result();
         }
-        RouteCache.Basis basis = cache.basis(topic);
-        Computed computed = compute(query, now);
-        RouteResult result = computed.result;
-        if (policies == now) {
-            cache.put(
-                    key,
-                    new RouteCache.CachedRoute(
-                            result.fromCache(), computed.disabled, basis, computed.counters));
+        Computed computed = cacheable ? computeAndCache(query, now) : compute(query, now);
+        meters.miss(computed.counters);
+        return computed.result;
+    }
+
+    @Override
+    public boolean isQuick(TopicName topic, Priority priority) {
+        if (!filtering) {
+            return true;
         }
-        return result;
+        RouteCache.CachedRoute cached =
+                cached(Query.of(topic, MessageKind.PUBSUB, priority), policies);
+        return cached != null && !cached.result().index().isCostly();
+    }
+
+    @Override
+    public TargetIndex prepare(TopicName topic, Priority priority) {
+        Query query = Query.of(topic, MessageKind.PUBSUB, priority);
+        PolicyTable now = policies;
+        RouteCache.CachedRoute cached = cached(query, now);
+        return (cached != null ? cached.result() : computeAndCache(query, now).result).index();
+    }
+
+    @Override
+    public void filterChanged(TopicPattern pattern) {
+        cache.changed(pattern);
+    }
+
+    private RouteCache.@Nullable CachedRoute cached(Query query, PolicyTable by) {
+        return cache.find(key(query, by), query.topic());
+    }
+
+    private static RouteCache.Key key(Query query, PolicyTable by) {
+        return new RouteCache.Key(
+                query.topic(),
+                query.kind(),
+                by.byPriority() ? query.effectivePriority() : Priority.NORMAL);
+    }
+
+    private Computed computeAndCache(Query query, PolicyTable by) {
+        RouteCache.Basis basis = cache.basis(query.topic());
+        Computed computed = compute(query, by);
+        if (computed.result.index().hasFilters()) {
+            filtering = true;
+        }
+        if (policies == by) {
+            cache.put(
+                    key(query, by),
+                    new RouteCache.CachedRoute(
+                            computed.result.fromCache(),
+                            computed.disabled,
+                            basis,
+                            computed.counters));
+        }
+        return computed;
     }
 
     private record Computed(
@@ -300,7 +342,7 @@ public final class UnifiedRouter implements Router {
         RouteSelection selection = select(query, by);
         RouteResult result = selection.result(routes.incrementAndGet());
         RouteMeters.Counters counters = meters.counters(query.kind(), result);
-        meters.miss(counters);
+
         meters.computed(clock.nanos() - begun);
         return new Computed(result, List.copyOf(selection.disabled()), counters);
     }

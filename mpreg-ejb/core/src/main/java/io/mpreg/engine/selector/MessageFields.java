@@ -54,17 +54,27 @@ final class MessageFields implements Filterable {
     private @Nullable Object read(String name) {
         return switch (name) {
             case "JMSMessageID" -> "ID:" + id;
-            case "JMSCorrelationID" -> header(name, nativeCorrelationId());
-            case "JMSTimestamp" -> header(name, sentAt);
+
+            case "JMSTimestamp" -> header(headers, name, sentAt);
             case "JMSPriority" ->
                     header(
+                            headers,
                             name,
                             Math.max(0, Math.min(HIGHEST_PRIORITY, NORMAL_PRIORITY + priority)));
-            case "JMSDeliveryMode" -> header(name, "PERSISTENT");
-            case Headers.PRINCIPAL -> header(name, null);
+            default -> read(headers, name);
+        };
+    }
+
+    /** Returns the value of a name that depends on the headers alone. */
+    static @Nullable Object read(Headers headers, String name) {
+        return switch (name) {
+            case "JMSCorrelationID" -> header(headers, name, nativeCorrelationId(headers));
+            case "JMSDeliveryMode" -> header(headers, name, "PERSISTENT");
+            case Headers.PRINCIPAL -> header(headers, name, null);
             // The node removes the other spellings, so Jakarta Messaging renames such a property.
             default ->
                     header(
+                            headers,
                             name.equalsIgnoreCase(Headers.PRINCIPAL)
                                     ? "mpreg.jms.property." + name
                                     : name,
@@ -73,12 +83,12 @@ final class MessageFields implements Filterable {
     }
 
     /* A message with a JMSTimestamp has its own header; its correlationId may be inherited. */
-    private @Nullable String nativeCorrelationId() {
+    private static @Nullable String nativeCorrelationId(Headers headers) {
         Map<String, String> all = headers.values();
         return all.containsKey("JMSTimestamp") ? null : all.get(Headers.CORRELATION_ID);
     }
 
-    private @Nullable Object header(String name, @Nullable Object absent) {
+    private static @Nullable Object header(Headers headers, String name, @Nullable Object absent) {
         Object value = headers.typed(name).orElse(absent);
         if (value instanceof Float number) {
             return number.doubleValue();

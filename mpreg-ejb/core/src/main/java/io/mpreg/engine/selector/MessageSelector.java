@@ -17,14 +17,20 @@ import org.jspecify.annotations.Nullable;
 public final class MessageSelector {
 
     /** The selector of a blank text, which matches every message. */
-    public static final MessageSelector ALL = new MessageSelector("", null, Map.of());
+    public static final MessageSelector ALL =
+            new MessageSelector("", null, Map.of(), Optional.empty());
 
     private final String text;
     private final @Nullable BooleanExpression condition;
     private final Map<String, Integer> slots;
+    private final Optional<RequiredValue> required;
 
     private MessageSelector(
-            String text, @Nullable BooleanExpression condition, Map<String, Integer> slots) {
+            String text,
+            @Nullable BooleanExpression condition,
+            Map<String, Integer> slots,
+            Optional<RequiredValue> required) {
+        this.required = required;
         this.text = text;
         this.condition = condition;
         this.slots = slots;
@@ -43,7 +49,7 @@ public final class MessageSelector {
         }
         SelectorGrammar grammar = new SelectorGrammar(new SelectorTokens(field, text));
         BooleanExpression condition = grammar.selector();
-        return new MessageSelector(text.strip(), condition, grammar.slots());
+        return new MessageSelector(text.strip(), condition, grammar.slots(), grammar.required());
     }
 
     /** Parses a selector, if there is one; otherwise returns {@link #ALL}. */
@@ -65,6 +71,11 @@ public final class MessageSelector {
         } catch (FilterException e) {
             throw new AssertionError("only a selector on the body can fail", e);
         }
+    }
+
+    /** Returns a value that every matching message has, if the text demands one. */
+    public Optional<RequiredValue> required() {
+        return required;
     }
 
     /** Returns whether the text names a header. */

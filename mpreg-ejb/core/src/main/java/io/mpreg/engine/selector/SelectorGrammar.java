@@ -24,6 +24,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Supplier;
 import org.apache.activemq.artemis.selector.filter.BooleanExpression;
 import org.apache.activemq.artemis.selector.filter.ConstantExpression;
@@ -31,6 +32,7 @@ import org.apache.activemq.artemis.selector.filter.Expression;
 import org.apache.activemq.artemis.selector.filter.LogicExpression;
 import org.apache.activemq.artemis.selector.filter.PropertyExpression;
 import org.apache.activemq.artemis.selector.filter.UnaryExpression;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The grammar of selectors, with the limits that bound the cost of one. From the weakest binding to
@@ -64,11 +66,17 @@ final class SelectorGrammar {
         }
     }
 
-    /** An expression, and the index at which its text starts. */
-    private record Term(Expression expression, Type type, int start) {}
+    /** An expression, the index at which its text starts, and a value that it needs to be true. */
+    private record Term(
+            Expression expression, Type type, int start, @Nullable RequiredValue required) {
+        Term(Expression expression, Type type, int start) {
+            this(expression, type, start, null);
+        }
+    }
 
     private final SelectorTokens tokens;
     private final Map<String, Integer> slots = new HashMap<>();
+    private @Nullable RequiredValue required;
     private int depth;
     private int calculations;
     private int searches;
@@ -83,7 +91,13 @@ final class SelectorGrammar {
     BooleanExpression selector() {
         Term all = or();
         tokens.expect(EOF, "AND, OR or a comparison");
+        required = all.required;
         return condition(all);
+    }
+
+    /** Returns a value that the parsed text needs to be true, if there is one. */
+    Optional<RequiredValue> required() {
+        return Optional.ofNullable(required);
     }
 
     /** Returns a number from 0 for each name that the parsed text has. */
@@ -109,10 +123,13 @@ final class SelectorGrammar {
             return first;
         }
         BooleanExpression all = condition(first);
+        RequiredValue needed = first.required;
         while (tokens.skip(AND)) {
-            all = LogicExpression.createAND(all, condition(not()));
+            Term next = not();
+            all = LogicExpression.createAND(all, condition(next));
+            needed = needed != null ? needed : next.required;
         }
-        return new Term(all, Type.CONDITION, first.start);
+        return new Term(all, Type.CONDITION, first.start, needed);
     }
 
     private Term not() {
@@ -128,8 +145,13 @@ final class SelectorGrammar {
         Term left = sum();
         String sign = tokens.peek().text();
         Expression predicate;
+        RequiredValue needed = null;
         if (Comparison.EQUALITIES.contains(sign) && tokens.skip(sign)) {
-            predicate = equality(left, sign, sum());
+            Term right = sum();
+            predicate = equality(left, sign, right);
+            if (sign.equals("=")) {
+                needed = left.type == Type.HEADER ? equalTo(left, right) : equalTo(right, left);
+            }
         } else if (Comparison.ORDERS.contains(sign) && tokens.skip(sign)) {
             predicate = new Comparison(number(left), sign, number(sum()));
         } else if (tokens.skip(IS)) {
@@ -139,7 +161,10 @@ final class SelectorGrammar {
             if (tokens.skip(BETWEEN)) {
                 predicate = between(number(left), not);
             } else if (tokens.skip(IN)) {
-                predicate = in(header(left), not);
+                PropertyExpression header = header(left);
+                List<Object> listed = list();
+                predicate = UnaryExpression.createInExpression(header, listed, not);
+                needed = not ? null : RequiredValue.of(header.getName(), listed);
             } else if (tokens.skip(LIKE)) {
                 predicate = like(header(left), not);
             } else if (not) {
@@ -148,7 +173,14 @@ final class SelectorGrammar {
                 return left;
             }
         }
-        return new Term(predicate, Type.CONDITION, left.start);
+        return new Term(predicate, Type.CONDITION, left.start, needed);
+    }
+
+    private static @Nullable RequiredValue equalTo(Term name, Term value) {
+        return name.expression instanceof PropertyExpression header
+                        && value.expression instanceof ConstantExpression constant
+                ? RequiredValue.of(header.getName(), List.of(constant.getValue()))
+                : null;
     }
 
     /* TRUE = 0 is refused, because it takes a keyword for a name. */
@@ -180,7 +212,7 @@ final class SelectorGrammar {
                         new Comparison(value, ">=", low), new Comparison(value, "<=", high));
     }
 
-    private Expression in(PropertyExpression header, boolean not) {
+    private List<Object> list() {
         List<Object> listed = new ArrayList<>();
         tokens.expect("(");
         do {
@@ -188,7 +220,7 @@ final class SelectorGrammar {
             listed.add(string().unquoted());
         } while (tokens.skip(","));
         tokens.expect(")");
-        return UnaryExpression.createInExpression(header, listed, not);
+        return listed;
     }
 
     private Expression like(Expression header, boolean not) {

@@ -7,7 +7,8 @@ import java.util.concurrent.CompletableFuture;
 /**
  * Groups publications, such as those of one frame, to lower their cost. They share one timestamp
  * and, where only id and payload differ, one check at the gate; no other message comes between
- * them, and delivery starts after the last one.
+ * them, and delivery starts after the last one. Only a topic with many filters divides a burst,
+ * while they are evaluated.
  *
  * <p>Other publishers wait during a burst. The thread that begins it must do nothing but publish,
  * and must end it soon.

@@ -107,7 +107,7 @@ class ReturnWhileAMessageIsOnItsWayTest {
                         Router.class.getClassLoader(),
                         new Class<?>[] {Router.class},
                         (proxy, method, arguments) -> {
-                            if (held && method.getName().equals("dispatch")) {
+                            if (held && method.getName().equals("route")) {
                                 held = false;
                                 onItsWay.countDown();
                                 goOn.await();

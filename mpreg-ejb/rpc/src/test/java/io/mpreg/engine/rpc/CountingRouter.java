@@ -8,6 +8,7 @@ import io.mpreg.engine.route.MessageKind;
 import io.mpreg.engine.route.RouteResult;
 import io.mpreg.engine.route.Router;
 import io.mpreg.engine.route.RouterStatistics;
+import io.mpreg.engine.route.TargetIndex;
 import io.mpreg.engine.route.TrafficClass;
 import io.mpreg.engine.route.UnifiedMessage;
 import io.mpreg.engine.topic.TopicName;
@@ -124,5 +125,20 @@ final class CountingRouter implements Router {
     @Override
     public Optional<OtherClusters> otherClusters() {
         return router.otherClusters();
+    }
+
+    @Override
+    public boolean isQuick(TopicName topic, Priority priority) {
+        return router.isQuick(topic, priority);
+    }
+
+    @Override
+    public TargetIndex prepare(TopicName topic, Priority priority) {
+        return router.prepare(topic, priority);
+    }
+
+    @Override
+    public void filterChanged(TopicPattern pattern) {
+        router.filterChanged(pattern);
     }
 }

@@ -66,6 +66,11 @@ public final class Sequencer {
         return mine;
     }
 
+    /** Returns whether any thread holds the lock at this moment. */
+    public boolean isTaken() {
+        return lock.isLocked();
+    }
+
     /** Returns whether the calling thread holds the lock. */
     public boolean isHeld() {
         return lock.isHeldByCurrentThread();

@@ -117,12 +117,6 @@ final class Fanout implements Forwarder {
         peers.await(future);
     }
 
-    private static boolean counts(RouteReceiver receiver, UnifiedMessage message) {
-        return receiver instanceof Subscriber one
-                ? one.wants(message)
-                : receiver instanceof NameReceiver name && name.counts(message);
-    }
-
     private static <T> List<T> with(List<T> list, T more) {
         List<T> longer = list.isEmpty() ? new ArrayList<>(2) : list;
         longer.add(more);
@@ -165,7 +159,7 @@ final class Fanout implements Forwarder {
 
         Plan(UnifiedMessage message, RouteResult route, boolean blocking) {
             this.message = message;
-            this.targets = route.targets();
+            this.targets = shared.prefilter.candidates(route, message);
             this.blocking = blocking;
             if (route.leavesNode() && OtherNodes.travels(message.topic())) {
                 findNodes();
@@ -295,9 +289,12 @@ final class Fanout implements Forwarder {
                         group.accept(message);
                         matched += group.wants(message) ? 1 : 0;
                     }
+                } else if (interest instanceof Subscriber one) {
+                    matched += one.take(message) ? 1 : 0;
                 } else if (interest instanceof RouteReceiver receiver) {
                     receiver.accept(message);
-                    matched += counts(receiver, message) ? 1 : 0;
+                    matched +=
+                            receiver instanceof NameReceiver name && name.counts(message) ? 1 : 0;
                 }
             }
             return matched;

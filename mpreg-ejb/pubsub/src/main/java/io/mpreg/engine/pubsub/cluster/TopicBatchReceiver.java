@@ -37,12 +37,16 @@ import java.util.function.IntSupplier;
 /**
  * Delivers the batches of other nodes to the receivers on this node.
  *
- * <p><b>Threads.</b> The batches of one node are handled in order: on the receiving thread, or on a
- * worker while a store may make them wait.
+ * <p><b>Threads.</b> The batches of one node are handled in order, on a worker, because the
+ * receiving thread also carries the frames of replicas and calls. That thread handles a batch
+ * itself only if it is small and will wait for no store or lock.
  */
 final class TopicBatchReceiver {
     /** The records handled under one hold of the sequencer lock. */
     private static final int BURST = 128;
+
+    /** The size of a batch up to which a change of threads costs more than its delivery. */
+    private static final int INLINE_BYTES = 2 << 10;
 
     /** Timestamps are kept if the sender's clock, with the transit, is at most this far off. */
     private static final long IN_STEP_MILLIS = 500;
@@ -88,7 +92,10 @@ final class TopicBatchReceiver {
 
     private void receive(TopicPeer from, byte[] bytes, int offset, int length, boolean stored) {
         long now = peers.clock.millis();
-        if (!stored && from.inbound.isIdle()) {
+        if (!stored
+                && length <= INLINE_BYTES
+                && from.inbound.isIdle()
+                && !shared.sequencer.isTaken()) {
             context.execute(
                     new Arrival(
                             from,
@@ -166,10 +173,16 @@ final class TopicBatchReceiver {
                                 message.headers().with(OtherNodes.NODE_HEADER, from.member.node()));
                 shared.sequencer.exclusively(() -> deliver(event, sequence, assignment));
             } else if (stored) {
-                shared.sequencer.exclusively(() -> deliver(message, sequence, assignment));
+                shared.sequencer.exclusively(() -> filterAndDeliver(message, sequence, assignment));
             } else {
-                deliver(message, sequence, assignment);
+                filterAndDeliver(message, sequence, assignment);
             }
+        }
+
+        private void filterAndDeliver(
+                UnifiedMessage message, long sequence, Assignment assignment) {
+            shared.prefilter.before(message);
+            deliver(message, sequence, assignment);
         }
 
         /* Delivers a message, and reports when it is stored and no subscriber blocks it. */
@@ -228,7 +241,8 @@ final class TopicBatchReceiver {
                 local.backlog().addReceived(message, from.member.incarnation(), sequence, now);
             }
             boolean beforeSeam = retained && !from.replaying.isEmpty();
-            List<Target> targets = shared.router.route(message).targets();
+            List<Target> targets =
+                    shared.prefilter.candidates(shared.router.route(message), message);
             int matched = assignment.groups().size();
             if (matched > 0) {
                 serveGroups(message, assignment, targets, beforeSeam);

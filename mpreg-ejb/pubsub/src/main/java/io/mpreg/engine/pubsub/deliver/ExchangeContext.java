@@ -35,6 +35,7 @@ public final class ExchangeContext {
     public final ExchangeEvents events;
     public final Sequencer sequencer = new Sequencer();
     public final BlockedOffers blockedOffers = new BlockedOffers(sequencer);
+    public final Prefilter prefilter;
     final SubscriberGroups groups;
 
     /** The last mark that any name has given to a message. */
@@ -59,6 +60,7 @@ public final class ExchangeContext {
         this.platform = platform;
         this.ulids = ulids;
         this.router = router;
+        this.prefilter = new Prefilter(router, sequencer);
         this.monitor = monitor;
         this.bufferMemory = new BufferMemory(memory, platform);
         this.events =

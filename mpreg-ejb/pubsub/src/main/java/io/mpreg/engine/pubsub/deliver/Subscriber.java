@@ -12,6 +12,7 @@ import io.mpreg.engine.pubsub.spi.DropReason;
 import io.mpreg.engine.pubsub.spi.SubscriptionTerms;
 import io.mpreg.engine.pubsub.spi.SubscriptionView;
 import io.mpreg.engine.route.InterestKind;
+import io.mpreg.engine.route.MessageFilter;
 import io.mpreg.engine.route.RouteReceiver;
 import io.mpreg.engine.route.UnifiedMessage;
 import java.util.ArrayList;
@@ -91,6 +92,11 @@ public final class Subscriber implements RouteReceiver, PendingDrops.Source {
         return remarks.isEmpty() ? Optional.empty() : Optional.of(String.join(", ", remarks));
     }
 
+    @Override
+    public MessageFilter filter() {
+        return terms().filter();
+    }
+
     public SubscriptionTerms terms() {
         return lifecycle.terms();
     }
@@ -132,9 +138,16 @@ public final class Subscriber implements RouteReceiver, PendingDrops.Source {
 
     @Override
     public void accept(UnifiedMessage message) {
-        if (wants(message)) {
+        take(message);
+    }
+
+    /** Accepts a message, and returns whether it was wanted. */
+    public boolean take(UnifiedMessage message) {
+        boolean wanted = wants(message);
+        if (wanted) {
             offer(message, true);
         }
+        return wanted;
     }
 
     /**

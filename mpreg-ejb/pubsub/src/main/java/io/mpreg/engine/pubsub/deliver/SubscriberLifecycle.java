@@ -110,7 +110,9 @@ public final class SubscriberLifecycle {
     private void switchTo(SubscriptionTerms other, ListenerAdapter to, boolean past) {
         pending.applyTerms(other, past);
         id = to.id();
+        SubscriptionTerms before = terms;
         terms = other;
+        other.succeed(before, shared.router);
 
         credit = other.credit();
         listener = to;

@@ -20,13 +20,13 @@ import io.mpreg.engine.pubsub.event.DropChunk;
 import io.mpreg.engine.pubsub.event.PendingDrops;
 import io.mpreg.engine.pubsub.event.SubscriptionOwner;
 import io.mpreg.engine.pubsub.spi.DropReason;
-import io.mpreg.engine.pubsub.spi.MessageFilter;
 import io.mpreg.engine.pubsub.spi.PatternSet;
 import io.mpreg.engine.pubsub.spi.SubscriptionTerms;
 import io.mpreg.engine.queue.spi.client.SubscriptionQueues;
 import io.mpreg.engine.queue.spi.subscription.DroppedMessage;
 import io.mpreg.engine.queue.spi.subscription.QueueSubscription;
 import io.mpreg.engine.route.InterestKind;
+import io.mpreg.engine.route.MessageFilter;
 import io.mpreg.engine.route.MessageKind;
 import io.mpreg.engine.route.Provenance;
 import io.mpreg.engine.route.RouteReceiver;
@@ -100,7 +100,14 @@ public final class NameReceiver implements RouteReceiver {
 
     void define(QueueSubscription changed) {
         definition = changed;
+        SubscriptionTerms before = terms;
         terms = terms(changed);
+        terms.succeed(before, shared.router);
+    }
+
+    @Override
+    public MessageFilter filter() {
+        return terms.filter();
     }
 
     QueueSubscription definition() {

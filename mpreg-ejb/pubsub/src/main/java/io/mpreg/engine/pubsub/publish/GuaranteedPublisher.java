@@ -163,7 +163,11 @@ public final class GuaranteedPublisher {
 
         StorageOutcomes outcomes = new StorageOutcomes();
         publisher.admit(message);
-        shared.sequencer.exclusively(() -> publisher.once(message, outcomes, dispatch, () -> {}));
+        shared.sequencer.exclusively(
+                () -> {
+                    shared.prefilter.before(message);
+                    publisher.once(message, outcomes, dispatch, () -> {});
+                });
 
         return outcomes.settled().thenApply(all -> outcomes.report());
     }

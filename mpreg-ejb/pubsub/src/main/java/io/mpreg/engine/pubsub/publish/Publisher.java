@@ -6,6 +6,7 @@ import io.mpreg.api.Headers;
 import io.mpreg.api.MpregRequestException;
 import io.mpreg.api.MpregSystem;
 import io.mpreg.api.Payload;
+import io.mpreg.api.Priority;
 import io.mpreg.api.Ulid;
 import io.mpreg.api.topic.Publication;
 import io.mpreg.api.topic.PublishReceipt;
@@ -31,6 +32,7 @@ import io.mpreg.engine.route.Interest;
 import io.mpreg.engine.route.InterestKind;
 import io.mpreg.engine.route.MessageKind;
 import io.mpreg.engine.route.Provenance;
+import io.mpreg.engine.route.RouteReceiver;
 import io.mpreg.engine.route.Target;
 import io.mpreg.engine.route.UnifiedMessage;
 import io.mpreg.engine.time.Deadlines;
@@ -78,6 +80,18 @@ public final class Publisher {
      * The last publication of the current burst that was checked; guarded by the sequencer lock.
      */
     private @Nullable AdmittedPublication lastAdmitted;
+
+    /**
+     * The pause that an earlier part of the current burst has earned; guarded by the sequencer
+     * lock.
+     */
+    private @Nullable CompletableFuture<Void> burstPause;
+
+    /**
+     * The number of messages that are being handed to receivers, which may publish in turn; guarded
+     * by the sequencer lock.
+     */
+    private int dispatching;
 
     /** Null outside a cluster; set before there are clients. */
     private @Nullable Forwarder forwarder;
@@ -172,11 +186,18 @@ public final class Publisher {
      * Ends the burst of the calling thread; returns the pause that other nodes ask for, or null.
      */
     public @Nullable CompletableFuture<Void> end() {
-        burstMillis = NO_BURST;
-        lastAdmitted = null;
-        CompletableFuture<Void> pause = takePause();
+        CompletableFuture<Void> pause = leaveBurst();
         shared.sequencer.unlock();
         return pause;
+    }
+
+    private @Nullable CompletableFuture<Void> leaveBurst() {
+        CompletableFuture<Void> earlier = burstPause;
+        CompletableFuture<Void> pause = takePause();
+        burstMillis = NO_BURST;
+        lastAdmitted = null;
+        burstPause = null;
+        return pause != null ? pause : earlier;
     }
 
     private @Nullable CompletableFuture<Void> takePause() {
@@ -232,6 +253,7 @@ public final class Publisher {
         TopicName topic = admitted(context, publication);
         Payload payload = context.encode(publication.payload());
         Headers headers = headers(context, publication);
+        prefilterInBurst(topic, publication.priority(), headers);
         Ulid given = publication.messageId().orElse(null);
         boolean blocking = mayBlock(context, mayWait);
         UnifiedMessage message;
@@ -240,6 +262,9 @@ public final class Publisher {
         List<BlockedOffers.Offer> blocked = List.of();
         shared.sequencer.lock();
         try {
+            if (shared.prefilter.isDue(topic, publication.priority())) {
+                shared.prefilter.run(topic, publication.priority(), headers);
+            }
             long now = burstMillis == NO_BURST ? shared.platform.clock().millis() : burstMillis;
             Ulid id = given != null ? given : ids.next(now);
             message = message(id, topic, publication, payload, headers, now);
@@ -261,6 +286,22 @@ public final class Publisher {
             awaitOthers(pause);
         }
         return new PublishReceipt(message.id(), headers.correlationId(), matched);
+    }
+
+    /* Other publishers get the lock meanwhile, and must not find this burst's state. */
+    private void prefilterInBurst(TopicName topic, Priority priority, Headers headers) {
+        if (shared.sequencer.isHeld()
+                && burstMillis != NO_BURST
+                && dispatching == 0
+                && shared.prefilter.isDue(topic, priority)) {
+            CompletableFuture<Void> pause = leaveBurst();
+            try {
+                shared.prefilter.run(topic, priority, headers);
+            } finally {
+                burstMillis = shared.platform.clock().millis();
+                burstPause = pause;
+            }
+        }
     }
 
     private static void complete(List<BlockedOffers.Offer> blocked) {
@@ -347,6 +388,7 @@ public final class Publisher {
         List<BlockedOffers.Offer> blocked = List.of();
         shared.sequencer.lock();
         try {
+            shared.prefilter.before(message);
             matched =
                     once(
                             message,
@@ -488,6 +530,7 @@ public final class Publisher {
             backlog.add(message, now);
         }
         boolean before = shared.blockedOffers.mayBlock(waits);
+        dispatching++;
         try {
             int matched =
                     spread == null
@@ -498,6 +541,7 @@ public final class Publisher {
             }
             return matched;
         } finally {
+            dispatching--;
             shared.blockedOffers.mayBlock(before);
         }
     }
@@ -509,18 +553,22 @@ public final class Publisher {
     }
 
     private int dispatch(Caller caller, UnifiedMessage message) {
-        List<Target> targets = shared.router.dispatch(message).targets();
-        int matched = exported(caller, message, targets);
+        List<Target> targets = shared.prefilter.candidates(shared.router.route(message), message);
+        int matched = 0;
         for (int i = 0; i < targets.size(); i++) {
-            matched += counts(targets.get(i), message) ? 1 : 0;
+            matched += deliver(targets.get(i), message) ? 1 : 0;
         }
-        return matched;
+        return matched + exported(caller, message, targets);
     }
 
-    private boolean counts(Target target, UnifiedMessage message) {
+    /** Hands a message to a target, and returns whether the receipt counts it. */
+    private boolean deliver(Target target, UnifiedMessage message) {
         Interest interest = target.interest();
         if (interest instanceof Subscriber subscriber) {
-            return subscriber.wants(message);
+            return subscriber.take(message);
+        }
+        if (interest instanceof RouteReceiver receiver) {
+            receiver.accept(message);
         }
         if (interest instanceof SubscriberGroup group) {
             return group.wants(message);

@@ -11,6 +11,8 @@ import io.mpreg.engine.gate.Action;
 import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.gate.DataSources;
 import io.mpreg.engine.gate.Permissions;
+import io.mpreg.engine.route.MessageFilter;
+import io.mpreg.engine.route.Router;
 import io.mpreg.engine.route.UnifiedMessage;
 import io.mpreg.engine.topic.TopicPattern;
 import java.nio.charset.StandardCharsets;
@@ -137,6 +139,13 @@ public record SubscriptionTerms(
                     ErrorCode.FORBIDDEN,
                     "selector: on the node's own topics it may not name 'principal'; compare that header in the listener",
                     Map.of("field", "selector"));
+        }
+    }
+
+    /** Tells the router that a registered receiver now has these terms. */
+    public void succeed(SubscriptionTerms before, Router router) {
+        if (!filter.equals(before.filter)) {
+            patterns.patterns().forEach(router::filterChanged);
         }
     }
 

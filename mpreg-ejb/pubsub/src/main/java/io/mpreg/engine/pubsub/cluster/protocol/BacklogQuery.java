@@ -1,7 +1,7 @@
 package io.mpreg.engine.pubsub.cluster.protocol;
 
-import io.mpreg.engine.pubsub.spi.MessageFilter;
 import io.mpreg.engine.pubsub.spi.PatternSet;
+import io.mpreg.engine.route.MessageFilter;
 
 /**
  * A request for one page of a node's backlog or latest values, newest first. The answer is a run.

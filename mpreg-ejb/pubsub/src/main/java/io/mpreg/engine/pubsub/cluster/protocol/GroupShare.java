@@ -1,8 +1,8 @@
 package io.mpreg.engine.pubsub.cluster.protocol;
 
 import io.mpreg.api.topic.GroupChoice;
-import io.mpreg.engine.pubsub.spi.MessageFilter;
 import io.mpreg.engine.pubsub.spi.PatternSet;
+import io.mpreg.engine.route.MessageFilter;
 import io.mpreg.wire.bin.BinaryReader;
 
 /**

@@ -1,7 +1,7 @@
 package io.mpreg.engine.pubsub.cluster.protocol;
 
 import io.mpreg.api.Headers;
-import io.mpreg.engine.pubsub.spi.MessageFilter;
+import io.mpreg.engine.route.MessageFilter;
 import io.mpreg.engine.topic.TopicPattern;
 import io.mpreg.wire.bin.BinaryReader;
 import io.mpreg.wire.bin.BinaryWriter;

@@ -1,7 +1,8 @@
-package io.mpreg.engine.pubsub.spi;
+package io.mpreg.engine.route;
 
+import io.mpreg.api.Headers;
 import io.mpreg.api.Priority;
-import io.mpreg.engine.route.UnifiedMessage;
+import io.mpreg.api.Ulid;
 import io.mpreg.engine.selector.MessageSelector;
 import java.util.Map;
 import java.util.Optional;
@@ -15,6 +16,8 @@ public record MessageFilter(Map<String, String> headers, MessageSelector selecto
 
     /** The filter that every message passes. */
     public static final MessageFilter NONE = new MessageFilter(Map.of(), MessageSelector.ALL);
+
+    private static final Ulid NO_ID = new Ulid(0, 0);
 
     /**
      * Returns the filter of a subscription's options. All that have neither share one object, which
@@ -30,19 +33,24 @@ public record MessageFilter(Map<String, String> headers, MessageSelector selecto
 
     @SuppressWarnings("ReferenceEquality") // a short cut for the usual case
     public boolean passes(UnifiedMessage message) {
-        return this == NONE || (hasHeaders(message) && isSelected(message));
+        return this == NONE
+                || passes(message.id(), message.timestamp(), message.priority(), message.headers());
     }
 
-    private boolean hasHeaders(UnifiedMessage message) {
-        return headers.isEmpty() || message.headers().contains(headers);
+    /** Judges a message that has no id and time yet. It requires {@link #isKnownEarly}. */
+    boolean passes(Priority priority, Headers given) {
+        return passes(NO_ID, 0, priority, given);
     }
 
-    private boolean isSelected(UnifiedMessage message) {
-        return selector.matches(
-                message.id(),
-                message.timestamp(),
-                Priority.NORMAL.ordinal() - message.priority().ordinal(),
-                message.headers());
+    private boolean passes(Ulid id, long sentAt, Priority priority, Headers given) {
+        return (headers.isEmpty() || given.contains(headers))
+                && selector.matches(
+                        id, sentAt, Priority.NORMAL.ordinal() - priority.ordinal(), given);
+    }
+
+    /** Returns whether it has conditions, and all of them are on headers and priority. */
+    boolean isKnownEarly() {
+        return !equals(NONE) && !selector.names("JMSMessageID") && !selector.names("JMSTimestamp");
     }
 
     /** Returns whether every message that passes another filter is known to pass this one. */
