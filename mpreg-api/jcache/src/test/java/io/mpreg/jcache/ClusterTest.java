@@ -7,8 +7,10 @@ import static org.awaitility.Awaitility.await;
 import io.github.bucket4j.Bucket;
 import io.github.bucket4j.BucketConfiguration;
 import io.github.bucket4j.grid.jcache.Bucket4jJCache;
+import io.mpreg.api.MpregClient;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.cache.CacheClient;
+import io.mpreg.api.spi.SessionPuts;
 import jakarta.persistence.Cacheable;
 import jakarta.persistence.Embeddable;
 import jakarta.persistence.EmbeddedId;
@@ -21,6 +23,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -529,5 +532,53 @@ class ClusterTest {
                                             .equals("Bern"))
                     .isEmpty();
         }
+    }
+
+    @Test
+    void batchesOfAllNodesChangeEveryKey() {
+        List<Cache<Object, Object>> caches = everywhere("batches");
+        Map<Object, Object> entries = new HashMap<>();
+        IntStream.range(0, 140).forEach(i -> entries.put(i, "v" + i));
+
+        together(caches, 1, cache -> cache.putAll(entries));
+        assertThat(caches)
+                .allSatisfy(cache -> assertThat(cache.getAll(entries.keySet())).isEqualTo(entries));
+
+        caches.get(1).removeAll(entries.keySet());
+        assertThat(caches)
+                .allSatisfy(cache -> assertThat(cache.getAll(entries.keySet())).isEmpty());
+    }
+
+    @Test
+    void aSessionStoresOnlyItsChangedAttributesAndDoesSoTogetherBeforeItsRecord() {
+        List<Cache<Object, Object>> attributes = everywhere("com.ibm.ws.session.attr.shop");
+        Cache<Object, Object> here = attributes.get(0);
+        Cache<Object, Object> records = everywhere("com.ibm.ws.session.meta.shop").get(0);
+        records.put("s", "record");
+        here.put("s.read", new byte[] {1});
+        MpregClient node = nodes.node(0).client();
+        Supplier<List<Long>> versions =
+                () ->
+                        Stream.of(
+                                        node.cache(here.getName()).entry("s.read"),
+                                        node.cache(records.getName()).entry("s"))
+                                .map(entry -> entry.orElseThrow().metadata().version())
+                                .toList();
+        List<Long> before = versions.get();
+
+        // The calls of Open Liberty for one write.
+        new SessionPuts()
+                .during(
+                        () -> {
+                            List.of("s.read", "s.one", "s.two")
+                                    .forEach(key -> here.put(key, new byte[] {1}));
+                            assertThat(here.containsKey("s.one")).isFalse();
+                            assertThat(records.replace("s", "record", "record")).isTrue();
+                            assertThat(attributes.get(2).getAll(Set.of("s.one", "s.two")))
+                                    .hasSize(2);
+                            assertThat(records.replace("s", "record", "record")).isTrue();
+                        });
+
+        assertThat(versions.get()).isEqualTo(before);
     }
 }

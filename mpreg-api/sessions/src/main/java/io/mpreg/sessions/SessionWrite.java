@@ -1,7 +1,7 @@
 package io.mpreg.sessions;
 
 import io.mpreg.api.spi.Advice;
-import io.mpreg.api.spi.RepeatedPuts;
+import io.mpreg.api.spi.SessionPuts;
 import io.mpreg.client.ErrorWatch;
 import jakarta.servlet.DispatcherType;
 import jakarta.servlet.http.HttpServletRequest;
@@ -9,7 +9,9 @@ import jakarta.servlet.http.HttpServletResponse;
 import jakarta.servlet.http.HttpSession;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
+import java.util.List;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -24,7 +26,7 @@ record SessionWrite(HttpServletRequest request, HttpServletResponse response) im
     /** The attribute of a request that has failed for its session. Its error page must not. */
     private static final String FAILED = "io.mpreg.sessions.failed";
 
-    /** The attribute with the {@link RepeatedPuts} of all dispatches of a request. */
+    /** The attribute with the {@link SessionPuts} of all dispatches of a request. */
     private static final String PUTS = "io.mpreg.sessions.puts";
 
     private static final System.Logger LOG = System.getLogger(SessionWrite.class.getName());
@@ -49,13 +51,17 @@ record SessionWrite(HttpServletRequest request, HttpServletResponse response) im
     @Override
     public void run() {
         last();
+        eachAttribute(puts().keys(), HttpSession::getAttribute);
+    }
+
+    private void eachAttribute(List<String> keys, BiConsumer<HttpSession, String> action) {
         HttpSession session = session();
         if (session != null) {
             try {
                 String prefix = session.getId() + ".";
-                for (String key : puts().keys()) {
+                for (String key : keys) {
                     if (key.startsWith(prefix)) {
-                        session.getAttribute(key.substring(prefix.length()));
+                        action.accept(session, key.substring(prefix.length()));
                     }
                 }
             } catch (IllegalStateException e) {
@@ -72,11 +78,11 @@ record SessionWrite(HttpServletRequest request, HttpServletResponse response) im
         }
     }
 
-    private RepeatedPuts puts() {
-        if (request.getAttribute(PUTS) instanceof RepeatedPuts known) {
+    private SessionPuts puts() {
+        if (request.getAttribute(PUTS) instanceof SessionPuts known) {
             return known;
         }
-        RepeatedPuts puts = new RepeatedPuts();
+        SessionPuts puts = new SessionPuts();
         request.setAttribute(PUTS, puts);
         return puts;
     }
@@ -92,15 +98,24 @@ record SessionWrite(HttpServletRequest request, HttpServletResponse response) im
         }
         Throwable failure;
         try (ErrorWatch errors = ErrorWatch.begin()) {
-            sync.invoke(session);
+            try {
+                sync.invoke(session);
+            } finally {
+                puts().flush();
+            }
             failure = errors.first().orElse(null);
         } catch (InvocationTargetException e) {
             failure = e.getCause();
+        } catch (RuntimeException e) {
+            failure = e;
         } catch (IllegalAccessException e) {
             throw new LinkageError("this server does not let a session be written", e);
         }
         // Another request of the user may just have ended the session.
         if (failure != null && session() != null) {
+            // Setting them again makes Liberty repeat the puts with the next write.
+            eachAttribute(
+                    puts().failed(), (own, name) -> own.setAttribute(name, own.getAttribute(name)));
             throw fail(failure);
         }
     }

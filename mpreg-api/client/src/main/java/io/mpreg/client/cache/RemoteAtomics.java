@@ -21,6 +21,7 @@ import io.mpreg.wire.cache.InRegion;
 import io.mpreg.wire.form.Operation;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** The atomic and data structure operations of a region over a connection. */
@@ -49,7 +50,8 @@ record RemoteAtomics(String region, Connection connection, ValueCodec codec) {
                 outcome.reason());
     }
 
-    ChangeResult apply(String key, EntryChange change) {
+    /** Sends a change, and returns the wait for its result. */
+    Supplier<ChangeResult> begin(String key, EntryChange change) {
         AtomicForms.Change request =
                 new AtomicForms.Change(
                         key,
@@ -62,9 +64,12 @@ record RemoteAtomics(String region, Connection connection, ValueCodec codec) {
                         change.createdLifetime(),
                         change.updatedLifetime(),
                         change.renews());
-        AtomicForms.ChangeOutcome outcome = call(AtomicForms.APPLY, request, false);
-        return new ChangeResult(
-                outcome.applied(), outcome.oldValue().map(found -> new Value(found, codec)));
+        var reply = connection.begin(AtomicForms.APPLY, InRegion.of(region, request));
+        return () -> {
+            AtomicForms.ChangeOutcome outcome = reply.get().reply();
+            return new ChangeResult(
+                    outcome.applied(), outcome.oldValue().map(found -> new Value(found, codec)));
+        };
     }
 
     private Optional<Payload> operand(@Nullable Object value, boolean needed) {

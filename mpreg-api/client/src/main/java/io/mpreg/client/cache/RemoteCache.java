@@ -37,6 +37,7 @@ import io.mpreg.wire.cache.EntryForms;
 import io.mpreg.wire.cache.EntryForms.Selector;
 import io.mpreg.wire.cache.EntryOrigin;
 import io.mpreg.wire.cache.InRegion;
+import io.mpreg.wire.cache.OverlappingChanges;
 import io.mpreg.wire.cache.RegionForms;
 import io.mpreg.wire.form.Nothing;
 import io.mpreg.wire.form.Operation;
@@ -385,7 +386,12 @@ public final class RemoteCache implements CacheClient {
 
     @Override
     public ChangeResult apply(String key, EntryChange change) {
-        return atomics.apply(key, change);
+        return atomics.begin(key, change).get();
+    }
+
+    @Override
+    public Map<String, ChangeResult> applyAll(Map<String, EntryChange> changes) {
+        return OverlappingChanges.run(changes, atomics::begin);
     }
 
     @Override

@@ -18,6 +18,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -111,8 +112,14 @@ public final class Connection implements AutoCloseable {
 
     /** Runs an operation at the node, and waits for its reply. */
     public <Q, R> R call(Operation<Q, R> operation, Q request) {
+        return begin(operation, request).get();
+    }
+
+    /** Starts an operation at the node, and returns the wait for its reply. */
+    public <Q, R> Supplier<R> begin(Operation<Q, R> operation, Q request) {
         CompletionStage<Fields> reply = request(Request.of(operation, request));
-        return operation.reply().read(ClientFailures.awaitNewOperation(operation.name(), reply));
+        return () ->
+                operation.reply().read(ClientFailures.awaitNewOperation(operation.name(), reply));
     }
 
     /** Sends a request and waits for its reply. */

@@ -286,6 +286,19 @@ public interface CacheClient {
     }
 
     /**
+     * Makes several changes like {@link #apply}, which share their round trips. Each is atomic, but
+     * not all together: if one fails, the others may have taken effect.
+     *
+     * @return the results by key, in the given order
+     * @since 0.4
+     */
+    default Map<String, ChangeResult> applyAll(Map<String, EntryChange> changes) {
+        Map<String, ChangeResult> results = new LinkedHashMap<>();
+        changes.forEach((key, change) -> results.put(key, apply(key, change)));
+        return results;
+    }
+
+    /**
      * Gives an entry a new lifetime from now on, without writing its value or waiting for other
      * nodes. Those that share the entry follow.
      *

@@ -3,7 +3,7 @@ package io.mpreg.jcache.cache;
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.MpregUnavailableException;
-import io.mpreg.api.spi.RepeatedPuts;
+import io.mpreg.api.spi.SessionPuts;
 import io.mpreg.jcache.codec.EntryCodec;
 import io.mpreg.jcache.entry.BulkOperations;
 import io.mpreg.jcache.entry.Draft;
@@ -16,6 +16,7 @@ import io.mpreg.jcache.link.Warnings;
 import io.mpreg.jcache.management.CacheCounters;
 import io.mpreg.jcache.management.MpregStatisticsMXBean;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -58,6 +59,9 @@ import org.jspecify.annotations.Nullable;
  * @since 0.3
  */
 public final class MpregJCache<K, V> implements Cache<K, V> {
+    private static final String LIBERTY_SESSIONS = "com.ibm.ws.session.";
+
+    private final Consumer<Map<String, byte[]>> changedAttributes = this::putChanged;
     private final CacheOwner owner;
     private final String name;
     private final RegionLink link;
@@ -190,7 +194,13 @@ public final class MpregJCache<K, V> implements Cache<K, V> {
 
     @Override
     public void put(K key, V value) {
-        RepeatedPuts.once(key, value, () -> run(() -> updates.put(key, codec.checked(value))));
+        SessionPuts session = sessionPuts();
+        if (session != null && key instanceof String attribute && value instanceof byte[] bytes) {
+            checkOpen();
+            session.put(attribute, bytes, changedAttributes);
+        } else {
+            run(() -> updates.put(key, codec.checked(value)));
+        }
     }
 
     @Override
@@ -212,6 +222,16 @@ public final class MpregJCache<K, V> implements Cache<K, V> {
     public boolean replace(K key, V oldValue, V newValue) {
         checkOpen();
         codec.checked(oldValue);
+        SessionPuts session = sessionPuts();
+        if (session != null) {
+            // Liberty still holds the session's lock, and the record may name the new attributes.
+            session.flush();
+            if (oldValue.equals(newValue)) {
+                // Liberty has just read the old value, so the replacement counts as made at that
+                // read.
+                return true;
+            }
+        }
         return change(key, newValue, draft -> draft.has(oldValue)).changes();
     }
 
@@ -241,7 +261,10 @@ public final class MpregJCache<K, V> implements Cache<K, V> {
 
     @Override
     public boolean remove(K key) {
-        RepeatedPuts.removed(key);
+        SessionPuts session = sessionPuts();
+        if (session != null && key instanceof String attribute) {
+            session.removed(attribute);
+        }
         return call(() -> updates.remove(key));
     }
 
@@ -369,5 +392,22 @@ public final class MpregJCache<K, V> implements Cache<K, V> {
     @Override
     public <T> T unwrap(Class<T> type) {
         return CacheErrors.unwrap(this, type);
+    }
+
+    /**
+     * Returns the puts of the HTTP session that this thread writes, if this is one of its caches.
+     */
+    private @Nullable SessionPuts sessionPuts() {
+        return getName().startsWith(LIBERTY_SESSIONS) ? SessionPuts.current() : null;
+    }
+
+    @SuppressWarnings("unchecked") // they were given to put
+    private void putChanged(Map<String, byte[]> attributes) {
+        Map<K, V> changed = new HashMap<>((Map<K, V>) attributes);
+        run(
+                () -> {
+                    changed.entrySet().removeIf(one -> updates.has(one.getKey(), one.getValue()));
+                    bulk.putAll(changed);
+                });
     }
 }

@@ -4,6 +4,8 @@ import io.mpreg.api.MpregException;
 import io.mpreg.api.MpregUnavailableException;
 import io.mpreg.api.Value;
 import io.mpreg.api.cache.CacheClient;
+import io.mpreg.api.cache.ChangeResult;
+import io.mpreg.api.cache.EntryChange;
 import io.mpreg.jcache.codec.EntryCodec;
 import io.mpreg.jcache.turn.Turns;
 import java.time.Duration;
@@ -14,6 +16,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -144,6 +147,9 @@ public final class BulkOperations<K, V> {
         } else if (updates.isPlain()) {
             keys.forEach(key -> updates.putPlainly(key, values.apply(key)));
             updates.link.region().awaitPeers();
+        } else if (updates.canOverlap()
+                && entries.values().stream().noneMatch(HibernateEntries::includes)) {
+            inBatches(keys, batch -> overlap(batch, draft -> draft.put(values.apply(draft.key))));
         } else {
             each(keys, key -> updates.put(key, values.apply(key)));
         }
@@ -176,6 +182,8 @@ public final class BulkOperations<K, V> {
         } else if (updates.isPlain()) {
             keys.forEach(updates::removePlainly);
             updates.link.region().awaitPeers();
+        } else if (updates.canOverlap()) {
+            inBatches(keys, batch -> overlap(batch, Draft::remove));
         } else {
             each(keys, key -> updates.removal(key));
         }
@@ -203,6 +211,39 @@ public final class BulkOperations<K, V> {
         }
         if (first != null) {
             throw first;
+        }
+    }
+
+    /** Makes unconditional changes in the round trips of one. */
+    private void overlap(List<K> keys, Consumer<Draft<K, V>> decision) {
+        long start = updates.counters.start();
+        CacheClient region = updates.link.region();
+        List<Draft<K, V>> drafts =
+                keys.stream()
+                        .map(key -> updates.draft(region, key, codec.key(key), false))
+                        .toList();
+        // Sorted, so that two batches do not wait for each other.
+        Map<String, EntryChange> changes = new TreeMap<>();
+        for (Draft<K, V> draft : drafts) {
+            decision.accept(draft);
+            changes.put(draft.stored.name(), updates.wanted(draft));
+        }
+        List<Turns.Turn> turns = new ArrayList<>();
+        try {
+            for (String name : changes.keySet()) {
+                Turns.Turn turn = updates.turns.take(name);
+                turns.add(turn);
+                updates.early.settle(region, name);
+                turn.respectLine(region);
+            }
+            Map<String, ChangeResult> results = region.applyAll(changes);
+            for (Draft<K, V> draft : drafts) {
+                draft.rebase(Objects.requireNonNull(results.get(draft.stored.name())).found());
+                updates.finish(draft, start);
+                start = updates.counters.start();
+            }
+        } finally {
+            turns.forEach(Turns.Turn::close);
         }
     }
 

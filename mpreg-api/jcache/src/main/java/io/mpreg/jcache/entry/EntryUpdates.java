@@ -98,6 +98,15 @@ public final class EntryUpdates<K, V> implements AutoCloseable {
                 .isPresent();
     }
 
+    /** Returns whether the node's copy has exactly this value. */
+    public boolean has(K key, V value) {
+        StoredKey stored = codec.key(key);
+        return link.region()
+                .entry(stored.name())
+                .filter(entry -> entry.value().payload().equals(codec.encode(stored, value)))
+                .isPresent();
+    }
+
     private @Nullable V load(K key) {
         Draft<K, V> done =
                 runUnconditionally(
@@ -166,6 +175,14 @@ public final class EntryUpdates<K, V> implements AutoCloseable {
                 && !listeners.hasSynchronous()
                 && early.isSettled()
                 && !isEarly();
+    }
+
+    /**
+     * Returns whether puts and removals may be made side by side, because none looks at its entry
+     * or reports to a caller.
+     */
+    boolean canOverlap() {
+        return lifetimes.isConstant() && !listeners.hasSynchronous() && !isEarly();
     }
 
     /** Waits for the node, and returns whether it is too early for an agreement. */
@@ -396,7 +413,7 @@ public final class EntryUpdates<K, V> implements AutoCloseable {
         return result;
     }
 
-    private EntryChange wanted(Draft<K, V> draft) {
+    EntryChange wanted(Draft<K, V> draft) {
         draft.written = null;
         draft.expired = false;
         return switch (draft.action) {

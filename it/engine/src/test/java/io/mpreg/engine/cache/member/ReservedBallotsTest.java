@@ -2,8 +2,10 @@ package io.mpreg.engine.cache.member;
 
 import static io.mpreg.api.cache.AtomicOperation.INCREMENT;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
+import io.mpreg.api.MpregRequestException;
 import io.mpreg.api.MpregTimeoutException;
 import io.mpreg.api.cache.AtomicOperation;
 import io.mpreg.api.cache.CacheClient;
@@ -19,11 +21,15 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -186,5 +192,54 @@ class ReservedBallotsTest {
         KeyPromises.Promise promise = KeyPromises.Promise.read(BinaryReader.record(reply), 0);
         assertThat(promise.isUnfinished(0)).isTrue();
         assertThat(promise.lacksKey()).isFalse();
+    }
+
+    /** Returns the round trips of an action at a distance, counted on virtual time. */
+    private long roundTrips(Runnable action) {
+        nodes.network().distance(Duration.ofMillis(20));
+        long began = nodes.network().time().nanos();
+        action.run();
+        return Math.round((nodes.network().time().nanos() - began) / 41e6);
+    }
+
+    private static Map<String, EntryChange> puts(int keys) {
+        Map<String, EntryChange> all = new LinkedHashMap<>();
+        IntStream.range(0, keys).forEach(i -> all.put("k" + i, EntryChange.put(keys)));
+        return all;
+    }
+
+    @Test
+    void aBatchTakesTheRoundTripsOfOneChange() {
+        start("a", "b", "c");
+        increment("a");
+
+        assertThat(roundTrips(() -> on("a").applyAll(puts(100)))).isBetween(2L, 3L);
+        assertThat(roundTrips(() -> on("a").applyAll(puts(99)))).isEqualTo(1);
+        assertThat(on("c").get("k98", Integer.class)).contains(99);
+    }
+
+    @Test
+    void aBatchWithAnInvalidKeyEndsTheChangesBeforeIt() {
+        start("a", "b", "c");
+        Map<String, EntryChange> changes = puts(2);
+        changes.put("", EntryChange.put(1));
+        changes.put("later", EntryChange.put(1));
+
+        assertThatThrownBy(() -> on("a").applyAll(changes))
+                .isInstanceOf(MpregRequestException.class);
+        assertThat(on("b").getAll(List.of("k0", "k1", "later"))).containsOnlyKeys("k0", "k1");
+    }
+
+    @Test
+    @Tag("slow")
+    void anOldReservationIsUsedOnlyIfAllMembersAnnounceRoomForIt() {
+        start("a", "b");
+        on("a").applyAll(puts(4_200));
+        assertThat(roundTrips(() -> on("a").apply("k0", EntryChange.put(0)))).isEqualTo(1);
+
+        // As a member of 0.3.0.
+        nodes.node("b").cluster().orElseThrow().catalog().remove("cache-reservations", "");
+        pass(200);
+        assertThat(roundTrips(() -> on("a").apply("k1", EntryChange.put(0)))).isGreaterThan(1);
     }
 }

@@ -237,6 +237,11 @@ final class InjectedCache implements CacheClient {
     }
 
     @Override
+    public Map<String, ChangeResult> applyAll(Map<String, EntryChange> changes) {
+        return cache().applyAll(changes);
+    }
+
+    @Override
     public ChangeResult apply(String key, EntryChange change) {
         return cache().apply(key, change);
     }

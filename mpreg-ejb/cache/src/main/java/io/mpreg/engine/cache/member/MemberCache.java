@@ -31,6 +31,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiFunction;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -84,7 +85,10 @@ public final class MemberCache implements KeyCoordination {
         loads = new ClusterLoads(peers, leases, regions, shared);
         localLoads = new LocalLoadQueue(timers);
         Duration stepTime = settings.checkTimeout().multipliedBy(2);
-        reservations = new ReservedBallots(platform.clock());
+        reservations =
+                new ReservedBallots(
+                        platform.clock(),
+                        new ReservationLimit(peers.cluster(), shared.memoryLimit()));
         KeyPromises promises =
                 new KeyPromises(peers, regions, reservations, platform.clock(), stepTime);
         agreement =
@@ -216,24 +220,25 @@ public final class MemberCache implements KeyCoordination {
     }
 
     @Override
-    public <R> RegionWriter.Changed<R> change(
+    public <R> Supplier<RegionWriter.Changed<R>> begin(
             Region region,
             String key,
             BiFunction<@Nullable RegionEntry, RegionWriter.NextEntry, R> change) {
         if (!region.isShared()) {
-            return region.writer().change(key, change);
+            return KeyCoordination.super.begin(region, key, change);
         }
         CompletableFuture<RegionWriter.Changed<R>> result =
                 new KeyAgreement<>(agreement, region, key, change).start();
-        return await(
-                result,
-                () ->
-                        result.completeExceptionally(
-                                MpregException.of(
-                                        ErrorCode.TIMED_OUT,
-                                        "the node stopped during the atomic operation on '"
-                                                + new KeyRef(region.name(), key)
-                                                + "', which may or may not take effect")));
+        return () ->
+                await(
+                        result,
+                        () ->
+                                result.completeExceptionally(
+                                        MpregException.of(
+                                                ErrorCode.TIMED_OUT,
+                                                "the node stopped during the atomic operation on '"
+                                                        + new KeyRef(region.name(), key)
+                                                        + "', which may or may not take effect")));
     }
 
     private boolean sharesLoads(Region region) {

@@ -24,12 +24,6 @@ import org.jspecify.annotations.Nullable;
 final class ReservedBallots {
 
     /**
-     * The limit of reservations; the oldest go first. A holder uses only the younger half, which
-     * the other nodes still have.
-     */
-    static final int MAX_RESERVED = 8192;
-
-    /**
      * The time after a confirmation by all nodes in which none of them has excluded this one for
      * its silence.
      */
@@ -85,7 +79,8 @@ final class ReservedBallots {
     }
 
     private final Clock clock;
-    private final Map<KeyRef, Slot> slots = RecentMap.lastAdded(MAX_RESERVED);
+    private final Map<KeyRef, Slot> slots;
+    private final ReservationLimit limit;
 
     /** Each belongs to a blocked caller, which bounds their number. */
     private final Map<KeyRef, Running> running = new HashMap<>();
@@ -94,14 +89,17 @@ final class ReservedBallots {
     private long losses;
     private long inTouchAt;
 
-    ReservedBallots(Clock clock) {
+    ReservedBallots(Clock clock, ReservationLimit limit) {
+        this.limit = limit;
+        this.slots = RecentMap.lastAdded(limit.own);
         this.clock = clock;
     }
 
     /** Promises a key's next ballot. */
     synchronized void reserve(KeyRef id, Reserved next) {
         slots.remove(id);
-        slots.put(id, new Slot(next, ++count));
+        // Each request brings its own copy of the region's long name.
+        slots.put(new KeyRef(id.region().intern(), id.key()), new Slot(next, ++count));
     }
 
     synchronized Optional<Reserved> of(KeyRef id) {
@@ -138,7 +136,7 @@ final class ReservedBallots {
                 || fingerprint == 0
                 || last.fingerprint() != fingerprint
                 || last.losses() != losses
-                || count - slot.number >= MAX_RESERVED / 2
+                || !limit.keeps(count - slot.number)
                 || clock.nanos() - inTouchAt >= IN_TOUCH_NANOS
                 || !begin(id)) {
             return 0;

@@ -148,10 +148,10 @@ final class AtomicUpdates {
         }
     }
 
-    ChangeResult apply(Region region, String key, EntryChange change) {
+    Supplier<ChangeResult> begin(Region region, String key, EntryChange change) {
         Payload expected = context.encode(change.expected());
         Payload given = context.encodeCounted(change.value());
-        return change(
+        return start(
                 region,
                 key,
                 (before, writer) -> {
@@ -272,7 +272,15 @@ final class AtomicUpdates {
             Region region,
             String key,
             BiFunction<@Nullable RegionEntry, RegionWriter.NextEntry, R> change) {
-        return finish(core.keys().change(region, key, change));
+        return start(region, key, change).get();
+    }
+
+    private <R> Supplier<R> start(
+            Region region,
+            String key,
+            BiFunction<@Nullable RegionEntry, RegionWriter.NextEntry, R> change) {
+        Supplier<RegionWriter.Changed<R>> begun = core.keys().begin(region, key, change);
+        return () -> finish(begun.get());
     }
 
     private <R> R finish(RegionWriter.Changed<R> changed) {

@@ -32,6 +32,7 @@ import io.mpreg.engine.cache.store.RegionEntry;
 import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.traffic.TrafficMeter;
 import io.mpreg.wire.cache.EntryOrigin;
+import io.mpreg.wire.cache.OverlappingChanges;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
@@ -286,7 +287,12 @@ public final class RegionClient implements CacheClient, RegionDifferences, Clust
 
     @Override
     public ChangeResult apply(String key, EntryChange change) {
-        return counted(() -> writes.apply(key, change));
+        return counted(() -> writes.begin(key, change).get());
+    }
+
+    @Override
+    public Map<String, ChangeResult> applyAll(Map<String, EntryChange> changes) {
+        return counted(() -> OverlappingChanges.run(changes, writes::begin));
     }
 
     @Override

@@ -20,6 +20,7 @@ import io.mpreg.wire.cache.EntryOrigin;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -147,14 +148,15 @@ final class RegionWrites {
                 handle::obtain, handle.find(key), key, type, operation, arguments, created);
     }
 
-    ChangeResult apply(String key, EntryChange change) {
+    /** Starts a change, and returns the wait for its result. */
+    Supplier<ChangeResult> begin(String key, EntryChange change) {
         rights.read();
         rights.write();
         core.ensureOpen();
         CacheNames.key(key);
         AtomicUpdates.check(change);
         updates.awaitJoin(handle.known());
-        return updates.apply(handle.obtain(), key, change);
+        return updates.begin(handle.obtain(), key, change);
     }
 
     boolean touch(String key, Duration timeToLive) {

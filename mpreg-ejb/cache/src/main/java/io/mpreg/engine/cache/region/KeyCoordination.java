@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -63,12 +64,16 @@ public interface KeyCoordination {
     /** Waits for a limited time until the node has the changes that it missed in a long pause. */
     default void awaitRecovery() {}
 
-    /** Runs {@link Region#change}; in a shared region, on the latest entry of all nodes. */
-    default <R> RegionWriter.Changed<R> change(
+    /**
+     * Starts a change, in a shared region on the latest entry of all nodes, and returns the wait
+     * for its result.
+     */
+    default <R> Supplier<RegionWriter.Changed<R>> begin(
             Region region,
             String key,
             BiFunction<@Nullable RegionEntry, RegionWriter.NextEntry, R> change) {
-        return region.writer().change(key, change);
+        RegionWriter.Changed<R> changed = region.writer().change(key, change);
+        return () -> changed;
     }
 
     /**

@@ -63,6 +63,10 @@ public final class SharedRegionState {
         this.loads = new InFlightLoads(keyLocks, clock);
     }
 
+    public long memoryLimit() {
+        return budget.limit();
+    }
+
     public Clock clock() {
         return clock;
     }
