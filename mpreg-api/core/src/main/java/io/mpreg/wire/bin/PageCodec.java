@@ -60,14 +60,18 @@ public final class PageCodec {
      * @param id the id of the request, as its object had it
      */
     public static void page(BinaryWriter out, String id, StreamPage page) {
-        // Doubling the buffer up to a megabyte would cost more than the encoding.
-        out.ensure(Math.toIntExact(size(id, page)));
-        out.begin(MessageType.PAGE)
-                .text(id)
-                .number(page.next())
+        body(out.begin(MessageType.PAGE).text(id), page).end();
+    }
+
+    /** Writes the part of a page that {@link #page(BinaryReader)} reads. */
+    public static BinaryWriter body(
+            BinaryWriter out,
+            StreamPage page) { // Doubling the buffer up to a megabyte would cost more than the
+        // encoding.
+        out.ensure(Math.toIntExact(size("", page)));
+        return out.number(page.next())
                 .flag(page.adjusted())
-                .list(page.messages(), PageCodec::message)
-                .end();
+                .list(page.messages(), PageCodec::message);
     }
 
     /** Reads a page, after the id of its request. */

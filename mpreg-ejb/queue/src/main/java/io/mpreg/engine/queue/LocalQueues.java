@@ -438,7 +438,7 @@ final class LocalQueues implements NodeQueueClient {
     }
 
     private StreamPage read(String queue, OwnerOperation.Reading page) {
-        return owner.run(OwnerOperation.READ, queue, page);
+        return owner.run(OwnerOperation.READ, queue, page).page();
     }
 
     @Override

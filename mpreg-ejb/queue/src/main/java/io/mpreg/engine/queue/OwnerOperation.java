@@ -102,17 +102,15 @@ final class OwnerOperation<A, R> {
                     Effect.ONCE,
                     (at, queue, spec) -> at.redriving(queue, spec, any -> true).begin());
 
-    static final OwnerOperation<Reading, StreamPage> READ =
+    static final OwnerOperation<Reading, PageAnswer> READ =
             of(
-                    question(FrameType.STREAM_READ, form(Reading.class), form(StreamPage.class)),
+                    PageAnswer.to(
+                            question(
+                                    FrameType.STREAM_READ,
+                                    form(Reading.class),
+                                    form(StreamPage.class))),
                     Effect.REPEATABLE,
-                    (at, queue, page) ->
-                            at.readable(queue).stream("queue.read")
-                                    .read(
-                                            page.from,
-                                            page.limit,
-                                            page.pattern.map(TopicPattern::of),
-                                            PAGE_BYTES));
+                    OwnerOperation::read);
 
     static final OwnerOperation<Move, StreamStart> SEEK =
             of(
@@ -145,7 +143,12 @@ final class OwnerOperation<A, R> {
     record Listing(List<WaitingMessage> waiting, List<DeadLetter> dead, Optional<String> cursor) {}
 
     /** A request for a page of a stream. */
-    record Reading(StreamPosition from, int limit, Optional<String> pattern) {}
+    record Reading(
+            StreamPosition from, int limit, Optional<String> pattern, Optional<Boolean> binary) {
+        Reading(StreamPosition from, int limit, Optional<String> pattern) {
+            this(from, limit, pattern, Optional.of(true));
+        }
+    }
 
     /** The new position of a group. */
     record Move(String group, StreamPosition from) {}
@@ -223,6 +226,17 @@ final class OwnerOperation<A, R> {
     private static List<Ulid> dropOldest(QueueAdministration at, String queue, List<Ulid> spared) {
         return at.own(queue).call(state -> QueueContents.dropOldest(state, spared)).stream()
                 .toList();
+    }
+
+    private static PageAnswer read(QueueAdministration at, String queue, Reading wanted) {
+        StreamPage page =
+                at.readable(queue).stream("queue.read")
+                        .read(
+                                wanted.from,
+                                wanted.limit,
+                                wanted.pattern.map(TopicPattern::of),
+                                PAGE_BYTES);
+        return new PageAnswer(page, wanted.binary.orElse(false));
     }
 
     private static Listing list(QueueAdministration at, Selection selection) {
