@@ -7,7 +7,6 @@ import io.mpreg.bench.cache.ClusterCacheWorkload;
 import io.mpreg.bench.cluster.ClusterWorkload;
 import io.mpreg.bench.faults.ClusterFaultsWorkload;
 import io.mpreg.bench.faults.FaultsWorkload;
-import io.mpreg.bench.faults.RegistryWorkload;
 import io.mpreg.bench.faults.ReplicatedKillWorkload;
 import io.mpreg.bench.federation.CutsWorkload;
 import io.mpreg.bench.federation.FederationWorkload;
@@ -46,7 +45,6 @@ import io.mpreg.bench.scenario.UpgradeWorkload;
 import io.mpreg.bench.server.StartMode;
 import io.mpreg.bench.slow.SlowWorkload;
 import io.mpreg.bench.stream.StreamWorkload;
-import io.mpreg.bench.topics.ChurnWorkload;
 import io.mpreg.bench.topics.TopicsWorkload;
 import io.mpreg.bench.transactions.CostWorkload;
 import io.mpreg.bench.transactions.OutboxKillWorkload;
@@ -90,7 +88,7 @@ public final class Workloads {
                             .takes("rounds seconds warm-up ways bytes in-flight port"),
                     WorkloadSpec.of("queue-distance", DistanceWorkload::new)
                             .on("mixed", StartMode.BRIEF)
-                            .takes("rounds seconds warm-up ear port mpreg.*"),
+                            .takes("rounds seconds warm-up ways ear port mpreg.*"),
                     WorkloadSpec.of("queue-latency", LatencyWorkload::new)
                             .beside("raw-force artemis")
                             .takes("rounds sends bytes"),
@@ -129,7 +127,6 @@ public final class Workloads {
                             .takes("rounds runs seed"),
                     WorkloadSpec.of("workflow", WorkflowWorkload::new)
                             .on("liberty", StartMode.BRIEF)
-                            .beside("temporal")
                             .takes(
                                     "rounds seconds warm-up parts callers backlog waiting restarts heap")
                             .takes("results port mpreg.*"),
@@ -146,9 +143,6 @@ public final class Workloads {
                     WorkloadSpec.of("cluster-cache", ClusterCacheWorkload::new)
                             .on("liberty", StartMode.BRIEF)
                             .takes("rounds puts operations reads port mpreg.*"),
-                    WorkloadSpec.of("registry", RegistryWorkload::new)
-                            .on("mixed", StartMode.BRIEF)
-                            .takes("queues samples nodes ear port mpreg.*"),
                     WorkloadSpec.of("locks", LocksWorkload::new)
                             .on("liberty", StartMode.BRIEF)
                             .beside("hazelcast")
@@ -164,12 +158,11 @@ public final class Workloads {
                     WorkloadSpec.of("sessions", SessionsWorkload::new)
                             .onlyOn("liberty", StartMode.BRIEF)
                             .beside("hazelcast infinispan")
-                            .takes("rounds seconds warm-up nodes connections port mpreg.*"),
+                            .takes(
+                                    "rounds seconds warm-up nodes connections sessions port mpreg.*"),
                     WorkloadSpec.of("topics", TopicsWorkload::new)
-                            .beside("artemis hivemq moquette")
+                            .beside("artemis")
                             .takes("rounds millis patterns words topics"),
-                    WorkloadSpec.of("churn", root -> new ChurnWorkload())
-                            .takes("rounds millis patterns words"),
                     WorkloadSpec.of("router", root -> new RouterWorkload())
                             .takes("rounds patterns words topics"),
                     WorkloadSpec.of("gate", GateWorkload::new)

@@ -23,6 +23,12 @@ final class BeanRounds {
 
     private static final int WARM_UP_ROUNDS = 6;
     private static final int MAX_SENDERS = 512;
+    private static final long MAX_TAIL_RATE = 50_000;
+
+    /**
+     * The factor on the length of a topic's turns, which have to meet several garbage collections.
+     */
+    private static final int TOPIC_TAIL = 8;
 
     /**
      * The settings of a run.
@@ -115,45 +121,36 @@ final class BeanRounds {
         return new double[] {rate, 1e6 * cores / rate};
     }
 
-    /** Measures MPREG at half its peak, and beside each peer at half the lower of their peaks. */
+    /** Measures MPREG beside its first peer, if it has one, at half the lower of their peaks. */
     private void tails(Part part, Map<Subject, List<Series>> peaks)
             throws IOException, InterruptedException {
-        BeanProbe own = probes.get(0);
-        for (BeanProbe other : having(part)) {
-            List<BeanProbe> pair = Stream.of(own, other).distinct().toList();
-            long rate =
-                    Math.round(
-                            pair.stream()
-                                            .mapToDouble(
-                                                    probe ->
-                                                            requireNonNull(
-                                                                            peaks.get(
-                                                                                    probe
-                                                                                            .subject()))
-                                                                    .get(0)
-                                                                    .median())
-                                            .min()
-                                            .orElseThrow()
-                                    / 2);
-            Measurement tail =
-                    probe ->
-                            probe.tail(
-                                    part,
-                                    plan.senders(),
-                                    (double) Math.max(1, rate),
-                                    plan.tailMs());
-            Map<String, Object> settings = settings(plan.senders());
-            settings.put("beside", other == own ? "none" : other.subject().label());
-            Map<Subject, List<Series>> latencies = takeTurns(pair, tail);
-            lines.result(part.label() + "_tail_rate_per_s", Series.of(rate), settings);
-            for (int i = 0; i < Latencies.PERCENTILES.size(); i++) {
-                print(
-                        part.label() + "_tail_" + Latencies.PERCENTILES.get(i) + "_us",
-                        i,
-                        latencies,
-                        settings,
-                        peer -> 1);
-            }
+        List<BeanProbe> pair = having(part).stream().limit(2).toList();
+        long half =
+                Math.round(
+                        pair.stream()
+                                        .mapToDouble(
+                                                probe ->
+                                                        requireNonNull(peaks.get(probe.subject()))
+                                                                .get(0)
+                                                                .median())
+                                        .min()
+                                        .orElseThrow()
+                                / 2);
+        long rate = Math.min(MAX_TAIL_RATE, half);
+        long ms = plan.tailMs() * (part == Part.TOPIC ? TOPIC_TAIL : 1);
+        Measurement tail =
+                probe -> probe.tail(part, plan.senders(), (double) Math.max(1, rate), ms);
+        Map<String, Object> settings = settings(plan.senders());
+        settings.put("beside", pair.size() == 1 ? "none" : pair.get(1).subject().label());
+        Map<Subject, List<Series>> latencies = takeTurns(pair, tail);
+        lines.result(part.label() + "_tail_rate_per_s", Series.of(rate), settings);
+        for (int i = 0; i < Latencies.PERCENTILES.size(); i++) {
+            print(
+                    part.label() + "_tail_" + Latencies.PERCENTILES.get(i) + "_us",
+                    i,
+                    latencies,
+                    settings,
+                    peer -> 1);
         }
     }
 

@@ -4,12 +4,14 @@ import io.mpreg.bench.Options;
 import io.mpreg.bench.WebArchive;
 import io.mpreg.bench.beans.app.ArrivedOrders;
 import io.mpreg.bench.beans.app.Part;
+import io.mpreg.bench.beans.app.mpreg.OrderBook;
 import io.mpreg.bench.peer.PeerLibrary;
 import io.mpreg.bench.peer.PeerNetwork;
 import io.mpreg.bench.queue.RawForce;
 import io.mpreg.bench.report.Latencies;
 import io.mpreg.bench.server.Application;
 import io.mpreg.bench.server.ClusterSpecs;
+import io.mpreg.bench.server.Database;
 import io.mpreg.bench.server.Diagnostics;
 import io.mpreg.bench.server.NodeProbe;
 import io.mpreg.bench.server.NodeSpec;
@@ -27,7 +29,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Two servers with the application, in which all subjects form their clusters. */
+/** Servers with the application, in which all subjects form their clusters. */
 final class BeanServers implements AutoCloseable {
 
     private static final String PACKAGE = Part.class.getPackageName();
@@ -35,23 +37,39 @@ final class BeanServers implements AutoCloseable {
     private static final int BROKER_OFFSET = 400;
 
     private final Path root;
+    private final Site site;
     private final Servers servers;
     private final List<Subject> subjects;
     private final List<NodeSpec> specs;
     private final List<RunningNode> running = new ArrayList<>();
 
-    BeanServers(Path root, Options options, List<Subject> subjects) throws IOException {
+    /**
+     * The surroundings of the application.
+     *
+     * @param environment further variables of the servers' processes
+     */
+    record Site(
+            int nodes,
+            Map<String, String> keys,
+            Optional<Database> database,
+            Map<String, String> environment) {
+        static final Site PLAIN = new Site(2, Map.of(), Optional.empty(), Map.of());
+    }
+
+    BeanServers(Path root, Options options, List<Subject> subjects, Site site) throws IOException {
+        this.site = site;
         this.root = root;
-        this.servers = new Servers(root);
+        this.servers = new Servers(root, site.environment());
         this.subjects = subjects;
         Map<String, String> keys = new HashMap<>(options.settings());
         keys.keySet().removeIf(key -> !key.startsWith("mpreg."));
+        site.keys().forEach(keys::putIfAbsent);
         this.specs =
                 ClusterSpecs.of(
                         servers,
                         "beans",
                         options.choice("on", "liberty", "wildfly"),
-                        2,
+                        site.nodes(),
                         options.number("port", PORT),
                         keys,
                         Set.of(Application.MPREG));
@@ -77,7 +95,7 @@ final class BeanServers implements AutoCloseable {
             Path war = archive(receiver, broker).writeTo(folder.resolve("beans.war"));
             servers.install(
                     spec,
-                    new ServerSetup(Optional.empty(), List.of(war), ServerSetup.Profile.STANDARD));
+                    new ServerSetup(site.database(), List.of(war), ServerSetup.Profile.STANDARD));
             if (subjects.contains(Subject.BROKER)) {
                 servers.configure(spec, broker.write(receiver, folder));
             }
@@ -86,6 +104,7 @@ final class BeanServers implements AutoCloseable {
         List<String> common =
                 List.of(
                         "-Xms512m",
+                        "-D" + OrderBook.DATA_SOURCE + "=" + Database.JNDI_NAME,
                         "-D" + ArrivedOrders.FILE + "=" + folder.resolve("arrivals"),
                         "-Dbench.broker.factory=" + broker.factory(),
                         "-Dbench.infinispan.config="
@@ -99,9 +118,7 @@ final class BeanServers implements AutoCloseable {
         NodeProbe.awaitCluster(specs);
     }
 
-    /**
-     * Packs the application. Both nodes get the same classes, and only one has the receivers on.
-     */
+    /** Packs the application. All nodes get the same classes, and only one has the receivers on. */
     private WebArchive archive(boolean receiver, BrokerConfiguration broker)
             throws IOException, InterruptedException {
         WebArchive war = new WebArchive().typesOf(root, PACKAGE).type(Latencies.class.getName());
@@ -151,7 +168,7 @@ final class BeanServers implements AutoCloseable {
                         .toList();
     }
 
-    /** Returns the processor time of both servers. */
+    /** Returns the processor time of all servers. */
     long processorNanos() {
         return running.stream()
                 .mapToLong(node -> new Diagnostics(node.pid()).processorNanos())

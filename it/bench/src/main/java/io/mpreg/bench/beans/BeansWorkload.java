@@ -34,16 +34,26 @@ public final class BeansWorkload implements Workload {
                         "queue",
                         "call",
                         "cached",
+                        "production",
                         "blocking",
                         "computing",
                         "distant");
-        BeanRounds.Plan plan = BeanRounds.Plan.of(options, parts);
+        BeanRounds.Plan plan =
+                BeanRounds.Plan.of(
+                        options,
+                        parts.stream().filter(part -> !part.equals("production")).toList());
         if (!plan.parts().isEmpty()) {
             compare(plan, options, lines);
         }
-        // They need further servers, for which a quick run has no time unless it names them.
+        // The others need further servers, for which a quick run has no time unless it names them.
+        if (options.quick() && !options.settings().containsKey("parts")) {
+            return;
+        }
+        if (parts.contains("production")) {
+            ProductionPart.measure(root, options, lines);
+        }
         List<String> own = parts.stream().filter(ConsumerParts.NAMES::contains).toList();
-        if (!own.isEmpty() && (!options.quick() || options.settings().containsKey("parts"))) {
+        if (!own.isEmpty()) {
             try (ConsumerParts consumers = new ConsumerParts(root, options)) {
                 consumers.measure(own, lines);
             }
@@ -52,7 +62,8 @@ public final class BeansWorkload implements Workload {
 
     private void compare(BeanRounds.Plan plan, Options options, Lines lines) throws Exception {
         List<Subject> subjects = subjects(options, plan.parts(), lines);
-        try (BeanServers servers = new BeanServers(root, options, subjects)) {
+        try (BeanServers servers =
+                new BeanServers(root, options, subjects, BeanServers.Site.PLAIN)) {
             lines.progress("starting two servers");
             servers.start();
             List<BeanProbe> probes = new ArrayList<>();

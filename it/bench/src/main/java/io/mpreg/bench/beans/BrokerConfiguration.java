@@ -4,8 +4,6 @@ import io.mpreg.bench.server.Product;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
-import java.util.stream.Collectors;
 
 /**
  * The configuration of the server's own broker. It runs in the receiver's server, like the queue of
@@ -15,8 +13,6 @@ import java.util.stream.Collectors;
  * @param forceNanos the time of a force of the disk, which is the buffer timeout of Artemis
  */
 record BrokerConfiguration(Product server, int port, int forceNanos) {
-
-    private static final List<String> TYPES = List.of("Queue", "Topic");
 
     /** Returns the JNDI name of the sender's factory. */
     String factory() {
@@ -70,9 +66,7 @@ record BrokerConfiguration(Product server, int port, int forceNanos) {
                     <queue id="orders"/>
                   </messagingEngine>
                   <jmsQueue id="Queue" jndiName="bench/Queue"><properties.wasJms queueName="orders"/></jmsQueue>
-                  <jmsTopic id="Topic" jndiName="bench/Topic"><properties.wasJms topicName="orders"/></jmsTopic>
                   <jmsActivationSpec id="beans/Queue"><properties.wasJms maxConcurrency="15"/></jmsActivationSpec>
-                  <jmsActivationSpec id="beans/Topic"><properties.wasJms maxConcurrency="15"/></jmsActivationSpec>
                 </server>
                 """
                 .formatted(port);
@@ -100,37 +94,29 @@ record BrokerConfiguration(Product server, int port, int forceNanos) {
                 ./in-vm-acceptor=in-vm:add(server-id=0,params={buffer-pooling=false})
                 ./pooled-connection-factory=activemq-ra:add(entries=[java:/JmsXA],connectors=[in-vm])
                 ./jms-queue=orders:add(entries=[%s])
-                ./jms-topic=orders:add(entries=[%s])
                 """
-                .formatted(port, forceNanos, name("Queue"), name("Topic"));
+                .formatted(port, forceNanos, name("Queue"));
     }
 
     /**
-     * Returns the receiver's {@code ejb-jar.xml}. Its beans run without a transaction, as those of
+     * Returns the receiver's {@code ejb-jar.xml}. Its bean runs without a transaction, as those of
      * MPREG do.
      */
     String descriptor(String listener) {
         String beans =
-                TYPES.stream()
-                        .map(
-                                type ->
-                                        """
+                """
                 <message-driven>
-                  <ejb-name>%s</ejb-name>
+                  <ejb-name>Queue</ejb-name>
                   <ejb-class>%s</ejb-class>
                   <messaging-type>jakarta.jms.MessageListener</messaging-type>
                   <transaction-type>Bean</transaction-type>
                   <activation-config>%s%s</activation-config>
                 </message-driven>
                 """
-                                                .formatted(
-                                                        type,
-                                                        listener,
-                                                        property("destinationLookup", name(type)),
-                                                        property(
-                                                                "destinationType",
-                                                                "jakarta.jms." + type)))
-                        .collect(Collectors.joining());
+                        .formatted(
+                                listener,
+                                property("destinationLookup", name("Queue")),
+                                property("destinationType", "jakarta.jms.Queue"));
         return """
                 <ejb-jar xmlns="https://jakarta.ee/xml/ns/jakartaee" version="4.0">
                 <enterprise-beans>%s</enterprise-beans>

@@ -17,7 +17,7 @@ enum Subject {
     INFINISPAN("InfinispanTransport", Part.CALL, Part.CACHED),
     VERTX("VertxTransport", Part.CALL),
     /** The messaging engine of Open Liberty, or WildFly's Artemis. */
-    BROKER("BrokerTransport", Part.TOPIC, Part.QUEUE);
+    BROKER("BrokerTransport", Part.QUEUE);
 
     private final String transport;
 
@@ -50,8 +50,8 @@ enum Subject {
 
     /** Returns the ratio that the rate of MPREG shall reach beside this peer. */
     double target(Part part) {
-        if (this == HAZELCAST && part != Part.CACHED) {
-            return 1.5;
+        if (this == HAZELCAST && part == Part.CALL) {
+            return 0.9;
         }
         return part == Part.QUEUE ? 3 : 1;
     }

@@ -29,6 +29,10 @@ final class CartConnection implements Closeable {
     static final class Cart {
         private String cookie = "";
         private long changes;
+
+        boolean isNew() {
+            return changes == 0;
+        }
     }
 
     CartConnection(NodeSpec server) throws IOException {

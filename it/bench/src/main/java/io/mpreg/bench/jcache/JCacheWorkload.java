@@ -129,13 +129,13 @@ public final class JCacheWorkload implements Workload {
         for (Map.Entry<JCacheProvider, Series> rate : rates.entrySet()) {
             JCacheProvider provider = rate.getKey();
             provider.print(root, lines, operation.metric(), rate.getValue(), settings);
-            if (provider != MPREG && !operation.writes()) {
+            if (provider != MPREG) {
                 lines.ratio(
                         operation.metric(),
                         provider.label(),
                         requireNonNull(rates.get(MPREG)),
                         rate.getValue(),
-                        target(provider),
+                        operation.writes() ? 1 : target(provider),
                         settings);
             }
         }

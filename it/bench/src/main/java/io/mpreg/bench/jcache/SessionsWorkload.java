@@ -153,7 +153,28 @@ public final class SessionsWorkload implements Workload {
                 series(metrics, "requests_per_s", provider).add(busy.requestsPerSecond());
                 series(metrics, "request_cpu_us", provider).add(busy.processorMicros());
                 series(metrics, "latency_p50_us", provider).add(alone.medianMicros());
-                series(metrics, "rested_latency_p50_us", provider).add(Shoppers.afterRest(cluster));
+            }
+            Collections.reverse(order);
+        }
+        Map<JCacheProvider, Shoppers> crowds = new EnumMap<>(JCacheProvider.class);
+        for (JCacheProvider provider : order) {
+            lines.progress("opening " + plan.sessions() + " sessions of " + provider.label());
+            crowds.put(
+                    provider,
+                    Shoppers.crowd(
+                            requireNonNull(clusters.get(provider)),
+                            plan.connections(),
+                            plan.sessions()));
+        }
+        for (int round = -2; round < plan.rounds(); round++) {
+            for (JCacheProvider provider : order) {
+                double rate =
+                        requireNonNull(crowds.get(provider))
+                                .nextTurn(plan.ms())
+                                .requestsPerSecond();
+                if (round >= 0) {
+                    series(metrics, "crowd_requests_per_s", provider).add(rate);
+                }
             }
             Collections.reverse(order);
         }
@@ -188,7 +209,14 @@ public final class SessionsWorkload implements Workload {
      *
      * @param warmUpMs the warm-up for each provider
      */
-    private record Plan(int rounds, long ms, long warmUpMs, int nodes, int connections, int port) {
+    private record Plan(
+            int rounds,
+            long ms,
+            long warmUpMs,
+            int nodes,
+            int connections,
+            int sessions,
+            int port) {
 
         static Plan of(Options options) {
             boolean quick = options.quick();
@@ -202,6 +230,7 @@ public final class SessionsWorkload implements Workload {
                     Math.round(1e3 * options.seconds("warm-up", quick ? 3 : 40)),
                     nodes,
                     options.number("connections", 16, MAX_CONNECTIONS),
+                    options.number("sessions", quick ? 100 : 10_000),
                     options.number("port", PORT));
         }
     }

@@ -6,6 +6,7 @@ import io.mpreg.bench.server.NodeSpec;
 import java.io.Closeable;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -24,11 +25,6 @@ final class Shoppers implements Closeable {
 
     /** The sessions of all connections: enough for each node to own its share. */
     private static final int SESSIONS = 64;
-
-    /**
-     * A pause as between a person's clicks. It outlasts MPREG's short cut for a repeated change.
-     */
-    private static final long REST_MS = 1500;
 
     private final ProviderCluster cluster;
     private final int sessions;
@@ -54,21 +50,32 @@ final class Shoppers implements Closeable {
         }
     }
 
+    /** Opens many sessions, which last over several turns. */
+    static Shoppers crowd(ProviderCluster cluster, int connections, int sessions)
+            throws IOException, InterruptedException, ExecutionException {
+        Shoppers crowd = new Shoppers(cluster, sessions);
+        for (int index = 0; index < connections; index++) {
+            crowd.carts.add(crowd.newCarts(connections));
+        }
+        while (crowd.carts.stream().flatMap(List::stream).anyMatch(Cart::isNew)) {
+            crowd.nextTurn(1_000);
+        }
+        return crowd;
+    }
+
     /**
-     * Returns the median microseconds of one connection's requests to sessions that have rested.
+     * Goes on with the sessions that have waited longest. The servers close idle connections, so it
+     * opens new ones.
      */
-    static double afterRest(ProviderCluster cluster) throws IOException, InterruptedException {
-        try (Shoppers shoppers = new Shoppers(cluster, SESSIONS)) {
-            shoppers.open(1);
-            TimeUnit.MILLISECONDS.sleep(REST_MS);
-            Series micros = new Series();
-            for (Cart cart : shoppers.carts.get(0)) {
-                long start = System.nanoTime();
-                shoppers.connections.get(0).change(cart);
-                micros.add((System.nanoTime() - start) / 1e3);
+    Turn nextTurn(long ms) throws IOException, InterruptedException, ExecutionException {
+        try {
+            for (int index = 0; index < carts.size(); index++) {
+                connections.add(new CartConnection(server(index)));
             }
-            shoppers.endElsewhere();
-            return micros.median();
+            return measure(ms);
+        } finally {
+            close();
+            connections.clear();
         }
     }
 
@@ -87,11 +94,16 @@ final class Shoppers implements Closeable {
         return cluster.specs().get(index % cluster.specs().size());
     }
 
+    private List<Cart> newCarts(int shares) {
+        return new ArrayList<>(
+                Stream.generate(Cart::new).limit(Math.max(1, sessions / shares)).toList());
+    }
+
     private void open(int count) throws IOException {
         for (int index = 0; index < count; index++) {
             CartConnection connection = new CartConnection(server(index));
             connections.add(connection);
-            carts.add(Stream.generate(Cart::new).limit(Math.max(1, sessions / count)).toList());
+            carts.add(newCarts(count));
             for (Cart cart : carts.get(index)) {
                 connection.change(cart);
             }
@@ -136,6 +148,7 @@ final class Shoppers implements Closeable {
             now = System.nanoTime();
             times.add(now - before);
         } while (now - end < 0);
+        Collections.rotate(carts, -times.size());
         return times;
     }
 

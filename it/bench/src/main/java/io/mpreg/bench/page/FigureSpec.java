@@ -48,6 +48,7 @@ record FigureSpec(
                     "port",
                     "classes",
                     "ways",
+                    "tail",
                     "part",
                     "parts");
 

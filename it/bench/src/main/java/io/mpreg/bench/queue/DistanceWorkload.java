@@ -57,7 +57,7 @@ public final class DistanceWorkload implements Workload {
                     .get(0)
                     .ask("queue.create", Map.of("queue", QUEUE, "replicas", plan.nodes()));
             rig.makeWhole();
-            for (String way : List.of("leader", "follower")) {
+            for (String way : options.choices("ways", "leader", "follower")) {
                 AtomicLong acknowledged = new AtomicLong();
                 try (RemoteMpregClient client =
                                 MpregClients.connect(

@@ -29,13 +29,22 @@ public final class MpregBroker implements Broker {
             QueueClient receiver,
             int bytes,
             AtomicLong acknowledged) {
-        this.queue = queue;
+        this(ConsumerSpec.of(queue).prefetch(1024), sender, receiver, bytes, acknowledged);
+    }
+
+    MpregBroker(
+            ConsumerSpec spec,
+            QueueClient sender,
+            QueueClient receiver,
+            int bytes,
+            AtomicLong acknowledged) {
+        this.queue = spec.queue();
         this.sender = sender;
         this.message = message(bytes);
         sender.create(QueueSpec.named(queue));
         this.consumer =
                 receiver.<Payload>consume(
-                        ConsumerSpec.of(queue).prefetch(1024),
+                        spec,
                         Payload.class,
                         delivery -> {
                             delivery.ack();

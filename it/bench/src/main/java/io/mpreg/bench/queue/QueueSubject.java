@@ -23,6 +23,10 @@ record QueueSubject(
 
     static final String IN_VM = "in-vm";
     static final String SOCKET = "socket";
+
+    /** The way of {@link #SOCKET} with the default prefetch, beside the same peers. */
+    static final String DEFAULTS = "defaults";
+
     static final String MPREG = "mpreg";
 
     boolean isMpreg() {

@@ -1,5 +1,6 @@
 package io.mpreg.bench.queue;
 
+import io.mpreg.api.queue.ConsumerSpec;
 import io.mpreg.api.queue.QueueSpec;
 import io.mpreg.api.queue.SendStrategy;
 import io.mpreg.bench.peer.NatsServer;
@@ -111,11 +112,21 @@ final class QueueSubjects implements AutoCloseable {
                 FORCED,
                 acknowledged ->
                         new MpregBroker(sender.queues(), receiver.queues(), bytes, acknowledged));
+        addMpreg(
+                QueueSubject.DEFAULTS,
+                FORCED,
+                n ->
+                        new MpregBroker(
+                                ConsumerSpec.of(QueueSubject.DEFAULTS),
+                                sender.queues(),
+                                receiver.queues(),
+                                bytes,
+                                n));
     }
 
     /**
      * Adds a replicated queue for each way. The clients of {@code follower} know only such a node;
-     * those of {@code socket} know it first, and must find the leader.
+     * the others know it first, and must find the leader. Only {@code socket} raises the prefetch.
      */
     void cluster(String on, int size, int port, List<String> ways) throws Exception {
         List<RunningNode> nodes =
@@ -145,7 +156,7 @@ final class QueueSubjects implements AutoCloseable {
                             .sorted(Comparator.comparing(spec -> spec.node().equals(leader)))
                             .map(NodeSpec::webSocket)
                             .toArray(String[]::new);
-            boolean near = way.equals(QueueSubject.SOCKET);
+            boolean near = !way.equals("follower");
             RemoteOptions options =
                     near ? RemoteOptions.to(urls).nearQueue(way) : RemoteOptions.to(urls[0]);
             RemoteMpregClient sender = connect(options.application("sender"));
@@ -164,7 +175,16 @@ final class QueueSubjects implements AutoCloseable {
             addMpreg(
                     way,
                     FORCED + ", on a majority",
-                    n -> new MpregBroker(way, sender.queues(), receiver.queues(), bytes, n));
+                    n ->
+                            way.equals(QueueSubject.SOCKET)
+                                    ? new MpregBroker(
+                                            way, sender.queues(), receiver.queues(), bytes, n)
+                                    : new MpregBroker(
+                                            ConsumerSpec.of(way),
+                                            sender.queues(),
+                                            receiver.queues(),
+                                            bytes,
+                                            n));
         }
     }
 

@@ -92,20 +92,17 @@ public final class QueueWorkload implements Workload {
             List<QueueSubject> contenders,
             Map<String, Object> settings,
             ToDoubleFunction<QueueSubject> target) {
-        for (QueueSubject one : contenders) {
-            Map<String, Object> all = new LinkedHashMap<>(settings);
-            all.put("way", one.way());
-            all.put("guarantee", one.guarantee());
-            all.putAll(one.settings());
-            if (one.isMpreg()) {
-                lines.result("messages_per_s", one.rates(), all);
-            } else {
-                lines.peer(one.name(), "messages_per_s", one.rates(), all);
-            }
-        }
         for (QueueSubject mpreg : contenders.stream().filter(QueueSubject::isMpreg).toList()) {
+            lines.result("messages_per_s", mpreg.rates(), described(mpreg, mpreg.way(), settings));
+            String beside =
+                    mpreg.way().equals(QueueSubject.DEFAULTS) ? QueueSubject.SOCKET : mpreg.way();
             for (QueueSubject peer : contenders) {
-                if (!peer.isMpreg() && peer.way().equals(mpreg.way())) {
+                if (!peer.isMpreg() && peer.way().equals(beside)) {
+                    lines.peer(
+                            peer.name(),
+                            "messages_per_s",
+                            peer.rates(),
+                            described(peer, mpreg.way(), settings));
                     lines.ratio(
                             "messages_per_s",
                             peer.name(),
@@ -116,6 +113,15 @@ public final class QueueWorkload implements Workload {
                 }
             }
         }
+    }
+
+    private static Map<String, Object> described(
+            QueueSubject one, String way, Map<String, Object> settings) {
+        Map<String, Object> all = new LinkedHashMap<>(settings);
+        all.put("way", way);
+        all.put("guarantee", one.guarantee());
+        all.putAll(one.settings());
+        return all;
     }
 
     private static double target(QueueSubject peer) {

@@ -25,7 +25,8 @@ public final class ReplicatedQueueWorkload implements Workload {
     public void measure(Options options, Lines lines) throws Exception {
         boolean quick = options.quick();
         String on = options.settings().getOrDefault("on", "liberty");
-        List<String> ways = options.choices("ways", QueueSubject.SOCKET, "follower");
+        List<String> ways =
+                options.choices("ways", QueueSubject.SOCKET, QueueSubject.DEFAULTS, "follower");
         int bytes = options.number("bytes", 1024);
         int inFlight = options.number("in-flight", 512);
         try (QueueSubjects subjects = new QueueSubjects(root, lines, bytes, inFlight)) {

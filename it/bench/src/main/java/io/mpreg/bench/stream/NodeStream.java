@@ -60,6 +60,11 @@ final class NodeStream implements MeasuredStream {
 
     @Override
     public AutoCloseable pages(IntConsumer arrived) {
+        return pages(node, arrived);
+    }
+
+    /** Reads the stream through any node of its cluster. */
+    static AutoCloseable pages(RemoteOptions node, IntConsumer arrived) {
         return new ReaderThread(
                 wanted -> {
                     try (RemoteMpregClient client = MpregClients.connect(node)) {

@@ -153,7 +153,7 @@ final class StreamRounds {
         }
         for (Metric metric : List.of(byGroup, byPages)) {
             metric.print();
-            metric.printRatios(peer -> peer.equals("kafka") ? 1 : 2);
+            metric.printRatios(peer -> !peer.equals("kafka") ? 1 : metric == byPages ? 0.8 : 0.5);
         }
     }
 

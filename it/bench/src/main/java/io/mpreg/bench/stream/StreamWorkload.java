@@ -37,9 +37,15 @@ public final class StreamWorkload implements Workload {
 
     @Override
     public void measure(Options options, Lines lines) throws Exception {
-        List<String> parts = options.choices("parts", "append", "replay", "beside", "retained");
-        if (!parts.equals(List.of("retained"))) {
+        List<String> parts =
+                options.choices("parts", "append", "replay", "beside", "elsewhere", "retained");
+        if (!List.of("elsewhere", "retained").containsAll(parts)) {
             compare(parts, options, lines);
+        }
+        // It needs further servers, for which a quick run has no time unless it names the part.
+        if (parts.contains("elsewhere")
+                && (!options.quick() || options.settings().containsKey("parts"))) {
+            ElsewherePart.measure(servers, options.number("port", PORT), options, lines);
         }
         if (parts.contains("retained")) {
             new RetainedPart(servers, node("stream-retained", options), options, lines).measure();

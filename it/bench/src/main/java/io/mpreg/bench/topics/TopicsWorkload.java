@@ -10,16 +10,15 @@ import io.mpreg.bench.report.Series;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Lookups in a table of many patterns, beside the matchers of other Java brokers. */
+/** Lookups in a table of many patterns, beside the matcher of Artemis. */
 public final class TopicsWorkload implements Workload {
 
-    private static final List<String> PEERS = List.of("artemis", "hivemq", "moquette");
+    private static final List<String> PEERS = List.of("artemis");
     private static final long SEED = 1;
     private static final int SMALL = 10_000;
 
@@ -140,26 +139,16 @@ public final class TopicsWorkload implements Workload {
 
     /** The matcher of a peer; empty if it is unavailable. */
     private Optional<TopicIndex> index(String peer) throws Exception {
-        PeerLibrary library = new PeerLibrary(root, peer);
         String adapters = "io.mpreg.bench.topics." + peer;
-        Optional<ClassLoader> loader =
-                peer.equals("artemis") ? library.load(adapters) : library.load();
+        Optional<ClassLoader> loader = new PeerLibrary(root, peer).load(adapters);
         if (loader.isEmpty()) {
             return Optional.empty();
         }
         return Optional.of(
-                switch (peer) {
-                    case "artemis" ->
-                            (TopicIndex)
-                                    loader.get()
-                                            .loadClass(adapters + ".AddressMapIndex")
-                                            .getConstructor()
-                                            .newInstance();
-                    case "hivemq" -> new HiveMqIndex(loader.get());
-                    case "moquette" -> new MoquetteIndex(loader.get());
-                    default ->
-                            throw new IllegalArgumentException(
-                                    Arrays.asList(peer, PEERS).toString());
-                });
+                loader.get()
+                        .loadClass(adapters + ".AddressMapIndex")
+                        .asSubclass(TopicIndex.class)
+                        .getConstructor()
+                        .newInstance());
     }
 }

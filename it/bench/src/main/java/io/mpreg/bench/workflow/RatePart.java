@@ -7,7 +7,6 @@ import io.mpreg.api.rpc.FunctionSpec;
 import io.mpreg.api.rpc.RpcRequest;
 import io.mpreg.bench.Options;
 import io.mpreg.bench.UsageException;
-import io.mpreg.bench.peer.PeerFacts;
 import io.mpreg.bench.report.Lines;
 import io.mpreg.bench.report.Series;
 import io.mpreg.bench.rpc.Callers;
@@ -86,10 +85,6 @@ final class RatePart {
         peers.add(new Subject(SENDS, this::sendThree, settings, TARGET_BESIDE_SENDS));
     }
 
-    void add(String name, SagaPeer peer, PeerFacts facts) {
-        peers.add(new Subject(name, peer, facts.with(Map.of("replicas", 1)), 1));
-    }
-
     private MpregClient next() {
         return clients.get(Math.floorMod(turn.getAndIncrement(), clients.size()));
     }
@@ -118,10 +113,8 @@ final class RatePart {
         all.addAll(peers);
         lines.progress("warming up");
         for (Subject subject : all) {
-            // A slower peer needs longer to give the compiler as many calls.
-            double time = own.contains(subject) || subject.name.equals(SENDS) ? warmUp : 2 * warmUp;
             // In slices, or the queue of the sends would fill the node's memory.
-            for (double left = time; left > 0; left -= WARM_UP_SLICE_SECONDS) {
+            for (double left = warmUp; left > 0; left -= WARM_UP_SLICE_SECONDS) {
                 rate(subject, callers, Math.min(left, WARM_UP_SLICE_SECONDS));
             }
         }

@@ -3,9 +3,6 @@ package io.mpreg.bench.workflow;
 import io.mpreg.bench.Options;
 import io.mpreg.bench.UsageException;
 import io.mpreg.bench.Workload;
-import io.mpreg.bench.peer.PeerFacts;
-import io.mpreg.bench.peer.PeerLibrary;
-import io.mpreg.bench.peer.TemporalServer;
 import io.mpreg.bench.report.Lines;
 import io.mpreg.bench.server.Application;
 import io.mpreg.bench.server.ClusterSpecs;
@@ -22,20 +19,16 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 
 /**
- * Sagas a second on one node and on three, beside Temporal and three durable sends in a row; the
- * heap and the start of a node with waiting requests; a backlog; a long chain; and the lookup of a
- * result.
+ * Sagas a second on one node and on three, beside three durable sends in a row; the heap and the
+ * start of a node with waiting requests; a backlog; a long chain; and the lookup of a result.
  */
 public final class WorkflowWorkload implements Workload {
 
     private static final int PORT = 9520;
-    private static final String TEMPORAL = "temporal";
 
-    private final Path root;
     private final Servers servers;
 
     /** A measurement with a client at each node. */
@@ -44,7 +37,7 @@ public final class WorkflowWorkload implements Workload {
     }
 
     public WorkflowWorkload(Path root) {
-        this.root = root;
+
         servers = new Servers(root);
     }
 
@@ -62,7 +55,7 @@ public final class WorkflowWorkload implements Workload {
         if (parts.contains("single")) {
             run(
                     List.of(single(options, Map.of())),
-                    clients -> besideTemporal(new RatePart(clients, on), options, lines));
+                    clients -> new RatePart(clients, on).measure(options, lines));
         }
         if (parts.contains("replicated")) {
             run(
@@ -139,49 +132,5 @@ public final class WorkflowWorkload implements Workload {
                 servers.wipe(node.spec());
             }
         }
-    }
-
-    private void besideTemporal(RatePart part, Options options, Lines lines) throws Exception {
-        Optional<ClassLoader> sdk =
-                options.measures(TEMPORAL) ? temporalSdk(lines) : Optional.empty();
-        if (sdk.isEmpty()) {
-            part.measure(options, lines);
-            return;
-        }
-        Path binary = TemporalServer.binary().orElseThrow();
-        // gRPC finds its transport by this loader.
-        Thread.currentThread().setContextClassLoader(sdk.get());
-        try (TemporalServer server = TemporalServer.start(binary, servers.fresh(TEMPORAL));
-                SagaPeer peer =
-                        sdk.get()
-                                .loadClass(adapters() + ".TemporalSagas")
-                                .asSubclass(SagaPeer.class)
-                                .getConstructor(String.class)
-                                .newInstance(server.address())) {
-            part.add(
-                    TEMPORAL,
-                    peer,
-                    new PeerFacts(
-                            TemporalServer.version(binary),
-                            "forced; the development server with SQLite",
-                            true));
-            part.measure(options, lines);
-        }
-    }
-
-    private static String adapters() {
-        return SagaPeer.class.getPackageName() + "." + TEMPORAL;
-    }
-
-    private Optional<ClassLoader> temporalSdk(Lines lines) throws Exception {
-        if (TemporalServer.binary().isEmpty()) {
-            lines.skipped(TEMPORAL, "not installed");
-            return Optional.empty();
-        }
-        Optional<ClassLoader> sdk = new PeerLibrary(root, TEMPORAL).load(adapters());
-        if (sdk.isEmpty()) {
-            lines.skipped(TEMPORAL, "Maven cannot fetch its SDK");
-        }
-        return sdk;
     }
 }

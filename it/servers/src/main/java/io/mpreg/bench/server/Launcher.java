@@ -4,6 +4,7 @@ import io.mpreg.bench.server.deploy.Deployment;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 
 /** The start procedure of one application server. */
 interface Launcher {
@@ -35,7 +36,8 @@ interface Launcher {
     String readiness(NodeSpec spec);
 
     /** Starts the process of an installed server; does not wait until it is ready. */
-    Process launch(NodeSpec spec, List<String> jvmOptions) throws IOException, InterruptedException;
+    Process launch(NodeSpec spec, List<String> jvmOptions, Map<String, String> environment)
+            throws IOException, InterruptedException;
 
     /** Makes a running server deploy an archive once more; does not wait until it has. */
     void redeploy(NodeSpec spec, String fileName) throws IOException;

@@ -122,7 +122,8 @@ final class LibertyLauncher implements Launcher {
     }
 
     @Override
-    public Process launch(NodeSpec spec, List<String> jvmOptions) throws IOException {
+    public Process launch(NodeSpec spec, List<String> jvmOptions, Map<String, String> environment)
+            throws IOException {
         Files.writeString(
                 server(spec).resolve("jvm.options"),
                 "-Xmx512m\n" + String.join("\n", jvmOptions) + "\n");
@@ -138,6 +139,7 @@ final class LibertyLauncher implements Launcher {
         LateApplications late = new LateApplications(server(spec));
         late.withdraw();
         Readiness.StartLog log = Readiness.StartLog.fromNow(spec, 0);
+        builder.environment().putAll(environment);
         Process process = builder.start();
         late.follow(process, log);
         return process;

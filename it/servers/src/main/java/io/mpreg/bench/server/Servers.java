@@ -36,9 +36,16 @@ public final class Servers {
     private static final int CLUSTERS_AT_ONCE = 3;
 
     private final BuildTree tree;
+    private final Map<String, String> environment;
     private final Map<Long, Integer> redeployments = new HashMap<>();
 
     public Servers(Path root) {
+        this(root, Map.of());
+    }
+
+    /** Creates servers whose processes get further environment variables. */
+    public Servers(Path root, Map<String, String> environment) {
+        this.environment = environment;
         this.tree = new BuildTree(root);
     }
 
@@ -262,7 +269,8 @@ public final class Servers {
                     options.addAll(new LoopbackTls(tree.servers()).jvmOptions());
                 }
                 logs.add(StartLog.fromNow(spec, awaitedArchives(spec)));
-                Process process = Launcher.of(spec.product(), tree).launch(spec, options);
+                Process process =
+                        Launcher.of(spec.product(), tree).launch(spec, options, environment);
                 processes.add(process);
                 remember(process.toHandle());
             }

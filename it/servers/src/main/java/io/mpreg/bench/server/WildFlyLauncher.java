@@ -138,7 +138,8 @@ final class WildFlyLauncher implements Launcher {
     }
 
     @Override
-    public Process launch(NodeSpec spec, List<String> jvmOptions) throws IOException {
+    public Process launch(NodeSpec spec, List<String> jvmOptions, Map<String, String> environment)
+            throws IOException {
         Path base = spec.folder().resolve("standalone");
         List<String> command = new ArrayList<>();
         command.add(tree.wildfly().resolve("bin/standalone.sh").toString());
@@ -160,6 +161,7 @@ final class WildFlyLauncher implements Launcher {
                         "-Xmx512m -Djava.net.preferIPv4Stack=true " + String.join(" ", jvmOptions));
         builder.redirectErrorStream(true);
         builder.redirectOutput(ProcessBuilder.Redirect.appendTo(spec.log().toFile()));
+        builder.environment().putAll(environment);
         return builder.start();
     }
 

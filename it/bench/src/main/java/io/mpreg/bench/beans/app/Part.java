@@ -7,7 +7,9 @@ public enum Part {
     TOPIC,
     QUEUE,
     CALL,
-    CACHED;
+    CACHED,
+    /** A replicated queue between two transactions that each write a row. */
+    PRODUCTION;
 
     public String label() {
         return name().toLowerCase(Locale.ROOT);
@@ -15,6 +17,6 @@ public enum Part {
 
     /** Returns whether an order counts at the other node, and not when its send returns. */
     public boolean isOneWay() {
-        return this == TOPIC || this == QUEUE;
+        return this == TOPIC || this == QUEUE || this == PRODUCTION;
     }
 }

@@ -7,6 +7,7 @@ import io.mpreg.bench.peer.PeerFacts;
 import io.mpreg.bench.peer.PeerLibrary;
 import io.mpreg.bench.report.Lines;
 import io.mpreg.bench.report.Series;
+import io.mpreg.bench.server.Servers;
 import io.mpreg.engine.pubsub.spi.PubSubSettings;
 import java.lang.reflect.Constructor;
 import java.nio.file.Path;
@@ -97,6 +98,7 @@ public final class InVmWorkload implements Workload {
                     peer.rates(),
                     peer.name().equals(JDK) ? 0.6 : 2);
         }
+        SelectorsPart.measure(new Servers(root).fresh("selectors"), rounds, lines);
     }
 
     private List<Subject> peers(Options options, Lines lines, String text) throws Exception {

@@ -5,7 +5,6 @@ import io.mpreg.bench.beans.app.ShopOrder;
 import io.mpreg.bench.beans.app.Transport;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.jms.ConnectionFactory;
-import jakarta.jms.DeliveryMode;
 import jakarta.jms.JMSContext;
 import jakarta.json.bind.Jsonb;
 import jakarta.json.bind.JsonbBuilder;
@@ -39,14 +38,10 @@ public class BrokerTransport implements Transport {
 
     @Override
     public long send(Part part, ShopOrder order) {
-        boolean queue = part == Part.QUEUE;
+
         // A context from the pool for each send, as in a request of an application.
         try (JMSContext jms = factory.createContext()) {
-            jms.createProducer()
-                    .setDeliveryMode(queue ? DeliveryMode.PERSISTENT : DeliveryMode.NON_PERSISTENT)
-                    .send(
-                            queue ? jms.createQueue(NAME) : jms.createTopic(NAME),
-                            JSON.toJson(order));
+            jms.createProducer().send(jms.createQueue(NAME), JSON.toJson(order));
         }
         return order.number();
     }

@@ -7,9 +7,7 @@ import jakarta.jms.JMSException;
 import jakarta.jms.Message;
 import jakarta.jms.MessageListener;
 
-/**
- * The message-driven bean, which the receiver's descriptor declares for the queue and the topic.
- */
+/** The message-driven bean, which the receiver's descriptor declares for the queue. */
 public class OrderListener implements MessageListener {
 
     @Override

@@ -95,7 +95,8 @@ public class HazelcastTransport implements Transport {
             }
             case CALL -> executor.submitToMember(new Pricing(order), other).get().number();
             case CACHED -> cached(order).number();
-            case QUEUE -> throw new IllegalArgumentException("its queues are not durable");
+            case QUEUE, PRODUCTION ->
+                    throw new IllegalArgumentException("its queues are not durable");
         };
     }
 

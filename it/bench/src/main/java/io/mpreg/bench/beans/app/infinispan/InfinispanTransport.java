@@ -57,7 +57,8 @@ public class InfinispanTransport implements Transport {
         return switch (part) {
             case CALL -> call(order).number();
             case CACHED -> cached(order).number();
-            case TOPIC, QUEUE -> throw new IllegalArgumentException("it has no " + part.label());
+            case TOPIC, QUEUE, PRODUCTION ->
+                    throw new IllegalArgumentException("it has no " + part.label());
         };
     }
 

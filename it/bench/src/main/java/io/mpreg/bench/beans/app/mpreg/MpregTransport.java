@@ -20,10 +20,12 @@ public class MpregTransport implements Transport {
 
     @Inject MpregClient mpreg;
     @Inject Archive archive;
+    @Inject OrderBook book;
 
     @Override
     public boolean isReady() {
         return mpreg.queues().info(QUEUE).isPresent()
+                && mpreg.queues().info(OrderBook.QUEUE).isPresent()
                 && mpreg.rpc().functions(FUNCTION).size() == 1
                 && !mpreg.explain(TOPIC).receivers().isEmpty();
     }
@@ -37,6 +39,10 @@ public class MpregTransport implements Transport {
             }
             case QUEUE -> {
                 mpreg.queues().send(QUEUE, order);
+                yield order.number();
+            }
+            case PRODUCTION -> {
+                book.place(order);
                 yield order.number();
             }
             case CALL ->
