@@ -265,7 +265,9 @@ final class HostedReplicas {
             open().forEach(this::run);
         }
         if (of(group).isEmpty()) {
-            run(stored.get());
+            ReplicaLog log = stored.get();
+            host.age().stampIfNew();
+            run(log);
         }
     }
 

@@ -164,4 +164,15 @@ class ReplicaPlacementTest {
                     .containsExactlyInAnyOrder(nodes);
         }
     }
+
+    @Test
+    void aStoreHasItsStampBeforeItsFirstReplicaVotesSoThatEveryOldCopyIsNoticed() {
+        try (ReplicaSteps fresh = new ReplicaSteps(1, Map.of()).start("a", "b", "c")) {
+            fresh.queues("a").create(QueueSpec.builder("first").replicas(3).build());
+
+            assertThat(fresh.disks().replicas.values())
+                    .hasSize(3)
+                    .allMatch(disk -> disk.stamp().length > 0);
+        }
+    }
 }

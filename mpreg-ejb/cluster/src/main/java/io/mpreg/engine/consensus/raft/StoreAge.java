@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  * than the one it has started with, the store is outdated. Its count then stands still until its
  * replicas have caught up, so that a restart does not hide this.
  *
- * <p><b>Threads.</b> Thread-safe, with one thread at a time in {@link #tick}.
+ * <p><b>Threads.</b> Thread-safe.
  */
 public final class StoreAge implements AgeVerdict, Greetings {
     private static final Logger LOG = System.getLogger(StoreAge.class.getName());
@@ -64,6 +64,9 @@ public final class StoreAge implements AgeVerdict, Greetings {
     private final String name;
     private final String groups;
     private final String kind;
+
+    /** Keeps the stamps in order on the disk and in the catalog. */
+    private final Object stamping = new Object();
 
     // Guarded by this.
     private final Map<String, Stamp> others = RecentMap.lastAdded(REMEMBERED);
@@ -239,6 +242,28 @@ public final class StoreAge implements AgeVerdict, Greetings {
                 cluster.catalog().remove(kind, node);
             }
         }
+        synchronized (stamping) {
+            store(caughtUp);
+        }
+    }
+
+    /**
+     * Stamps a new store before its first replica runs. A copy without a stamp would later pass for
+     * a new store, and its replicas would vote with their old logs.
+     */
+    public void stampIfNew() {
+        synchronized (stamping) {
+            if (isNew()) {
+                store(true);
+            }
+        }
+    }
+
+    private synchronized boolean isNew() {
+        return own.count == 0;
+    }
+
+    private void store(boolean caughtUp) {
         long now = disk.writes();
         long companion = disk.companionSequence();
         Stamp next;
