@@ -50,6 +50,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Queues over a connection. */
@@ -59,6 +60,7 @@ public final class RemoteQueues implements QueueClient {
     private static final Duration SLOW = Duration.ofDays(1);
 
     private final Connection connection;
+    private final PageReader pages = new PageReader(this::requestPage);
     private final ValueCodec codec;
     private final RetryAdvice advice;
     private final NewerOptions newer;
@@ -375,19 +377,22 @@ public final class RemoteQueues implements QueueClient {
 
     @Override
     public StreamPage read(String queue, StreamPosition from, int limit) {
-        return read(new StreamForms.Read(queue, from, limit, Optional.empty()));
+        return pages.read(new StreamForms.Read(queue, from, limit, Optional.empty()));
     }
 
     @Override
     public StreamPage read(String queue, StreamPosition from, int limit, String pattern) {
-        return read(new StreamForms.Read(queue, from, limit, Optional.of(pattern)));
+        return pages.read(new StreamForms.Read(queue, from, limit, Optional.of(pattern)));
     }
 
-    private StreamPage read(StreamForms.Read read) {
+    private Supplier<StreamPage> requestPage(StreamForms.Read read) {
         Request request = Request.of(StreamForms.READ, read);
-        Fields reply = ClientFailures.awaitNewOperation(request.op(), connection.request(request));
-        StreamPage binary = BinaryReplies.value(reply, StreamPage.class);
-        return binary != null ? binary : StreamForms.READ.reply().read(reply);
+        CompletionStage<Fields> sent = connection.request(request);
+        return () -> {
+            Fields reply = ClientFailures.awaitNewOperation(request.op(), sent);
+            StreamPage binary = BinaryReplies.value(reply, StreamPage.class);
+            return binary != null ? binary : StreamForms.READ.reply().read(reply);
+        };
     }
 
     @Override
