@@ -27,10 +27,12 @@ final class EntryPacer {
     private static final int DISTANT_GAPS = 4;
 
     /**
-     * The round trip is the fastest of one to two times as many commits, so a busy node does not
-     * look distant.
+     * The round trip is the fastest commit of this period and the last, so a busy node does not
+     * look distant. A period has at least this length and these commits.
      */
-    private static final int SAMPLES = 256;
+    private static final long PERIOD = TimeUnit.MILLISECONDS.toNanos(500);
+
+    private static final int SAMPLES = 8;
 
     private record Flight(long index, long bytes, long since) {}
 
@@ -40,10 +42,12 @@ final class EntryPacer {
     private long bytes;
     private long fastest = Long.MAX_VALUE;
     private long fastestBefore = Long.MAX_VALUE;
+    private long periodStart;
     private int samples;
 
     EntryPacer(LongSupplier clock, LongSupplier forceTime) {
         this.clock = clock;
+        this.periodStart = clock.getAsLong();
         this.forceTime = forceTime;
     }
 
@@ -57,7 +61,8 @@ final class EntryPacer {
             Flight flight = flights.remove();
             bytes -= flight.bytes;
             fastest = Math.min(fastest, clock.getAsLong() - flight.since);
-            if (++samples == SAMPLES) {
+            if (++samples >= SAMPLES && flight.since - periodStart >= PERIOD) {
+                periodStart = flight.since;
                 samples = 0;
                 fastestBefore = fastest;
                 fastest = Long.MAX_VALUE;

@@ -38,11 +38,11 @@ class EntryPacerTest {
     }
 
     @Test
-    void onlyALastingDelayCountsAsDistance() {
+    void aDelayCountsAsDistanceOnceItHasLastedForASecond() {
         EntryPacer pacer = after(MS, 0);
         commit(pacer, 40 * MS);
         assertThat(pacer.isDistant()).isFalse();
-        for (int i = 0; i < 512; i++) {
+        for (int i = 0; i < 30; i++) {
             commit(pacer, 40 * MS);
         }
         assertThat(pacer.isDistant()).isTrue();
