@@ -15,4 +15,15 @@
       <tcp-ip enabled="true"><member>${bench.hazelcast.members}</member></tcp-ip>
     </join>
   </network>
+  <!-- By default a cache evicts beyond 10 000 entries, which would lose sessions. -->
+  <cache name="com.ibm.ws.session.meta.*">
+    <key-type class-name="java.lang.String"/>
+    <value-type class-name="java.util.ArrayList"/>
+    <eviction size="10000000" max-size-policy="ENTRY_COUNT"/>
+  </cache>
+  <cache name="com.ibm.ws.session.attr.*">
+    <key-type class-name="java.lang.String"/>
+    <value-type class-name="[B"/>
+    <eviction size="10000000" max-size-policy="ENTRY_COUNT"/>
+  </cache>
 </hazelcast>

@@ -157,7 +157,7 @@ public final class Workloads {
                             .takes("rounds seconds warm-up parts threads port mpreg.*"),
                     WorkloadSpec.of("sessions", SessionsWorkload::new)
                             .onlyOn("liberty", StartMode.BRIEF)
-                            .beside("hazelcast infinispan")
+                            .beside("hazelcast")
                             .takes(
                                     "rounds seconds warm-up nodes connections sessions port mpreg.*"),
                     WorkloadSpec.of("topics", TopicsWorkload::new)

@@ -1,7 +1,6 @@
 package io.mpreg.bench.jcache;
 
 import static io.mpreg.bench.jcache.JCacheProvider.HAZELCAST;
-import static io.mpreg.bench.jcache.JCacheProvider.INFINISPAN;
 import static io.mpreg.bench.jcache.JCacheProvider.MPREG;
 import static java.util.Objects.requireNonNull;
 
@@ -55,8 +54,7 @@ public final class SessionsWorkload implements Workload {
         Path war = pack(folder);
         Map<JCacheProvider, ProviderCluster> clusters = new EnumMap<>(JCacheProvider.class);
         try {
-            for (JCacheProvider provider :
-                    JCacheProvider.chosen(root, options, lines, HAZELCAST, INFINISPAN)) {
+            for (JCacheProvider provider : JCacheProvider.chosen(root, options, lines, HAZELCAST)) {
                 lines.progress("starting the servers of " + provider.label());
                 String name = "sessions-" + provider.label();
                 ProviderCluster cluster =

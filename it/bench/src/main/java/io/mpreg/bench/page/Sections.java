@@ -52,12 +52,7 @@ final class Sections {
                                 own,
                                 figure.label(peer),
                                 unbroken(Quantities.of(peer)),
-                                byServer(
-                                        figure,
-                                        run ->
-                                                figure.ratio(run, peer)
-                                                        .map(Sections::withRange)
-                                                        .orElse(""))));
+                                byServer(figure, run -> ratio(figure, run, peer))));
                 title = "";
                 own = " | ";
             }
@@ -152,6 +147,24 @@ final class Sections {
         String[] cells = {"", ""};
         figure.runs().forEach(run -> cells[figure.isOnWildFly(run) ? 1 : 0] = cell.apply(run));
         return String.join(" | ", cells);
+    }
+
+    /* A run without a ratio for each round still has the two medians, so no comparison is left out. */
+    private static String ratio(Figure figure, Run run, Line peer) {
+        return figure.ratio(run, peer)
+                .map(Sections::withRange)
+                .or(
+                        () ->
+                                figure.spec()
+                                        .line(run, Line.Kind.RESULT, peer.peer())
+                                        .map(
+                                                other ->
+                                                        "**"
+                                                                + Quantities.ratio(
+                                                                        figure.own(run).median()
+                                                                                / other.median())
+                                                                + "**"))
+                .orElse("");
     }
 
     private static String withRange(Line ratio) {
