@@ -211,7 +211,7 @@ public final class Workloads {
                             .takes("messages bytes rounds nodes port mpreg.*"),
                     WorkloadSpec.of("faults", FaultsWorkload::new)
                             .on("mixed", StartMode.BRIEF)
-                            .takes("from restarts rounds faults sleep seed rate link")
+                            .takes("from restarts rounds faults sleep seed rate link delay")
                             .takes("nodes ear port mpreg.*"),
                     WorkloadSpec.of("sagas", SagasWorkload::new)
                             .on("mixed", StartMode.BRIEF)

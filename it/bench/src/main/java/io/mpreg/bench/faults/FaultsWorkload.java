@@ -95,6 +95,9 @@ public final class FaultsWorkload implements Workload {
                         "rounds", count,
                         "seed", seed);
         try (Rig rig = new Rig(root, plan)) {
+            if (options.settings().containsKey("delay")) {
+                rig.delay(Duration.ofMillis(options.number("delay", 1, 1000)));
+            }
             if (rounds.size() >= ARCHIVE_FROM) {
                 rig.archiveClasses();
             }

@@ -8,7 +8,7 @@ import java.util.function.LongSupplier;
  * The rule for when a leader cuts its next entry. Each entry costs a force on every replica, so
  * writes normally gather until the previous entry is committed. If the round trip is much longer
  * than a force, that would make each write wait for two round trips. Then entries follow each other
- * at a gap that leaves the disk idle for half of the time.
+ * at a gap that leaves the disk idle for half of the time, and that grows when the nodes are busy.
  *
  * <p><b>Threads.</b> Used by the replica's thread. All times are nanoseconds.
  */
@@ -42,6 +42,7 @@ final class EntryPacer {
     private long bytes;
     private long fastest = Long.MAX_VALUE;
     private long fastestBefore = Long.MAX_VALUE;
+    private long latest;
     private long periodStart;
     private int samples;
 
@@ -60,7 +61,8 @@ final class EntryPacer {
         while (!flights.isEmpty() && flights.element().index <= index) {
             Flight flight = flights.remove();
             bytes -= flight.bytes;
-            fastest = Math.min(fastest, clock.getAsLong() - flight.since);
+            latest = clock.getAsLong() - flight.since;
+            fastest = Math.min(fastest, latest);
             if (++samples >= SAMPLES && flight.since - periodStart >= PERIOD) {
                 periodStart = flight.since;
                 samples = 0;
@@ -85,12 +87,15 @@ final class EntryPacer {
         if (!isDistant()) {
             return UNTIL_COMMIT;
         }
-        // A send that follows an acknowledgement does not wait at all.
-        if (flights.size() < 2) {
+        // The time beyond the round trip was spent waiting for a processor, which larger entries
+        // spare.
+        long queueing = latest - roundTrip();
+        if (flights.isEmpty() || (flights.size() == 1 && queueing < roundTrip() / 8)) {
+            // A send that follows an acknowledgement does not wait at all.
             return 0;
         }
         // A quarter of the window stays free for round trips that take longer.
-        long gap = Math.max(diskGap(), roundTrip() / (MAX_ENTRIES * 3 / 4));
+        long gap = Math.max(Math.max(diskGap(), 2 * queueing), roundTrip() / (MAX_ENTRIES * 3 / 4));
         return Math.max(0, flights.getLast().since + gap - clock.getAsLong());
     }
 

@@ -60,4 +60,12 @@ class EntryPacerTest {
         }
         assertThat(pacer.hasRoom()).isFalse();
     }
+
+    @Test
+    void busyNodesGetFewerEntries() {
+        EntryPacer pacer = after(8 * MS, 0);
+        commit(pacer, 20 * MS);
+        pacer.proposed(++index, 1);
+        assertThat(pacer.delay()).isEqualTo(24 * MS);
+    }
 }
