@@ -15,7 +15,7 @@ import java.util.concurrent.ConcurrentHashMap;
  */
 final class ReservationLimit {
     /** The limit of a node of 0.3.0, which announces none. */
-    private static final int MIN = 8_192;
+    static final int MIN = 8_192;
 
     private static final int MAX = 262_144;
 

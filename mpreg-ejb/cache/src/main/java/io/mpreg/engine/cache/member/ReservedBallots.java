@@ -2,10 +2,11 @@ package io.mpreg.engine.cache.member;
 
 import io.mpreg.engine.cache.spi.KeyRef;
 import io.mpreg.engine.cluster.spi.BodyCodec;
-import io.mpreg.engine.memory.RecentMap;
 import io.mpreg.engine.time.Clock;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -22,6 +23,12 @@ import org.jspecify.annotations.Nullable;
  * <p><b>Threads.</b> Thread-safe. Futures complete outside the lock.
  */
 final class ReservedBallots {
+
+    /**
+     * The length of a key that counts as one more reservation, so that the limit also bounds the
+     * heap.
+     */
+    private static final int KEY_CHARACTERS = 128;
 
     /**
      * The time after a confirmation by all nodes in which none of them has excluded this one for
@@ -79,7 +86,7 @@ final class ReservedBallots {
     }
 
     private final Clock clock;
-    private final Map<KeyRef, Slot> slots;
+    private final Map<KeyRef, Slot> slots = new LinkedHashMap<>();
     private final ReservationLimit limit;
 
     /** Each belongs to a blocked caller, which bounds their number. */
@@ -91,15 +98,20 @@ final class ReservedBallots {
 
     ReservedBallots(Clock clock, ReservationLimit limit) {
         this.limit = limit;
-        this.slots = RecentMap.lastAdded(limit.own);
+
         this.clock = clock;
     }
 
     /** Promises a key's next ballot. */
     synchronized void reserve(KeyRef id, Reserved next) {
         slots.remove(id);
+        count += 1 + id.key().length() / KEY_CHARACTERS;
         // Each request brings its own copy of the region's long name.
-        slots.put(new KeyRef(id.region().intern(), id.key()), new Slot(next, ++count));
+        slots.put(new KeyRef(id.region().intern(), id.key()), new Slot(next, count));
+        Iterator<Slot> oldest = slots.values().iterator();
+        while (slots.size() > ReservationLimit.MIN && count - oldest.next().number >= limit.own) {
+            oldest.remove();
+        }
     }
 
     synchronized Optional<Reserved> of(KeyRef id) {
