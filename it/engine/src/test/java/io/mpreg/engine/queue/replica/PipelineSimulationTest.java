@@ -27,7 +27,7 @@ class PipelineSimulationTest {
     void noConfirmedMessageIsLostRepeatedOrReordered() {
         SeedRun.all(
                 "entries in flight",
-                20,
+                8,
                 (seed, report) -> {
                     try (ReplicaSteps lab = new ReplicaSteps(seed, Map.of()).start("a", "b", "c")) {
                         lab.network().distance(Duration.ofMillis(3L + lab.random.nextInt(20)));

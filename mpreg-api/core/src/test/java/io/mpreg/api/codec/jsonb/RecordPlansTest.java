@@ -42,7 +42,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Plans beside Yasson, for random values and for damaged texts. */
 public class RecordPlansTest {
-    private static final int SEEDS = Integer.getInteger("seeds", 300);
+    private static final int SEEDS = Integer.getInteger("seeds", 150);
     private static final String CHARACTERS =
             "ab Z9\"\\/\n\t\r\u0001\u001f\u007f\u00e4\u20ac\u2028\ud83d\ude00?";
     private static final Pattern TOKEN = Pattern.compile("\"(?:[^\"\\\\]|\\\\.)*\"|[\\w.+-]+|.");

@@ -18,6 +18,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
 class DecodedValuesTest {
@@ -134,7 +135,7 @@ class DecodedValuesTest {
 
         for (Object value :
                 List.of(
-                        new Bag(List.of(new StringBuilder())),
+                        new Bag(List.of(new AtomicLong())),
                         List.of(new ArrayList<>()),
                         new Bag(Collections.unmodifiableList(new ArrayList<>())),
                         new byte[1],
