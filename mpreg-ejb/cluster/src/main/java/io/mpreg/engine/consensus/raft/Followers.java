@@ -57,7 +57,7 @@ final class Followers {
     private long earlierCommit;
 
     private static final class Progress {
-        final SendWindow window = new SendWindow();
+        final AppendWindow window = new AppendWindow();
         long heard;
         long stamp = -LEASE_MS;
         long stored;
@@ -108,14 +108,14 @@ final class Followers {
         }
     }
 
-    SendWindow window(RaftEndpoint member) {
+    AppendWindow window(RaftEndpoint member) {
         return of(member).window;
     }
 
     /** Sends the new entries to the followers for whose responses MicroRaft would wait. */
     void sendAhead() {
         for (RaftEndpoint member : node.remoteMembers()) {
-            SendWindow window = window(member);
+            AppendWindow window = window(member);
             long end = window.end();
             if (window.canExtend()
                     && end < node.lastIndex()

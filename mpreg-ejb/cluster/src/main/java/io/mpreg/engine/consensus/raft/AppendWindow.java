@@ -9,7 +9,7 @@ import java.util.ArrayDeque;
  *
  * <p><b>Threads.</b> Used by the replica's thread.
  */
-final class SendWindow {
+final class AppendWindow {
     /** A quarter of a follower's inbox. */
     private static final long MAX_BYTES = 4 << 20;
 
