@@ -11,7 +11,6 @@ import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -51,17 +50,17 @@ record SessionWrite(HttpServletRequest request, HttpServletResponse response) im
     @Override
     public void run() {
         last();
-        eachAttribute(puts().keys(), HttpSession::getAttribute);
+        touch(puts().keys());
     }
 
-    private void eachAttribute(List<String> keys, BiConsumer<HttpSession, String> action) {
+    private void touch(List<String> keys) {
         HttpSession session = session();
         if (session != null) {
             try {
                 String prefix = session.getId() + ".";
                 for (String key : keys) {
                     if (key.startsWith(prefix)) {
-                        action.accept(session, key.substring(prefix.length()));
+                        session.getAttribute(key.substring(prefix.length()));
                     }
                 }
             } catch (IllegalStateException e) {
@@ -113,9 +112,9 @@ record SessionWrite(HttpServletRequest request, HttpServletResponse response) im
         }
         // Another request of the user may just have ended the session.
         if (failure != null && session() != null) {
-            // Setting them again makes Liberty repeat the puts with the next write.
-            eachAttribute(
-                    puts().failed(), (own, name) -> own.setAttribute(name, own.getAttribute(name)));
+            // Liberty took these puts for done. A read makes it repeat them with its next write;
+            // setAttribute would also tell the application that their values are unbound.
+            touch(puts().failed());
             throw fail(failure);
         }
     }

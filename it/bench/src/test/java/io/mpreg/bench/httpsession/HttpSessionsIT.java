@@ -299,6 +299,16 @@ class HttpSessionsIT {
     }
 
     @Test
+    @Order(6)
+    void theAttributesOfARefusedWriteStayBound() throws Exception {
+        Visitor visitor = new Visitor("shop");
+        visitor.ask(0, "visit");
+        assertThat(get(0, "shop/visit?huge", visitor.cookie).statusCode()).isEqualTo(500);
+
+        assertThat(visitor.ask(0, "visit?small")).isEqualTo("3 30");
+    }
+
+    @Test
     @Order(7)
     void aChangeThatIsNotWrittenIsNotAnswered() throws Exception {
         Visitor visitor = new Visitor("shop");

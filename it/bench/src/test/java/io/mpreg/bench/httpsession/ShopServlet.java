@@ -63,6 +63,8 @@ public class ShopServlet extends HttpServlet {
         basket.slow = request.getParameter("slow") != null;
         if (request.getParameter("huge") != null) {
             session.setAttribute("scan", new byte[HUGE]);
+        } else if (request.getParameter("small") != null) {
+            session.setAttribute("scan", new byte[1]);
         }
         String answer = visits + " " + basket.items;
         switch (request.getPathInfo()) {
