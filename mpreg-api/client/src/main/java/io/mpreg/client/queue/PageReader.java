@@ -28,13 +28,17 @@ final class PageReader {
     /** A reply of this size is not sent in parts, and fits the buffers of both sides. */
     private static final int BLOCK_BYTES = 120 << 10;
 
-    private static final int MAX_BLOCKS = 10;
+    /** The limits at which a node ends a page. */
+    private static final int PAGE_BYTES = 1 << 20;
+
+    private static final int PAGE_MESSAGES = 10_000;
+
     private static final int MAX_STREAMS = 64;
 
     private final Function<StreamForms.Read, Supplier<StreamPage>> node;
 
-    /** The messages of a block, for each stream whose last page was large. */
-    private final Map<String, Integer> blockSizes = new ConcurrentHashMap<>();
+    /** The average size of a message, for each stream whose last page was large. */
+    private final Map<String, Integer> messageSizes = new ConcurrentHashMap<>();
 
     /** Creates a reader whose function sends a request, and returns the wait for its reply. */
     PageReader(Function<StreamForms.Read, Supplier<StreamPage>> node) {
@@ -45,51 +49,58 @@ final class PageReader {
         if (read.pattern().isPresent()) {
             return node.apply(read).get();
         }
-        int size = blockSizes.getOrDefault(read.queue(), Integer.MAX_VALUE);
+        int each = messageSizes.getOrDefault(read.queue(), 0);
         boolean divides =
-                size < read.limit()
+                (long) each * read.limit() > BLOCK_BYTES
                         && read.from().kind() == StreamPosition.Kind.OFFSET
                         && read.from().value() < Long.MAX_VALUE - read.limit();
-        StreamPage page = divides ? inBlocks(read, size) : node.apply(read).get();
+        StreamPage page = divides ? inBlocks(read, each) : node.apply(read).get();
         learn(read.queue(), page);
         return page;
     }
 
-    private StreamPage inBlocks(StreamForms.Read read, int size) {
+    private StreamPage inBlocks(StreamForms.Read read, int each) {
         long first = read.from().value();
+        int size = BLOCK_BYTES / each;
+        int limit = Math.min(read.limit(), PAGE_MESSAGES);
+        int expected = Math.min(limit, PAGE_BYTES / each);
         List<Supplier<StreamPage>> blocks = new ArrayList<>();
-        for (int left = read.limit(); left > 0; ) {
-            // The messages may have become smaller, so the last block asks for all the rest.
-            int count = blocks.size() == MAX_BLOCKS - 1 ? left : Math.min(size, left);
+        for (int at = 0; at < expected; at += size) {
             blocks.add(
                     node.apply(
                             new StreamForms.Read(
                                     read.queue(),
-                                    StreamPosition.offset(first + read.limit() - left),
-                                    count,
+                                    StreamPosition.offset(first + at),
+                                    Math.min(size, expected - at),
                                     Optional.empty())));
-            left -= count;
         }
-        StreamPage head = blocks.get(0).get();
-        if (head.adjusted()) {
-            return node.apply(read).get();
-        }
-        List<StreamMessage> messages = new ArrayList<>(head.messages());
-        long next = head.next();
-        long bytes = bytes(head);
-        for (int i = 1;
-                i < blocks.size()
-                        && next == first + (long) i * size
-                        && bytes < (long) MAX_BLOCKS * BLOCK_BYTES;
-                i++) {
-            StreamPage block = unlessRefused(blocks.get(i));
+        StreamPage page = join(blocks, first, size);
+        // If the messages have become much smaller, the blocks cover only a part of a page.
+        boolean partial =
+                expected < limit && page.next() == first + expected && bytes(page) < PAGE_BYTES / 2;
+        return page.adjusted() || partial ? node.apply(read).get() : page;
+    }
+
+    /** Joins blocks up to the first gap between them, or to the size of a page. */
+    private static StreamPage join(List<Supplier<StreamPage>> blocks, long first, int size) {
+        List<StreamMessage> messages = new ArrayList<>();
+        long next = first;
+        long bytes = 0;
+        for (int i = 0; i < blocks.size() && next == first + (long) i * size; i++) {
+            StreamPage block = i == 0 ? blocks.get(i).get() : unlessRefused(blocks.get(i));
             if (block == null || block.adjusted()) {
-                // Only the start of the next page can report that.
-                break;
+                // A page can report a moved position only for its start, so a later one is left to
+                // the next page.
+                return new StreamPage(messages, next, i == 0);
             }
-            messages.addAll(block.messages());
+            for (StreamMessage message : block.messages()) {
+                bytes += PageCodec.size(message);
+                if (bytes > PAGE_BYTES && !messages.isEmpty()) {
+                    return new StreamPage(messages, message.offset(), false);
+                }
+                messages.add(message);
+            }
             next = block.next();
-            bytes += bytes(block);
         }
         return new StreamPage(messages, next, false);
     }
@@ -105,15 +116,15 @@ final class PageReader {
 
     private void learn(String queue, StreamPage page) {
         long bytes = bytes(page);
-        long size = (long) BLOCK_BYTES * page.messages().size() / bytes;
-        if (bytes <= PartCodec.SPLIT_THRESHOLD || size == 0) {
-            blockSizes.remove(queue);
+        long each = bytes / Math.max(1, page.messages().size());
+        if (bytes <= PartCodec.SPLIT_THRESHOLD || each > BLOCK_BYTES) {
+            messageSizes.remove(queue);
             return;
         }
-        if (blockSizes.size() >= MAX_STREAMS) {
-            blockSizes.clear();
+        if (messageSizes.size() >= MAX_STREAMS) {
+            messageSizes.clear();
         }
-        blockSizes.put(queue, (int) size);
+        messageSizes.put(queue, (int) each);
     }
 
     private static long bytes(StreamPage page) {

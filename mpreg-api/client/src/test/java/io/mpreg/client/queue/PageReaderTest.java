@@ -19,11 +19,15 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 class PageReaderTest {
+    /** The bytes that a message takes in a page beside its payload. */
+    private static final int ENVELOPE = 64;
+
     private final PageReader reader = new PageReader(this::request);
     private long first;
     private long end = 5_000;
     private int bytes = 1_000;
     private int requests;
+    private long served;
     private int roundTrips;
     private boolean waited = true;
     private IntConsumer beforeRequest = number -> {};
@@ -37,7 +41,8 @@ class PageReaderTest {
         waited = false;
         long from = Math.max(first, Math.min(end, read.from().value()));
         long to = Math.min(end, from + Math.min(read.limit(), (1 << 20) / bytes));
-        Payload payload = new Payload("a/b", new byte[bytes]);
+        served += to - from;
+        Payload payload = new Payload("a/b", new byte[bytes - ENVELOPE]);
         return () -> {
             waited = true;
             if (number == refused) {
@@ -83,6 +88,7 @@ class PageReaderTest {
         read(0);
         requests = 0;
         roundTrips = 0;
+        served = 0;
     }
 
     @Test
@@ -113,7 +119,7 @@ class PageReaderTest {
     void aChangeOfSizesKeepsPagesBoundedAndFull() {
         bytes = 50_000;
         assertThat(read(1_000).messages()).hasSize(20);
-        bytes = 10;
+        bytes = 100;
         assertThat(read(1_020).messages()).hasSize(1_000);
     }
 
@@ -126,5 +132,24 @@ class PageReaderTest {
     @Test
     void theHighestOffsetIsAdjusted() {
         assertThat(read(Long.MAX_VALUE).next()).isEqualTo(end);
+    }
+
+    @Test
+    void aPageEndsAtAMegabyteAndLittleMoreIsRequested() {
+        StreamPage page =
+                reader.read(
+                        new StreamForms.Read(
+                                "s", StreamPosition.offset(0), 5_000, Optional.empty()));
+
+        assertThat(page.messages()).hasSize(1_048);
+        assertThat(page.next()).isEqualTo(1_048);
+        assertThat(served).isLessThan(1_200);
+    }
+
+    @Test
+    void aPageOfLargerMessagesEndsWithinABlock() {
+        bytes = 2_000;
+
+        assertThat(read(1_000).messages()).hasSize(524);
     }
 }

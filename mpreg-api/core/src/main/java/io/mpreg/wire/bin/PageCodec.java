@@ -64,10 +64,8 @@ public final class PageCodec {
     }
 
     /** Writes the part of a page that {@link #page(BinaryReader)} reads. */
-    public static BinaryWriter body(
-            BinaryWriter out,
-            StreamPage page) { // Doubling the buffer up to a megabyte would cost more than the
-        // encoding.
+    public static BinaryWriter body(BinaryWriter out, StreamPage page) {
+        // Doubling the buffer up to a megabyte would cost more than the encoding.
         out.ensure(Math.toIntExact(size("", page)));
         return out.number(page.next())
                 .flag(page.adjusted())
