@@ -9,6 +9,7 @@ import io.mpreg.engine.topic.TopicName;
 import io.mpreg.engine.topic.TopicPattern;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 import org.jspecify.annotations.Nullable;
 
@@ -28,12 +29,15 @@ final class RouteCache {
      *
      * @param result the route
      * @param disabled the interests that would be targets if they were enabled
+     * @param unused whether it was computed ahead of its first message, which then counts as the
+     *     miss
      */
     record CachedRoute(
             RouteResult result,
             List<Interest> disabled,
             Basis basis,
-            RouteMeters.Counters counters) {}
+            RouteMeters.Counters counters,
+            AtomicBoolean unused) {}
 
     /** Targets that weigh as much as one more route, so that memory stays bounded. */
     private static final int TARGETS = 64;

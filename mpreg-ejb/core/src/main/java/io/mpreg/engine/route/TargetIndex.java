@@ -23,7 +23,11 @@ public final class TargetIndex {
     /** A number of filters that is evaluated in about a microsecond. */
     private static final int FEW = 8;
 
-    private record Filtered(Target target, MessageFilter filter) {}
+    private record Filtered(Target target, MessageFilter filter, boolean early) {
+        Filtered(Target target, MessageFilter filter) {
+            this(target, filter, filter.isKnownEarly());
+        }
+    }
 
     /** A header as a selector sees it, or as plain text. */
     private record Header(String name, boolean typed) {
@@ -39,7 +43,9 @@ public final class TargetIndex {
 
     TargetIndex(List<Target> targets) {
         if (targets.size() <= FEW
-                || targets.stream().filter(one -> one.interest().filter().isKnownEarly()).count()
+                || targets.stream()
+                                .filter(one -> !one.interest().filter().equals(MessageFilter.NONE))
+                                .count()
                         <= FEW) {
             unfiltered = targets;
             scanned = List.of();
@@ -60,17 +66,17 @@ public final class TargetIndex {
 
     private void add(Filtered one) {
         RequiredValue required = one.filter.selector().required().orElse(null);
-        if (!one.filter.isKnownEarly()) {
-            unfiltered.add(one.target);
-        } else if (required != null) {
+        if (required != null) {
             required.values()
                     .forEach(value -> add(new Header(required.header(), true), value, one));
         } else if (!one.filter.headers().isEmpty()) {
             Map.Entry<String, String> first =
                     Collections.min(one.filter.headers().entrySet(), Map.Entry.comparingByKey());
             add(new Header(first.getKey(), false), first.getValue(), one);
-        } else {
+        } else if (one.early) {
             scanned.add(one);
+        } else {
+            unfiltered.add(one.target);
         }
     }
 
@@ -117,7 +123,7 @@ public final class TargetIndex {
             List<Filtered> some, Priority priority, Headers headers, List<Target> found) {
         for (int i = 0; i < some.size(); i++) {
             Filtered one = some.get(i);
-            if (!costly || one.filter.passes(priority, headers)) {
+            if (!costly || !one.early || one.filter.passes(priority, headers)) {
                 found.add(one.target);
             }
         }

@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
@@ -271,13 +272,17 @@ public final class UnifiedRouter implements Router {
         boolean cacheable = query.isCacheable() && query.kind() != MessageKind.CONTROL;
         RouteCache.CachedRoute cached = cacheable ? cached(query, now) : null;
         if (cached != null) {
-            meters.hit(cached.counters());
+            if (cached.unused().get() && cached.unused().getAndSet(false)) {
+                meters.miss(cached.counters());
+            } else {
+                meters.hit(cached.counters());
+            }
             if (message != null) {
                 cache.remember(message, cached);
             }
             return cached.result();
         }
-        Computed computed = cacheable ? computeAndCache(query, now) : compute(query, now);
+        Computed computed = cacheable ? computeAndCache(query, now, false) : compute(query, now);
         meters.miss(computed.counters);
         return computed.result;
     }
@@ -297,7 +302,8 @@ public final class UnifiedRouter implements Router {
         Query query = Query.of(topic, MessageKind.PUBSUB, priority);
         PolicyTable now = policies;
         RouteCache.CachedRoute cached = cached(query, now);
-        return (cached != null ? cached.result() : computeAndCache(query, now).result).index();
+        return (cached != null ? cached.result() : computeAndCache(query, now, true).result)
+                .index();
     }
 
     @Override
@@ -316,7 +322,7 @@ public final class UnifiedRouter implements Router {
                 by.byPriority() ? query.effectivePriority() : Priority.NORMAL);
     }
 
-    private Computed computeAndCache(Query query, PolicyTable by) {
+    private Computed computeAndCache(Query query, PolicyTable by, boolean ahead) {
         RouteCache.Basis basis = cache.basis(query.topic());
         Computed computed = compute(query, by);
         if (computed.result.index().hasFilters()) {
@@ -329,7 +335,8 @@ public final class UnifiedRouter implements Router {
                             computed.result.fromCache(),
                             computed.disabled,
                             basis,
-                            computed.counters));
+                            computed.counters,
+                            new AtomicBoolean(ahead)));
         }
         return computed;
     }

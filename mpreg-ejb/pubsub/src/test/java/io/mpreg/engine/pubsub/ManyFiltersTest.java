@@ -4,10 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.mpreg.api.Headers;
 import io.mpreg.api.Priority;
+import io.mpreg.api.topic.GroupChoice;
 import io.mpreg.api.topic.Publication;
 import io.mpreg.api.topic.SubscriptionSpec;
 import io.mpreg.api.topic.TopicClient;
 import io.mpreg.engine.pubsub.ExchangeFixture.Inbox;
+import io.mpreg.engine.topic.TopicName;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -146,5 +148,54 @@ class ManyFiltersTest {
 
         node.settle();
         assertThat(inbox.bodies()).containsExactly("x1", "x2");
+    }
+
+    private int visited(String customer) {
+        return node.router
+                .prepare(TopicName.of("t"), Priority.NORMAL)
+                .candidates(Priority.NORMAL, Headers.NONE.with("customer", customer))
+                .size();
+    }
+
+    private static SubscriptionSpec member(String group, String customer) {
+        return SubscriptionSpec.of("t")
+                .group(group, GroupChoice.ROUND_ROBIN)
+                .selector("customer = '" + customer + "'");
+    }
+
+    @Test
+    void aMessageVisitsOnlyTheGroupsThatSelectIt() {
+        for (int i = 0; i < 40; i++) {
+            new Inbox().on(client, member("g" + i / 2, "c" + i / 2));
+        }
+        assertThat(visited("c7")).isOne();
+
+        Inbox other = new Inbox();
+        other.on(client, member("g1", "c7").id("other"));
+        publish("c7");
+        node.settle();
+        assertThat(other.bodies()).containsExactly("c7");
+
+        other.on(client, member("g1", "c1").id("other"));
+        assertThat(visited("c7")).isOne();
+    }
+
+    @Test
+    void aSelectorOnTheTimeIsFoundByItsRequiredValue() {
+        crowd("JMSTimestamp > 5 AND customer =");
+
+        assertThat(visited("c7")).isOne();
+    }
+
+    @Test
+    void aRouteThatWasComputedOutsideTheLockIsNoCacheHit() {
+        crowd("customer =");
+        publish("c1");
+        long before = node.router.statistics().cacheHits();
+
+        client.publish("another", "first");
+        assertThat(node.router.statistics().cacheHits()).isEqualTo(before);
+        client.publish("another", "second");
+        assertThat(node.router.statistics().cacheHits()).isEqualTo(before + 1);
     }
 }

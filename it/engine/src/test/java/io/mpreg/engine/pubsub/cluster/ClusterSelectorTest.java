@@ -10,7 +10,9 @@ import io.mpreg.api.Priority;
 import io.mpreg.api.topic.GroupChoice;
 import io.mpreg.api.topic.Publication;
 import io.mpreg.api.topic.SubscriptionSpec;
+import io.mpreg.engine.topic.TopicName;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -113,5 +115,29 @@ class ClusterSelectorTest extends ThreeNodes {
                         e -> assertThat(e.code()).isEqualTo(ErrorCode.BAD_SELECTOR));
         publishTen("a");
         assertThat(before.numbers()).isEqualTo(numbers(7, 10));
+    }
+
+    @Test
+    void manyGroupsOnSeveralNodesEachGetTheirMessageOnce() {
+        List<Heard> members = new ArrayList<>();
+        for (int n : numbers(0, 10)) {
+            for (String node : List.of("a", "b")) {
+                members.add(
+                        listen(
+                                node,
+                                ANY.group("g" + n, GroupChoice.ROUND_ROBIN).selector("n = " + n)));
+            }
+        }
+        publishTen("c");
+        assertThat(members).flatMap(Heard::numbers).isEqualTo(numbers(0, 10));
+
+        publishTen("a");
+        assertThat(members).flatMap(Heard::numbers).hasSize(20);
+        assertThat(
+                        nodes.node("c")
+                                .router()
+                                .prepare(TopicName.of("q"), Priority.NORMAL)
+                                .candidates(Priority.NORMAL, Headers.NONE.withTyped("n", 3)))
+                .hasSize(2);
     }
 }

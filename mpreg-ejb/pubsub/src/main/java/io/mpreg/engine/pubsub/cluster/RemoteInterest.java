@@ -6,6 +6,7 @@ import io.mpreg.engine.pubsub.cluster.protocol.Demand;
 import io.mpreg.engine.pubsub.cluster.protocol.GroupShare;
 import io.mpreg.engine.route.Interest;
 import io.mpreg.engine.route.InterestKind;
+import io.mpreg.engine.route.MessageFilter;
 import io.mpreg.engine.route.Reach;
 import io.mpreg.engine.route.UnifiedMessage;
 import java.util.List;
@@ -60,6 +61,11 @@ sealed class RemoteInterest implements Interest {
             super(owner, Demand.PLAIN, InterestKind.SUBSCRIPTION, share.group());
             this.share = share;
             this.turns = turns;
+        }
+
+        @Override
+        public MessageFilter filter() {
+            return share.filter();
         }
 
         boolean wants(UnifiedMessage message) {

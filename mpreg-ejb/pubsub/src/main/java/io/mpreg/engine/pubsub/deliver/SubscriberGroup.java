@@ -8,6 +8,7 @@ import io.mpreg.engine.pubsub.event.SubscriptionOwner;
 import io.mpreg.engine.pubsub.spi.DropReason;
 import io.mpreg.engine.pubsub.spi.PatternSet;
 import io.mpreg.engine.route.InterestKind;
+import io.mpreg.engine.route.MessageFilter;
 import io.mpreg.engine.route.RouteReceiver;
 import io.mpreg.engine.route.UnifiedMessage;
 import io.mpreg.engine.topic.TopicPattern;
@@ -34,8 +35,10 @@ public final class SubscriberGroup implements RouteReceiver {
     private final AtomicInteger next = new AtomicInteger();
     private final Map<TopicPattern, Integer> registered = new HashMap<>();
     private final Map<PatternSet, Integer> patternSets = new HashMap<>();
+    private final Map<MessageFilter, Integer> filters = new HashMap<>();
     private volatile Subscriber[] members = new Subscriber[0];
     private volatile boolean samePatterns = true;
+    private volatile MessageFilter filter = MessageFilter.NONE;
 
     SubscriberGroup(
             ExchangeContext shared, String name, GroupChoice choice, @Nullable String keyHeader) {
@@ -53,6 +56,12 @@ public final class SubscriberGroup implements RouteReceiver {
     @Override
     public String id() {
         return name;
+    }
+
+    /** Returns the filter that all members have, or else the one that every message passes. */
+    @Override
+    public MessageFilter filter() {
+        return filter;
     }
 
     @Override
@@ -207,6 +216,7 @@ public final class SubscriberGroup implements RouteReceiver {
         // Update the flag first, so that readers never skip the pattern check for a new member.
         samePatterns = patternSets.size() == 1;
         members = more;
+        countFilter(member, 1);
         shared.others().membersChanged(this, member.terms(), 1);
         if (isNew) {
             for (TopicPattern pattern : patterns.patterns()) {
@@ -238,12 +248,23 @@ public final class SubscriberGroup implements RouteReceiver {
         Subscriber[] left = Arrays.copyOf(all, all.length - 1);
         System.arraycopy(all, at + 1, left, at, left.length - at);
         members = left;
+        countFilter(member, -1);
         samePatterns = patternSets.size() <= 1;
         shared.others().membersChanged(this, member.terms(), -1);
         return true;
     }
 
     /* Changes a reference count; returns whether the key was added or removed. */
+    private void countFilter(Subscriber member, int more) {
+        count(filters, member.filter(), more);
+        MessageFilter common =
+                filters.size() == 1 ? filters.keySet().iterator().next() : MessageFilter.NONE;
+        if (!common.equals(filter)) {
+            filter = common;
+            registered.keySet().forEach(shared.router::filterChanged);
+        }
+    }
+
     private static <K> boolean count(Map<K, Integer> counts, K key, int more) {
         Integer now = counts.merge(key, more, (a, b) -> a + b == 0 ? null : a + b);
         return now == null || (more > 0 && now == 1);
