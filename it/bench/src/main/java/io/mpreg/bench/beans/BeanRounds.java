@@ -91,7 +91,7 @@ final class BeanRounds {
                         settings(1),
                         peer -> 1);
             }
-            if (part != Part.CACHED && plan.tailMs() > 0) {
+            if (!part.isLocal() && plan.tailMs() > 0) {
                 tails(part, peaks);
             }
         }

@@ -34,6 +34,7 @@ public final class BeansWorkload implements Workload {
                         "queue",
                         "call",
                         "cached",
+                        "codec",
                         "production",
                         "blocking",
                         "computing",

@@ -13,7 +13,7 @@ import java.util.Locale;
 /** A product that the application uses. */
 enum Subject {
     MPREG("MpregTransport", Part.values()),
-    HAZELCAST("HazelcastTransport", Part.TOPIC, Part.CALL, Part.CACHED),
+    HAZELCAST("HazelcastTransport", Part.TOPIC, Part.CALL, Part.CACHED, Part.CODEC),
     INFINISPAN("InfinispanTransport", Part.CALL, Part.CACHED),
     VERTX("VertxTransport", Part.CALL),
     /** The messaging engine of Open Liberty, or WildFly's Artemis. */

@@ -41,16 +41,10 @@ final class RatePart {
      * @param name the prefix of MPREG's metric, or the name of a peer
      * @param target the ratio that MPREG shall reach beside a peer
      */
-    private record Subject(
-            String name,
-            Callee callee,
-            Map<String, ?> facts,
-            double target,
-            Series one,
-            Series many) {
+    private record Subject(String name, Callee callee, Series one, Series many) {
 
-        Subject(String name, Callee callee, Map<String, ?> facts, double target) {
-            this(name, callee, facts, target, new Series(), new Series());
+        Subject(String name, Callee callee) {
+            this(name, callee, new Series(), new Series());
         }
     }
 
@@ -58,7 +52,7 @@ final class RatePart {
     private final Map<String, ?> settings;
     private final OrderSagas sagas;
     private final List<Subject> own = new ArrayList<>();
-    private final List<Subject> peers = new ArrayList<>();
+    private final Subject peer;
     private final AtomicInteger turn = new AtomicInteger();
 
     /** Prepares the sagas of a cluster that has a replica and a client at each node. */
@@ -80,9 +74,9 @@ final class RatePart {
                                 .replicas(clients.size())
                                 .maxDepth(MAX_DEPTH)
                                 .build());
-        own.add(new Subject("", sagasOf(STEP), settings, 0));
-        own.add(new Subject("inside_", sagasOf(OrderSagas.ECHO), settings, 0));
-        peers.add(new Subject(SENDS, this::sendThree, settings, TARGET_BESIDE_SENDS));
+        own.add(new Subject("", sagasOf(STEP)));
+        own.add(new Subject("inside_", sagasOf(OrderSagas.ECHO)));
+        peer = new Subject(SENDS, this::sendThree);
     }
 
     private MpregClient next() {
@@ -110,7 +104,7 @@ final class RatePart {
         double seconds = options.seconds("seconds", options.quick() ? 0.2 : 1);
         double warmUp = options.seconds("warm-up", options.quick() ? 1 : 14);
         List<Subject> all = new ArrayList<>(own);
-        all.addAll(peers);
+        all.add(peer);
         lines.progress("warming up");
         for (Subject subject : all) {
             // In slices, or the queue of the sends would fill the node's memory.
@@ -139,29 +133,23 @@ final class RatePart {
     }
 
     private void print(Lines lines, String metric, int callers) {
+        Map<String, Object> facts = new TreeMap<>(settings);
+        facts.put("callers", callers);
         for (Subject way : own) {
             String name = way.name + metric;
-            lines.result(name, series(way, callers), with(way.facts, callers));
-            for (Subject peer : peers) {
-                lines.peer(peer.name, name, series(peer, callers), with(peer.facts, callers));
-                lines.ratio(
-                        name,
-                        peer.name,
-                        series(way, callers),
-                        series(peer, callers),
-                        peer.target,
-                        with(settings, callers));
-            }
+            lines.result(name, series(way, callers), facts);
+            lines.peer(SENDS, name, series(peer, callers), facts);
+            lines.ratio(
+                    name,
+                    SENDS,
+                    series(way, callers),
+                    series(peer, callers),
+                    TARGET_BESIDE_SENDS,
+                    facts);
         }
     }
 
     private static Series series(Subject subject, int callers) {
         return callers == 1 ? subject.one : subject.many;
-    }
-
-    private static Map<String, Object> with(Map<String, ?> facts, int callers) {
-        Map<String, Object> all = new TreeMap<>(facts);
-        all.put("callers", callers);
-        return all;
     }
 }

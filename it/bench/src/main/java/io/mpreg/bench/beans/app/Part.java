@@ -8,6 +8,8 @@ public enum Part {
     QUEUE,
     CALL,
     CACHED,
+    /** An order is written and read back, without a node. */
+    CODEC,
     /** A replicated queue between two transactions that each write a row. */
     PRODUCTION;
 
@@ -18,5 +20,10 @@ public enum Part {
     /** Returns whether an order counts at the other node, and not when its send returns. */
     public boolean isOneWay() {
         return this == TOPIC || this == QUEUE || this == PRODUCTION;
+    }
+
+    /** Returns whether an order stays on the thread of its sender. */
+    public boolean isLocal() {
+        return this == CACHED || this == CODEC;
     }
 }

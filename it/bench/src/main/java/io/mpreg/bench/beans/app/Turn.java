@@ -67,8 +67,7 @@ final class Turn {
     double[] run(int senders, ThreadFactory threads) throws Exception {
         List<Future<Long>> running = new ArrayList<>();
         for (int i = 0; i < senders; i++) {
-            FutureTask<Long> sender =
-                    new FutureTask<>(part == Part.CACHED ? this::read : this::send);
+            FutureTask<Long> sender = new FutureTask<>(part.isLocal() ? this::read : this::send);
             threads.newThread(sender).start();
             running.add(sender);
         }

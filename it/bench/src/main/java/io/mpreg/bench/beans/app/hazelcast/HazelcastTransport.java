@@ -6,7 +6,9 @@ import com.hazelcast.config.NearCacheConfig;
 import com.hazelcast.core.Hazelcast;
 import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.core.IExecutorService;
+import com.hazelcast.internal.serialization.SerializationService;
 import com.hazelcast.map.IMap;
+import com.hazelcast.spi.impl.SerializationServiceSupport;
 import com.hazelcast.topic.ITopic;
 import io.mpreg.bench.beans.app.ArrivedOrders;
 import io.mpreg.bench.beans.app.Item;
@@ -95,6 +97,11 @@ public class HazelcastTransport implements Transport {
             }
             case CALL -> executor.submitToMember(new Pricing(order), other).get().number();
             case CACHED -> cached(order).number();
+            case CODEC -> {
+                SerializationService codec =
+                        ((SerializationServiceSupport) member).getSerializationService();
+                yield codec.<ShopOrder>toObject(codec.toData(order)).number();
+            }
             case QUEUE, PRODUCTION ->
                     throw new IllegalArgumentException("its queues are not durable");
         };

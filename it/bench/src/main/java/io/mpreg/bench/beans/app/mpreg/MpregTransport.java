@@ -3,6 +3,8 @@ package io.mpreg.bench.beans.app.mpreg;
 import static java.util.Objects.requireNonNull;
 
 import io.mpreg.api.MpregClient;
+import io.mpreg.api.codec.ValueCodec;
+import io.mpreg.api.codec.jsonb.JsonbCodec;
 import io.mpreg.bench.beans.app.Part;
 import io.mpreg.bench.beans.app.Receipt;
 import io.mpreg.bench.beans.app.ShopOrder;
@@ -17,6 +19,8 @@ public class MpregTransport implements Transport {
     static final String TOPIC = "orders.placed";
     static final String QUEUE = "orders";
     static final String FUNCTION = "orders.price";
+
+    private final ValueCodec codec = new JsonbCodec();
 
     @Inject MpregClient mpreg;
     @Inject Archive archive;
@@ -47,6 +51,9 @@ public class MpregTransport implements Transport {
             }
             case CALL ->
                     requireNonNull(mpreg.rpc().call(FUNCTION, order).as(Receipt.class)).number();
+            case CODEC ->
+                    requireNonNull(codec.<ShopOrder>decode(codec.encode(order), ShopOrder.class))
+                            .number();
             case CACHED -> archive.order(order.number()).number();
         };
     }
