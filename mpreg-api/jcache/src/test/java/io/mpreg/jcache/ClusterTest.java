@@ -581,4 +581,42 @@ class ClusterTest {
 
         assertThat(versions.get()).isEqualTo(before);
     }
+
+    @Test
+    void overlappingBatchesWithAWriterLeaveCacheAndDatabaseEqualAndNoClaim() {
+        Database database = new Database();
+        List<Cache<Object, Object>> caches = everywhere("written-batches", database.behind());
+        AtomicInteger batches = new AtomicInteger();
+
+        together(
+                caches,
+                2,
+                cache -> {
+                    int batch = batches.getAndIncrement();
+                    Map<Object, Object> entries = new HashMap<>();
+                    IntStream.range(batch, batch + 10).forEach(key -> entries.put(key, batch));
+                    cache.putAll(entries);
+                });
+
+        assertThat(database.written).hasSize(120);
+        assertThat(caches.get(1).getAll(database.rows.keySet())).isEqualTo(database.rows);
+        assertThat(database.loads).hasValue(0);
+        assertThat(nodes.node(0).client().cache("written-batches").stats().size())
+                .isEqualTo(database.rows.size());
+    }
+
+    @Test
+    void aBatchOfLoadsHasTheClaimsAndWritesOfAllItsKeysUnderWayTogether() {
+        Database database = new Database();
+        IntStream.range(0, 50).forEach(key -> database.rows.put(key, "v" + key));
+        Cache<Object, Object> cache = everywhere("loaded-batches", database.behind()).get(0);
+        cache.put("first", 0);
+
+        assertThat(
+                        nodes.roundTrips(
+                                () ->
+                                        assertThat(cache.getAll(database.rows.keySet()))
+                                                .isEqualTo(database.rows)))
+                .isLessThan(50);
+    }
 }

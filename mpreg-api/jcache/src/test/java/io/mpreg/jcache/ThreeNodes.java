@@ -11,10 +11,12 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 
 /** A cluster whose members pass their messages in memory. The first is the node of this JVM. */
@@ -24,6 +26,9 @@ final class ThreeNodes implements AutoCloseable {
 
     private final List<Port> started = new ArrayList<>();
     private final Path data;
+
+    /** The deliveries that wait while round trips are counted; guarded by the ports. */
+    private List<Runnable> delayed;
 
     ThreeNodes(Path data) {
         this.data = data;
@@ -80,6 +85,39 @@ final class ThreeNodes implements AutoCloseable {
         return index == 0 ? URI.create("mpreg:local") : nodes.get(index).url();
     }
 
+    /**
+     * Runs an action while the members' messages travel in waves, and returns half the number of
+     * waves.
+     */
+    int roundTrips(Runnable action) {
+        deliver(new ArrayList<>());
+        AtomicInteger waves = new AtomicInteger();
+        CompletableFuture<Void> running =
+                CompletableFuture.runAsync(action, task -> RealNode.daemon(task).start());
+        try {
+            await().atMost(Duration.ofMinutes(1))
+                    .pollInterval(Duration.ofMillis(50))
+                    .until(
+                            () -> {
+                                waves.addAndGet(deliver(new ArrayList<>()) ? 1 : 0);
+                                return running.isDone();
+                            });
+        } finally {
+            deliver(null);
+        }
+        running.join();
+        return waves.get() / 2;
+    }
+
+    private boolean deliver(List<Runnable> next) {
+        synchronized (ports) {
+            List<Runnable> due = delayed == null ? List.of() : delayed;
+            delayed = next;
+            due.forEach(Runnable::run);
+            return !due.isEmpty();
+        }
+    }
+
     RealNode node(int index) {
         return nodes.get(index);
     }
@@ -130,12 +168,14 @@ final class ThreeNodes implements AutoCloseable {
             synchronized (ports) {
                 ports.stream()
                         .filter(port -> port.self.equals(to))
-                        .forEach(
+                        .<Runnable>map(
                                 port ->
-                                        port.inbox.execute(
-                                                () ->
-                                                        port.listener.receive(
-                                                                self, message, 0, length)));
+                                        () ->
+                                                port.inbox.execute(
+                                                        () ->
+                                                                port.listener.receive(
+                                                                        self, message, 0, length)))
+                        .forEach(delayed == null ? Runnable::run : delayed::add);
             }
             done.run();
         }

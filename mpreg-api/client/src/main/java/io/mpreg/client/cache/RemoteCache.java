@@ -49,6 +49,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /** A cache region over a connection. */
@@ -390,8 +391,9 @@ public final class RemoteCache implements CacheClient {
     }
 
     @Override
-    public Map<String, ChangeResult> applyAll(Map<String, EntryChange> changes) {
-        return OverlappingChanges.run(changes, atomics::begin);
+    public Map<String, ChangeResult> applyAll(
+            Map<String, EntryChange> changes, BiConsumer<String, MpregException> failures) {
+        return OverlappingChanges.run(changes, atomics::begin, failures);
     }
 
     @Override

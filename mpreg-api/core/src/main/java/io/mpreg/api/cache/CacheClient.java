@@ -11,6 +11,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -286,15 +287,25 @@ public interface CacheClient {
     }
 
     /**
-     * Makes several changes like {@link #apply}, which share their round trips. Each is atomic, but
-     * not all together: if one fails, the others may have taken effect.
+     * Makes several changes like {@link #apply}, which share their round trips. Each is atomic, and
+     * succeeds or fails by itself.
      *
-     * @return the results by key, in the given order
+     * @param failures gets the key and the exception of each change that fails, on the calling
+     *     thread
+     * @return the results of the others by key, in the given order
      * @since 0.4
      */
-    default Map<String, ChangeResult> applyAll(Map<String, EntryChange> changes) {
+    default Map<String, ChangeResult> applyAll(
+            Map<String, EntryChange> changes, BiConsumer<String, MpregException> failures) {
         Map<String, ChangeResult> results = new LinkedHashMap<>();
-        changes.forEach((key, change) -> results.put(key, apply(key, change)));
+        changes.forEach(
+                (key, change) -> {
+                    try {
+                        results.put(key, apply(key, change));
+                    } catch (MpregException e) {
+                        failures.accept(key, e);
+                    }
+                });
         return results;
     }
 

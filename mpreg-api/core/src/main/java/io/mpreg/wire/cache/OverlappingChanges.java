@@ -1,9 +1,11 @@
 package io.mpreg.wire.cache;
 
+import io.mpreg.api.MpregException;
+import io.mpreg.api.MpregUnavailableException;
 import java.util.ArrayDeque;
-import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
 import java.util.function.Supplier;
 
@@ -15,33 +17,37 @@ public final class OverlappingChanges {
     private OverlappingChanges() {}
 
     /**
-     * Makes the changes. After a failure it begins no further one, waits for those under way, and
-     * throws.
+     * Makes the changes, and reports the failures when all have ended. Once the node is
+     * unavailable, the changes that have not begun fail likewise, because each would wait for it
+     * again.
      *
      * @param begin starts a change, and returns the wait for its result
      */
     public static <C, R> Map<String, R> run(
-            Map<String, C> changes, BiFunction<String, C, Supplier<R>> begin) {
+            Map<String, C> changes,
+            BiFunction<String, C, Supplier<R>> begin,
+            BiConsumer<String, MpregException> failures) {
         Map<String, R> results = new LinkedHashMap<>();
-        ArrayDeque<Runnable> open = new ArrayDeque<>();
-        Iterator<Map.Entry<String, C>> rest = changes.entrySet().iterator();
-        RuntimeException first = null;
-        while (!open.isEmpty() || (first == null && rest.hasNext())) {
+        Map<String, MpregException> failed = new LinkedHashMap<>();
+        ArrayDeque<Map.Entry<String, Supplier<R>>> open = new ArrayDeque<>();
+        ArrayDeque<Map.Entry<String, C>> rest = new ArrayDeque<>(changes.entrySet());
+        while (!open.isEmpty() || !rest.isEmpty()) {
+            boolean begins = !rest.isEmpty() && open.size() < WINDOW;
+            String key = begins ? rest.element().getKey() : open.element().getKey();
             try {
-                if (first == null && rest.hasNext() && open.size() < WINDOW) {
-                    Map.Entry<String, C> next = rest.next();
-                    Supplier<R> result = begin.apply(next.getKey(), next.getValue());
-                    open.add(() -> results.put(next.getKey(), result.get()));
+                if (begins) {
+                    open.add(Map.entry(key, begin.apply(key, rest.remove().getValue())));
                 } else {
-                    open.remove().run();
+                    results.put(key, open.remove().getValue().get());
                 }
-            } catch (RuntimeException e) {
-                first = first == null ? e : first;
+            } catch (MpregException e) {
+                failed.put(key, e);
+                while (e instanceof MpregUnavailableException && !rest.isEmpty()) {
+                    failed.put(rest.remove().getKey(), e);
+                }
             }
         }
-        if (first != null) {
-            throw first;
-        }
+        failed.forEach(failures);
         return results;
     }
 }

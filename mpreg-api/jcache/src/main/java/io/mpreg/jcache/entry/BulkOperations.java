@@ -4,11 +4,8 @@ import io.mpreg.api.MpregException;
 import io.mpreg.api.MpregUnavailableException;
 import io.mpreg.api.Value;
 import io.mpreg.api.cache.CacheClient;
-import io.mpreg.api.cache.ChangeResult;
-import io.mpreg.api.cache.EntryChange;
 import io.mpreg.jcache.codec.EntryCodec;
 import io.mpreg.jcache.turn.Turns;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.IdentityHashMap;
@@ -16,7 +13,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -201,11 +198,20 @@ public final class BulkOperations<K, V> {
 
     /* A listener's failure must not keep the other keys from being changed. */
     private static <T> void each(Collection<T> all, Consumer<T> action) {
-        CacheEntryListenerException first = null;
+        each(all, CacheEntryListenerException.class, action);
+    }
+
+    /** Runs an action for all, and then throws the first failure of a type. */
+    private static <T> void each(
+            Collection<T> all, Class<? extends RuntimeException> deferred, Consumer<T> action) {
+        RuntimeException first = null;
         for (T one : all) {
             try {
                 action.accept(one);
-            } catch (CacheEntryListenerException e) {
+            } catch (RuntimeException e) {
+                if (!deferred.isInstance(e)) {
+                    throw e;
+                }
                 first = first == null ? e : first;
             }
         }
@@ -216,32 +222,25 @@ public final class BulkOperations<K, V> {
 
     /** Makes unconditional changes in the round trips of one. */
     private void overlap(List<K> keys, Consumer<Draft<K, V>> decision) {
-        long start = updates.counters.start();
+        AtomicLong start = new AtomicLong(updates.counters.start());
         CacheClient region = updates.link.region();
         List<Draft<K, V>> drafts =
                 keys.stream()
                         .map(key -> updates.draft(region, key, codec.key(key), false))
                         .toList();
-        // Sorted, so that two batches do not wait for each other.
-        Map<String, EntryChange> changes = new TreeMap<>();
-        for (Draft<K, V> draft : drafts) {
-            decision.accept(draft);
-            changes.put(draft.stored.name(), updates.wanted(draft));
-        }
+        drafts.forEach(decision);
         List<Turns.Turn> turns = new ArrayList<>();
         try {
-            for (String name : changes.keySet()) {
-                Turns.Turn turn = updates.turns.take(name);
-                turns.add(turn);
-                updates.early.settle(region, name);
-                turn.respectLine(region);
-            }
-            Map<String, ChangeResult> results = region.applyAll(changes);
-            for (Draft<K, V> draft : drafts) {
-                draft.rebase(Objects.requireNonNull(results.get(draft.stored.name())).found());
-                updates.finish(draft, start);
-                start = updates.counters.start();
-            }
+            takeTurns(region, drafts, false, turns);
+            turns.forEach(turn -> turn.respectLine(region));
+            updates.attemptTogether(region, drafts);
+            each(
+                    drafts,
+                    RuntimeException.class,
+                    draft -> {
+                        updates.apply(region, draft);
+                        updates.finish(draft, start.getAndSet(updates.counters.start()));
+                    });
         } finally {
             turns.forEach(Turns.Turn::close);
         }
@@ -260,27 +259,35 @@ public final class BulkOperations<K, V> {
         List<Turns.Turn> turns = new ArrayList<>();
         List<Draft<K, V>> applied = new ArrayList<>();
         try {
-            // One order for all, so that two batches do not wait for each other.
-            for (String name :
-                    drafts.stream().map(draft -> draft.stored.name()).sorted().toList()) {
-                Turns.Turn turn = updates.turns.take(name);
-                turns.add(turn);
-                if (!early) {
-                    updates.early.settle(region, name);
-                    turn.claim(region, Duration.ZERO);
-                }
+            takeTurns(region, drafts, early, turns);
+            if (!early) {
+                Turns.claimAll(region, turns);
             }
             try {
                 decision.accept(drafts);
             } finally {
+                if (!early && updates.canOverlap()) {
+                    updates.attemptTogether(region, drafts);
+                }
                 applyAll(region, drafts, applied);
             }
         } finally {
             try {
-                turns.forEach(Turns.Turn::release);
+                Turns.releaseAll(region, turns);
                 each(applied, draft -> updates.finish(draft, start));
             } finally {
                 turns.forEach(Turns.Turn::close);
+            }
+        }
+    }
+
+    /* All batches take their keys in one order, so that two of them do not wait for each other. */
+    private void takeTurns(
+            CacheClient region, List<Draft<K, V>> drafts, boolean early, List<Turns.Turn> taken) {
+        for (String name : drafts.stream().map(draft -> draft.stored.name()).sorted().toList()) {
+            taken.add(updates.turns.take(name));
+            if (!early) {
+                updates.early.settle(region, name);
             }
         }
     }

@@ -2,6 +2,7 @@ package io.mpreg.jcache.entry;
 
 import io.mpreg.api.Payload;
 import io.mpreg.api.Value;
+import io.mpreg.api.cache.ChangeResult;
 import io.mpreg.jcache.codec.EntryCodec;
 import io.mpreg.jcache.codec.StoredKey;
 import java.util.Objects;
@@ -39,6 +40,9 @@ public final class Draft<K, V> {
 
     /** Whether it goes to the node's copy only; see {@link EarlyChanges}. */
     boolean early;
+
+    /** The outcome of an attempt that a batch has made for it, until that is taken. */
+    @Nullable Supplier<ChangeResult> attempted;
 
     private final EntryCodec<K, V> codec;
     private Supplier<Optional<Value>> source;

@@ -15,10 +15,16 @@ import io.mpreg.jcache.link.RegionLink;
 import io.mpreg.jcache.management.CacheCounters;
 import io.mpreg.jcache.turn.Turns;
 import java.time.Duration;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import javax.cache.configuration.CompleteConfiguration;
 import javax.cache.processor.EntryProcessor;
 import javax.cache.processor.EntryProcessorException;
@@ -389,31 +395,76 @@ public final class EntryUpdates<K, V> implements AutoCloseable {
         }
     }
 
-    /** Makes one attempt to apply a draft. */
+    /** Makes one attempt to apply a draft, unless {@link #attemptTogether} has made it. */
     ChangeResult apply(CacheClient region, Draft<K, V> draft) {
-        EntryChange wanted = wanted(draft);
-        boolean conditional = draft.hasLooked();
-        Payload seen = conditional ? draft.payload() : null;
-        EntryChange change =
-                !conditional ? wanted : seen == null ? wanted.ifAbsent() : wanted.ifEqual(seen);
-        ChangeResult result =
-                listeners.marked(
-                        draft.expired,
-                        () ->
-                                draft.early
-                                        ? early.apply(
-                                                region,
-                                                draft.stored.name(),
-                                                change,
-                                                draft.action == Draft.Action.LOAD)
-                                        : region.apply(draft.stored.name(), change));
-        if (!conditional) {
+        Supplier<ChangeResult> attempted = draft.attempted;
+        draft.attempted = null;
+        ChangeResult result = attempted != null ? attempted.get() : attempt(region, draft);
+        if (!draft.hasLooked()) {
             draft.rebase(result.found());
         }
         return result;
     }
 
-    EntryChange wanted(Draft<K, V> draft) {
+    private ChangeResult attempt(CacheClient region, Draft<K, V> draft) {
+        EntryChange change = conditional(draft);
+        return listeners.marked(
+                draft.expired,
+                () ->
+                        draft.early
+                                ? early.apply(
+                                        region,
+                                        draft.stored.name(),
+                                        change,
+                                        draft.action == Draft.Action.LOAD)
+                                : region.apply(draft.stored.name(), change));
+    }
+
+    /**
+     * Makes the first attempts of drafts in the round trips of one. It requires {@link
+     * #canOverlap}.
+     */
+    void attemptTogether(CacheClient region, List<Draft<K, V>> drafts) {
+        Map<String, EntryChange> changes = new LinkedHashMap<>();
+        Map<String, Supplier<ChangeResult>> outcomes = new HashMap<>();
+        BiConsumer<String, RuntimeException> failures =
+                (name, failure) ->
+                        outcomes.put(
+                                name,
+                                () -> {
+                                    throw failure;
+                                });
+        for (Draft<K, V> draft : drafts) {
+            try {
+                EntryChange change = conditional(draft);
+                // The removal of an expired entry needs a mark of its own for the listeners.
+                if (draft.action != Draft.Action.NONE && !draft.expired) {
+                    changes.put(draft.stored.name(), change);
+                }
+            } catch (RuntimeException unencodable) {
+                failures.accept(draft.stored.name(), unencodable);
+            }
+        }
+        try {
+            region.applyAll(changes, failures::accept)
+                    .forEach((name, result) -> outcomes.put(name, () -> result));
+        } catch (MpregException absent) {
+            changes.keySet().forEach(name -> failures.accept(name, absent));
+        }
+        drafts.forEach(draft -> draft.attempted = outcomes.get(draft.stored.name()));
+    }
+
+    /** Returns the change of a draft, with the entry that it has looked at as the condition. */
+    private EntryChange conditional(Draft<K, V> draft) {
+        EntryChange wanted = wanted(draft);
+        if (!draft.hasLooked()) {
+            return wanted;
+        }
+        Payload seen = draft.payload();
+        return seen == null ? wanted.ifAbsent() : wanted.ifEqual(seen);
+    }
+
+    private EntryChange wanted(Draft<K, V> draft) {
         draft.written = null;
         draft.expired = false;
         return switch (draft.action) {

@@ -1,6 +1,7 @@
 package io.mpreg.jcache.turn;
 
 import io.mpreg.api.MpregException;
+import io.mpreg.api.MpregUnavailableException;
 import io.mpreg.api.Payload;
 import io.mpreg.api.Value;
 import io.mpreg.api.cache.CacheClient;
@@ -11,7 +12,9 @@ import io.mpreg.jcache.codec.Digests;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.locks.LockSupport;
@@ -56,6 +59,61 @@ public final class Claim {
         return PREFIX + (name.length() <= MAX_PLAIN ? name : "%=" + Digests.of(name));
     }
 
+    /**
+     * Begins the lines of keys that have none, and returns the number of claims in front of the
+     * first that has to wait. Those behind it are given up, or two batches could wait for each
+     * other.
+     */
+    static int takeFree(CacheClient region, List<Claim> claims) {
+        Map<String, EntryChange> changes = new LinkedHashMap<>();
+        claims.stream()
+                .takeWhile(one -> !region.contains(one.line))
+                .forEach(
+                        one ->
+                                changes.put(
+                                        one.line,
+                                        written(List.of(), List.of(one.ticket)).ifAbsent()));
+        Map<String, ChangeResult> results =
+                region.applyAll(
+                        changes,
+                        (line, failure) -> {
+                            // Other failures come up again when that key is claimed alone.
+                            if (failure instanceof MpregUnavailableException) {
+                                throw failure;
+                            }
+                        });
+        int taken =
+                (int)
+                        changes.keySet().stream()
+                                .map(results::get)
+                                .takeWhile(result -> result != null && result.applied())
+                                .count();
+        releaseAll(region, claims.subList(taken, changes.size()));
+        return taken;
+    }
+
+    /** Leaves lines. Those in which nobody else waits end together. */
+    static void releaseAll(CacheClient region, List<Claim> claims) {
+        Map<String, EntryChange> changes = new LinkedHashMap<>();
+        claims.forEach(
+                one ->
+                        changes.put(
+                                one.line, EntryChange.remove().ifEqual(text(List.of(one.ticket)))));
+        leave(
+                () -> {
+                    Map<String, ChangeResult> results =
+                            region.applyAll(changes, (line, failure) -> leftToLease(failure));
+                    for (Claim one : claims) {
+                        ChangeResult result = results.get(one.line);
+                        if (result != null
+                                && !result.applied()
+                                && tickets(result.found()).contains(one.ticket)) {
+                            one.release();
+                        }
+                    }
+                });
+    }
+
     /** Joins the line, and returns when this ticket is the first. */
     void await() {
         for (long pause = FIRST_PAUSE_NANOS;
@@ -77,16 +135,24 @@ public final class Claim {
 
     /** Leaves the line. If the node is away, the ticket ends with its lease. */
     void release() {
+        leave(() -> change(false));
+    }
+
+    private static void leave(Runnable change) {
         boolean interrupted = Thread.interrupted();
         try {
-            change(false);
+            change.run();
         } catch (MpregException e) {
-            LOG.log(System.Logger.Level.DEBUG, "a claim is left to its lease", e);
+            leftToLease(e);
         } finally {
             if (interrupted) {
                 Thread.currentThread().interrupt();
             }
         }
+    }
+
+    private static void leftToLease(MpregException cause) {
+        LOG.log(System.Logger.Level.DEBUG, "a claim is left to its lease", cause);
     }
 
     /* Each rival changes the line once and then waits, so the retries end. */
@@ -118,15 +184,15 @@ public final class Claim {
         String first = after.get(0);
         Duration lease =
                 Duration.ofSeconds(Long.parseLong(first.substring(first.indexOf('/') + 1)));
-        EntryChange change =
-                EntryChange.put(
-                                new Payload(
-                                        "text/plain",
-                                        String.join(" ", after).getBytes(StandardCharsets.UTF_8)))
-                        .createdLifetime(lease);
+        EntryChange change = EntryChange.put(text(after)).createdLifetime(lease);
         return !before.isEmpty() && before.get(0).equals(first)
                 ? change
                 : change.updatedLifetime(lease);
+    }
+
+    private static Payload text(List<String> tickets) {
+        return new Payload(
+                "text/plain", String.join(" ", tickets).getBytes(StandardCharsets.UTF_8));
     }
 
     private Optional<Value> copy() {

@@ -6,6 +6,8 @@ import io.mpreg.api.MpregLimitException;
 import io.mpreg.api.MpregUnavailableException;
 import io.mpreg.api.cache.CacheClient;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
@@ -64,6 +66,36 @@ public final class Turns {
         }
     }
 
+    /**
+     * Claims the keys of turns in their order. Those in front of the first busy key share their
+     * round trips.
+     */
+    public static void claimAll(CacheClient region, List<Turn> turns) {
+        List<Turn> open = turns.stream().filter(turn -> !turn.isWithinOwnClaim()).toList();
+        List<Claim> claims =
+                open.stream().map(turn -> new Claim(region, turn.name, LEASE)).toList();
+        int taken = Claim.takeFree(region, claims);
+        for (int i = 0; i < open.size(); i++) {
+            if (i < taken) {
+                open.get(i).hold(claims.get(i));
+            } else {
+                open.get(i).claim(region, Duration.ZERO);
+            }
+        }
+    }
+
+    /** Works like {@link Turn#release} for several turns, in the round trips of one. */
+    public static void releaseAll(CacheClient region, List<Turn> turns) {
+        List<Claim> held = new ArrayList<>();
+        for (Turn turn : turns) {
+            if (turn.claim != null) {
+                held.add(turn.claim);
+                turn.forget();
+            }
+        }
+        Claim.releaseAll(region, held);
+    }
+
     private void leave(String name) {
         locks.computeIfPresent(name, (same, key) -> --key.users == 0 ? null : key);
     }
@@ -103,16 +135,13 @@ public final class Turns {
          */
         public void claim(CacheClient region, Duration work) {
             release();
-            if (locked && key.claimed) {
-                // A loader or writer calls the cache, within this thread's own claim.
+            if (isWithinOwnClaim()) {
                 return;
             }
-            claim = new Claim(region, name, LEASE.plus(work.multipliedBy(2)));
-            if (locked) {
-                key.claimed = true;
-            }
+            Claim next = new Claim(region, name, LEASE.plus(work.multipliedBy(2)));
+            hold(next);
             try {
-                claim.await();
+                next.await();
             } catch (MpregLimitException full) {
                 // A full region must still take removals, which are atomic without a claim too.
                 release();
@@ -134,6 +163,18 @@ public final class Turns {
             if (held != null) {
                 forget();
                 held.release();
+            }
+        }
+
+        /* A loader or writer may call the cache, within its thread's claim. */
+        private boolean isWithinOwnClaim() {
+            return locked && key.claimed;
+        }
+
+        private void hold(Claim next) {
+            claim = next;
+            if (locked) {
+                key.claimed = true;
             }
         }
 

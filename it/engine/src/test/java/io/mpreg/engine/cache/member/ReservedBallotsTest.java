@@ -2,10 +2,9 @@ package io.mpreg.engine.cache.member;
 
 import static io.mpreg.api.cache.AtomicOperation.INCREMENT;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
-import io.mpreg.api.MpregRequestException;
+import io.mpreg.api.MpregException;
 import io.mpreg.api.MpregTimeoutException;
 import io.mpreg.api.cache.AtomicOperation;
 import io.mpreg.api.cache.CacheClient;
@@ -20,6 +19,7 @@ import io.mpreg.wire.bin.BinaryWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -27,6 +27,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -202,6 +203,14 @@ class ReservedBallotsTest {
         return Math.round((nodes.network().time().nanos() - began) / 41e6);
     }
 
+    private void applyAll(Map<String, EntryChange> changes) {
+        on("a").applyAll(
+                        changes,
+                        (key, failure) -> {
+                            throw failure;
+                        });
+    }
+
     private static Map<String, EntryChange> puts(int keys) {
         Map<String, EntryChange> all = new LinkedHashMap<>();
         IntStream.range(0, keys).forEach(i -> all.put("k" + i, EntryChange.put(keys)));
@@ -213,33 +222,57 @@ class ReservedBallotsTest {
         start("a", "b", "c");
         increment("a");
 
-        assertThat(roundTrips(() -> on("a").applyAll(puts(100)))).isBetween(2L, 3L);
-        assertThat(roundTrips(() -> on("a").applyAll(puts(99)))).isEqualTo(1);
+        assertThat(roundTrips(() -> applyAll(puts(100)))).isBetween(2L, 3L);
+        assertThat(roundTrips(() -> applyAll(puts(99)))).isEqualTo(1);
         assertThat(on("c").get("k98", Integer.class)).contains(99);
     }
 
     @Test
-    void aBatchWithAnInvalidKeyEndsTheChangesBeforeIt() {
+    void anInvalidKeyOfABatchFailsAlone() {
         start("a", "b", "c");
         Map<String, EntryChange> changes = puts(2);
         changes.put("", EntryChange.put(1));
         changes.put("later", EntryChange.put(1));
 
-        assertThatThrownBy(() -> on("a").applyAll(changes))
-                .isInstanceOf(MpregRequestException.class);
-        assertThat(on("b").getAll(List.of("k0", "k1", "later"))).containsOnlyKeys("k0", "k1");
+        Map<String, MpregException> failed = new HashMap<>();
+        assertThat(on("a").applyAll(changes, failed::put)).containsOnlyKeys("k0", "k1", "later");
+        assertThat(failed).containsOnlyKeys("");
+        assertThat(on("b").getAll(List.of("k0", "k1", "later"))).hasSize(3);
     }
 
     @Test
     @Tag("slow")
     void anOldReservationIsUsedOnlyIfAllMembersAnnounceRoomForIt() {
         start("a", "b");
-        on("a").applyAll(puts(4_200));
+        applyAll(puts(4_200));
         assertThat(roundTrips(() -> on("a").apply("k0", EntryChange.put(0)))).isEqualTo(1);
 
         // As a member of 0.3.0.
         nodes.node("b").cluster().orElseThrow().catalog().remove("cache-reservations", "");
         pass(200);
         assertThat(roundTrips(() -> on("a").apply("k1", EntryChange.put(0)))).isGreaterThan(1);
+    }
+
+    @Test
+    void longKeysCountAsSeveralReservations() {
+        start("a");
+        ReservedBallots ballots =
+                new ReservedBallots(
+                        nodes.platform("a").clock(),
+                        new ReservationLimit(nodes.node("a").cluster().orElseThrow(), 64 << 20));
+        IntFunction<Boolean> keepsTheOldest =
+                length -> {
+                    String prefix = "k".repeat(length);
+                    IntStream.range(0, 10_000)
+                            .forEach(
+                                    i ->
+                                            ballots.reserve(
+                                                    new KeyRef("r", prefix + i),
+                                                    new ReservedBallots.Reserved("a", 1)));
+                    return ballots.of(new KeyRef("r", prefix + 0)).isPresent();
+                };
+
+        assertThat(keepsTheOldest.apply(10)).isTrue();
+        assertThat(keepsTheOldest.apply(500)).isFalse();
     }
 }

@@ -1,5 +1,6 @@
 package io.mpreg.api.cdi.client;
 
+import io.mpreg.api.MpregException;
 import io.mpreg.api.Value;
 import io.mpreg.api.cache.AtomicOperation;
 import io.mpreg.api.cache.AtomicResult;
@@ -32,6 +33,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /** A cache region of the current node. */
@@ -237,8 +239,9 @@ final class InjectedCache implements CacheClient {
     }
 
     @Override
-    public Map<String, ChangeResult> applyAll(Map<String, EntryChange> changes) {
-        return cache().applyAll(changes);
+    public Map<String, ChangeResult> applyAll(
+            Map<String, EntryChange> changes, BiConsumer<String, MpregException> failures) {
+        return cache().applyAll(changes, failures);
     }
 
     @Override

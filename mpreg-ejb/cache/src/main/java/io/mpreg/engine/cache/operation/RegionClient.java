@@ -40,6 +40,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -291,8 +292,13 @@ public final class RegionClient implements CacheClient, RegionDifferences, Clust
     }
 
     @Override
-    public Map<String, ChangeResult> applyAll(Map<String, EntryChange> changes) {
-        return counted(() -> OverlappingChanges.run(changes, writes::begin));
+    public Map<String, ChangeResult> applyAll(
+            Map<String, EntryChange> changes, BiConsumer<String, MpregException> failures) {
+        traffic.cacheRequest(null);
+        return OverlappingChanges.run(
+                changes,
+                writes::begin,
+                (key, failure) -> failures.accept(key, traffic.refused(failure)));
     }
 
     @Override
@@ -387,7 +393,6 @@ public final class RegionClient implements CacheClient, RegionDifferences, Clust
         }
     }
 
-    /* A read takes nanoseconds, so it is counted without a lambda, here and in get. */
     /** Validates the options of a load, and returns the origin among their tags. */
     @SuppressWarnings(
             "ReferenceEquality") // a cached method passes the same instance with each call
@@ -401,6 +406,7 @@ public final class RegionClient implements CacheClient, RegionDifferences, Clust
         return last.origin;
     }
 
+    /* A read takes nanoseconds, so it is counted without a lambda, here and in get. */
     private @Nullable RegionEntry read(String key, String origin) {
         RegionEntry entry;
         try {
