@@ -168,14 +168,21 @@ final class ClientSends {
                 : full;
     }
 
-    /* The node itself sends the copies of a publication. */
+    /*
+     * Returns whether this send is the copy of a publication for a temporary queue. Only the node
+     * sends such copies, and they must never fail their publisher.
+     */
     private boolean isAdditional(String queue, QueueMessage message) {
         return context.caller().origin() == Caller.Origin.NODE
                 && TemporaryQueue.isTemporary(queue)
                 && message.topic().isPresent();
     }
 
-    /* Such a copy is never refused for lack of room, so an arrival needs no holding queue. */
+    /*
+     * If an additional copy does not fit, its temporary queue is deleted and the sender sees no
+     * refusal. So a message from another cluster can go straight there, without the holding queue
+     * that keeps refused ones.
+     */
     private CompletableFuture<SendReceipt> sendAdditional(
             String queue, QueueMessage message, QueueSend copy) {
         return placement.send(
@@ -185,7 +192,10 @@ final class ClientSends {
                 false);
     }
 
-    /* Every arrival asks for parking, so that other sends need not ask federation. */
+    /*
+     * Returns whether the message comes from another cluster. All such messages have the park
+     * option, so testing it first spares ordinary sends the call to federation.
+     */
     private boolean isArrival(QueueMessage message) {
         return message.park() && exported.port().isArrival(context.caller(), message.headers());
     }
@@ -228,7 +238,10 @@ final class ClientSends {
                 : dispatch(name, message, send, drive);
     }
 
-    /* A send leaves the cluster if the queue does not exist, which only a current node can tell. */
+    /*
+     * A send may go to another cluster because this cluster has no such queue. A node that is
+     * behind the registry cannot be sure of that, so it must catch up before it decides.
+     */
     private boolean dependsOnAbsence(String name, QueueMessage message) {
         return !placement.knowsAll()
                 && !namesCluster(message)
@@ -295,7 +308,9 @@ final class ClientSends {
             Ulid id) {
         boolean ownLife = message.timeToLive().isPresent();
         TopicName name = TopicName.of(topic);
-        // Another cluster knows only the patterns here, and would take a refusal for a loss.
+        // The other cluster has sent this message because a binding's pattern matches; it does not
+        // know the selectors. If they all decline it, report success, because that cluster would
+        // count a refusal as a lost message.
         if (strategy == SendStrategy.FANOUT_ALL
                 && isArrival(message)
                 && topicSending.isDeclined(name, id, message.priority(), content.headers())) {
@@ -390,7 +405,6 @@ final class ClientSends {
         return exported.choose(context.caller(), strategy, message.priority(), id, content, here);
     }
 
-    /* Only the node sends a series, so that no client can raise its highest id. */
     /** Makes the checks of a send by topic that do not depend on the bindings. */
     MessageContent checkRouted(QueueMessage message) {
         permissions.authorize(Action.SEND, message.topic().orElseThrow());
@@ -398,6 +412,10 @@ final class ClientSends {
         return content(message.topic(), message);
     }
 
+    /*
+     * Only the node may send messages of a series. A client could otherwise raise the highest id of a series,
+     * and its later messages would be dropped as duplicates.
+     */
     private DeliveryTerms terms(QueueMessage message) {
         DeliveryTerms terms = SendTerms.of(message, shared);
         return context.caller().origin() == Caller.Origin.NODE ? terms.inSeries() : terms;
@@ -410,7 +428,8 @@ final class ClientSends {
     private MessageContent content(Optional<String> topic, QueueMessage message) {
         if (topic.isPresent()) {
             context.gate().admitPublish(context.caller(), TopicName.of(topic.get()));
-            // Consumers take the topic for the message's origin, also after a direct send.
+            // Consumers trust the topic as the message's origin. So a caller who is denied a topic
+            // must not put it on a message that it sends directly to a queue.
             permissions.authorizeUnlessDenied(Action.SEND, topic.get());
         }
         Headers headers =

@@ -162,7 +162,8 @@ final class ClusterPlacement implements QueuePlacement {
             return lone.create(spec, by);
         }
         boolean created = cluster.creation.create(name, settings, by);
-        // A refusal would stop a program that works without the key.
+        // The program asks for one replica, but mpreg.queue.replicas=auto covers this queue. Only
+        // log that: a refusal would break a program that works without the key.
         if (created
                 && spec.replicas().orElse(0) == 1
                 && settings.durability() == Durability.DISK
@@ -189,7 +190,8 @@ final class ClusterPlacement implements QueuePlacement {
     @Override
     public LiveQueue restore(String name, QueueSubscription subscription) {
         LiveQueue queue = lone.restore(name, subscription);
-        // The keeper would come too late for the node's first word to its cluster.
+        // Enter the restored queue in the registry now. QueueKeeper would do that in its next
+        // round, but by then the node has told its cluster which queues it has.
         cluster.context
                 .definitions()
                 .introduce(cluster.context.here(), List.of(queue.definition()));

@@ -239,7 +239,7 @@ public final class DeferredSends {
         if (reservation.additional) {
             return reservation;
         }
-        // A FIRE_AND_FORGET message never waits in the queue.
+        // A FIRE_AND_FORGET message is delivered at once or dropped, so it needs no reserved room.
         LiveQueue destination =
                 message.guarantee() == Guarantee.FIRE_AND_FORGET || !placement.exists(queue)
                         ? null
@@ -265,7 +265,9 @@ public final class DeferredSends {
         if (message.guaranteeSet()) {
             return message;
         }
-        // FIRE_AND_FORGET refuses a delay, and a temporary queue must not fail a transaction.
+        // The message takes the guarantee of its binding, except FIRE_AND_FORGET for a temporary
+        // queue. That guarantee refuses a message with a delay, and a temporary queue must never
+        // fail somebody else's transaction.
         return topics.guarantee(message, queue)
                 .filter(
                         bound ->
@@ -342,7 +344,10 @@ public final class DeferredSends {
         return ref;
     }
 
-    /* In a cluster the message is parked instead, until the node is sure of the end. */
+    /*
+     * Drops a message whose temporary queue has ended. In a cluster, pinDestination returns a
+     * parking queue until the node is sure of that end, so the message is kept meanwhile.
+     */
     private boolean dropIfEnded(Reservation reservation, Map<String, LiveQueue> pinned) {
         boolean ended =
                 TemporaryQueue.isTemporary(reservation.name)
@@ -386,8 +391,8 @@ public final class DeferredSends {
                         reservation.content,
                         SendTerms.of(message, shared),
                         message.timeToLive().isPresent());
-        // After a restart, a queue that this node does not know may be on a node that is still
-        // away.
+        // A reservation that was restored after a restart may be for a queue whose node is still
+        // away. Treat that queue as existing, so that the message is parked for it.
         boolean exists =
                 !name.equals(NO_QUEUE)
                         && (reservation.restored

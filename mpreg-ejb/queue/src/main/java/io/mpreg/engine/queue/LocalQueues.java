@@ -125,7 +125,8 @@ final class LocalQueues implements NodeQueueClient {
             announce();
             return true;
         }
-        // A remote client learns of the differences itself.
+        // The queue exists, possibly with other settings. Warn for local callers only, because a
+        // remote client compares the settings itself.
         if (context.caller().origin() != Caller.Origin.REMOTE) {
             warn(spec);
         }
@@ -240,7 +241,8 @@ final class LocalQueues implements NodeQueueClient {
         binding.patterns().stream()
                 .map(TopicPattern::of)
                 .forEach(permissions::authorizeSubscription);
-        // Every subscriber of a topic queue repeats its binding, which needs no ownership.
+        // Applications that share a queue each declare the same binding. Repeating an existing
+        // binding changes nothing, so the right to use the queue is enough for it.
         admit(binding.queue());
         boolean changes =
                 placement

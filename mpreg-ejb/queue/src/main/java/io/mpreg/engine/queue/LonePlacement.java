@@ -103,7 +103,8 @@ record LonePlacement(ServedQueues served) implements QueuePlacement {
     public boolean create(QueueSpec spec, @Nullable Permissions by) {
         QueueSettings settings = served.settings(spec, by);
         if (settings.replicas() > 1 && !exists(spec.name())) {
-            // Without a cluster this throws the refusal.
+            // A node without a cluster cannot replicate. The call is made for its exception, which
+            // says so.
             served.replication().chooseGroup(spec.name(), settings.replicas());
         }
         return served.own()
@@ -273,7 +274,8 @@ record LonePlacement(ServedQueues served) implements QueuePlacement {
         LiveQueue queue = served.get(spec.queue());
         LocalConsumer replaced = consumers.get(request.id());
         if (replaced != null) {
-            // A refused request must leave the working consumer alone.
+            // This consumer replaces one with the same id. Check that it will be admitted before
+            // ending the old one, so that a refused request leaves the old one working.
             String group = spec.group().orElse("");
             queue.run(s -> s.groups().admitReplacement(group, spec.exclusive(), replaced));
         }

@@ -139,7 +139,10 @@ public final class MessageAdministration {
         return BacklogMove.of(placement, live, state, spec, none);
     }
 
-    /* The node reads the messages of its own queues, and relies on what it has put there. */
+    /*
+     * Returns a queue whose messages an operator may change. The node's internal queues are
+     * refused, because the node reads their messages back and trusts their content.
+     */
     private LiveQueue rewritable(String queue) {
         context.permissions().authorizeRead(Action.BROWSE, queue);
         LiveQueue live = queues.own(queue);

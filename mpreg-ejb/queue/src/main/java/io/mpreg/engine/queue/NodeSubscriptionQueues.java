@@ -108,14 +108,17 @@ final class NodeSubscriptionQueues implements SubscriptionQueues {
     @Override
     public void restore(String name, QueueSubscription subscription, Iterator<Entry> messages) {
         LiveQueue queue = placement.restore(name, subscription);
-        // Expired messages count on neither side, since the queue may have had and dropped them.
+        // An earlier restore may have been interrupted, so only the messages that the queue lacks
+        // are written. Expired ones are left out on both sides: the queue may have had them and
+        // dropped them.
         long now = shared.millis();
         Map<Ulid, Integer> stored = queue.call(state -> state.subscription().waitingIds(now));
         List<CompletableFuture<SendReceipt>> writes = new ArrayList<>();
         while (messages.hasNext()) {
             Entry next = messages.next();
             if (next.terms().expiresAt() > now && stored.merge(next.id(), -1, Integer::sum) < 0) {
-                // An id that was published again after its window is no duplicate.
+                // Two messages may share an id if the second was published after the deduplication
+                // window. So resend them, which does not deduplicate.
                 StoredMessage message = send(next).stamped(queue, SendOrigin.HERE);
                 writes.add(queue.writer().resend(message, () -> {}));
             }
@@ -155,7 +158,8 @@ final class NodeSubscriptionQueues implements SubscriptionQueues {
                 new LocalConsumer.Client(
                                 context, new Completions(context.callbacks(), shared.batches))
                         .at(new Seat("", 0, 0, tenancy));
-        // Only an exclusive consumer waits for the decision of an owner.
+        // While the queue has no owner, only an exclusive consumer fails to attach. A subscriber
+        // that does not share its name needs an owner's decision, so it attaches as exclusive.
         ConsumerSpec spec = ConsumerSpec.of(queue).exclusive(tenancy != Tenancy.SHARED);
         return placement
                 .newConsumerScope()

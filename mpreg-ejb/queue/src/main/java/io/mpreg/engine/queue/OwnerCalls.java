@@ -29,7 +29,10 @@ record OwnerCalls(QueuePlacement placement, Permissions permissions, QueueAdmini
         return placement.await(begin(operation, queue, argument));
     }
 
-    /* A caller who may not know of the queue is denied here, and learns nothing of its owner. */
+    /*
+     * Runs an operation at the queue's owner. For a caller who may not see the queue it runs here
+     * and is denied, so that no error reveals the queue's owner.
+     */
     <A, R> CompletableFuture<R> begin(OwnerOperation<A, R> operation, String queue, A argument) {
         OwnerRequests.Call<?, R> call = operation.call(here, queue, argument);
         return permissions.seesQueue(queue) ? placement.atOwner(call) : call.here().get();
@@ -63,7 +66,10 @@ record OwnerCalls(QueuePlacement placement, Permissions permissions, QueueAdmini
                 : here.listDeadLetters(page, ids, sink);
     }
 
-    /* Fills the caller's page from those of the owner. If it ends within one, a shorter one yields the cursor. */
+    /*
+     * Fills the caller's page from the owner's pages. If the caller's page is full in the middle of
+     * one, that page is requested again with a lower limit, to get the cursor of that position.
+     */
     private <T> Optional<String> pages(
             QueuePage page,
             Function<QueuePage, OwnerOperation.Selection> selection,
@@ -86,7 +92,8 @@ record OwnerCalls(QueuePlacement placement, Permissions permissions, QueueAdmini
             }
             left -= taken;
             cursor = listing.cursor();
-            // The owner bounds the search of a selector, and a loop here would lift that bound.
+            // With a selector, stop after one page. The owner limits how many messages one request
+            // examines, and looping here would remove that limit.
         } while (cursor.isPresent() && left > 0 && page.selector().isEmpty());
         return cursor;
     }

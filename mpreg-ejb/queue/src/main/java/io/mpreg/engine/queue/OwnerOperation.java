@@ -94,7 +94,10 @@ final class OwnerOperation<A, R> {
                     Effect.REPEATABLE,
                     (at, queue, selection) -> list(at, selection));
 
-    /* Only the owner knows how long a redrive takes; its loss ends the wait. */
+    /*
+     * A redrive can take hours, so the request has no useful timeout. The wait also ends if the
+     * owner leaves the cluster.
+     */
     static final OwnerOperation<RedriveSpec, Integer> REDRIVE =
             new OwnerOperation<>(
                     question(FrameType.QUEUE_REDRIVE, form(RedriveSpec.class), FieldTypes.INTEGER)

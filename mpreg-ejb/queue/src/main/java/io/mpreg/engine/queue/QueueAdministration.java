@@ -244,7 +244,8 @@ public final class QueueAdministration {
 
     Redrive redriving(String queue, RedriveSpec spec, Predicate<DeadLetterCause> causes) {
         if (spec.to().isPresent()) {
-            // The letters become readable in the other queue.
+            // Whoever reads the target queue will see these dead letters. So the caller needs the
+            // right to browse this queue, as well as to send to that one.
             ClientSends.authorize(context, spec.to().get());
             permissions.authorizeRead(Action.BROWSE, queue);
         }

@@ -76,7 +76,10 @@ public final class QueueCatalog {
         return all;
     }
 
-    /* A change of replicas takes time, and must not be asked for again meanwhile. */
+    /*
+     * Reports the requested number of replicas while a change is still running. With the present
+     * number, an import of definitions would request the same change again.
+     */
     private StoredQueue withWantedReplicas(StoredQueue queue) {
         return placement
                 .replicaChange(queue.name())

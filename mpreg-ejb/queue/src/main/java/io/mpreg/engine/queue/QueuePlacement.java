@@ -171,7 +171,8 @@ interface QueuePlacement
     default void declare(QueueBinding binding) {
         String queue = binding.queue();
         if (!exists(queue)) {
-            // The node would not heed the default number of replicas for a queue of its own.
+            // The default number of replicas does not apply to queues that the node creates itself.
+            // This one is for an application, so pass the number explicitly.
             int replicas = served().replicas(QueueSpec.named(queue));
             create(QueueSpec.builder(queue).replicas(replicas).build(), null);
         }

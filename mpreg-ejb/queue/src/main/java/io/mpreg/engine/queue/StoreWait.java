@@ -44,7 +44,8 @@ final class StoreWait {
     }
 
     /*
-     * Returns a copy, so that the stack trace shows the waiting caller.
+     * Returns a new exception with the same content, so that the stack trace shows the waiting
+     * caller.
      */
     static MpregException failure(Throwable cause) {
         Throwable root = Futures.unwrap(cause);

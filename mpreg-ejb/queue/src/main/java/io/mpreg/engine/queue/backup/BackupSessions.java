@@ -100,7 +100,9 @@ final class BackupSessions {
 
     static void authorize(Permissions by, BackupStep step) {
         if (TransitKind.of(step.queue()).isPresent()) {
-            // The asking node checks the target of each block.
+            // A queue of messages in transit has messages for many targets. Only the general right
+            // is checked here; the node that runs the backup checks the right for each block's
+            // target.
             by.authorize(
                     Action.TRANSPORT,
                     step.verb() == BackupStep.Verb.OPEN
@@ -125,7 +127,9 @@ final class BackupSessions {
         SnapshotReader reader = taken.get();
         boolean opened = false;
         try {
-            // Without the lease another leader may have confirmed messages that this one lacks.
+            // A leader without its lease may have been replaced, and its snapshot could lack
+            // messages that the new leader has confirmed. The empty result makes the caller look
+            // for the owner again.
             if (queue.isClosed() || !queue.shared().store.mayDeliver()) {
                 return CompletableFuture.completedFuture(Optional.empty());
             }
@@ -184,7 +188,10 @@ final class BackupSessions {
         };
     }
 
-    /* An earlier attempt may have lost its asking node, and may still be writing. */
+    /*
+     * Begins a restore. An earlier attempt on this queue may still be writing after its requesting
+     * node was lost, so end its session and wait for its last step.
+     */
     private CompletableFuture<?> begin(Member from, LiveQueue queue, BackupStep step) {
         List<CompletableFuture<?>> earlier = new ArrayList<>();
         Session session;

@@ -319,7 +319,10 @@ public final class QueueBackups {
         return new BackupStep(verb, caller, queue, shared.random.nextLong(), series, merge, block);
     }
 
-    /* The later steps of a session must reach the member that has answered, wherever the queue is by then. */
+    /*
+     * Finds the queue's owner and opens a session there. The session's state is on that member, so
+     * all later steps go to it, even if the queue moves.
+     */
     private Optional<Session> atOwner(BackupStep step) {
         for (long since = shared.now(); ; pause()) {
             Optional<QueueLocation> at = homes.locate(step.queue());

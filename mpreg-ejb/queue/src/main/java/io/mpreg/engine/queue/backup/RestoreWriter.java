@@ -101,7 +101,11 @@ final class RestoreWriter {
         return QueueBackups.Way.MERGE;
     }
 
-    /* A message that was sent to the stream after the backup has taken the offset of another. */
+    /*
+     * Returns whether a restore can continue this log with the original offsets. It cannot if a
+     * message was sent to the stream after the backup, because that message has taken the offset of
+     * a saved one.
+     */
     private static boolean continues(StreamStore log, QueueHead head) {
         return log.next() <= head.next() && log.offsetAt(head.millis() + 1) == log.next();
     }
@@ -115,7 +119,8 @@ final class RestoreWriter {
 
     /** Stores the mark, and prepares the queue. */
     CompletableFuture<?> begin() {
-        // The mark comes first, since it says whether the pause is the restore's.
+        // Store the progress record before pausing the queue. It notes whether the queue was paused
+        // already, which a repeated restore could no longer tell.
         return store(new RestoredBatch(), List.of(mark.stored()))
                 .thenComposeAsync(
                         marked -> {
@@ -213,7 +218,11 @@ final class RestoreWriter {
         return true;
     }
 
-    /* A message and its state are two writes, and a crash may have come between them. */
+    /*
+     * Returns whether the queue has this message already. A message and its state are separate
+     * writes, so an interrupted restore may have left the message without its saved state; that is
+     * refused as a conflict.
+     */
     private boolean isPresent(SavedMessage one, int savedGroup, int group) {
         StoredHead of = one.message().head();
         boolean found = present.match(of.id(), group);
@@ -241,7 +250,10 @@ final class RestoreWriter {
         return true;
     }
 
-    /* Offsets are consecutive, so each lost message needs one in its place, which has expired. */
+    /*
+     * A log has no gaps between offsets, but a backup may lack some messages. Each missing offset
+     * gets a placeholder that has already expired, so later messages keep their offsets.
+     */
     private void fillUpTo(long offset, long sentAt, List<CompletableFuture<?>> writes) {
         if (mark.appends()) {
             return;
@@ -321,7 +333,8 @@ final class RestoreWriter {
         if (mark.done()) {
             return CompletableFuture.completedFuture(true);
         }
-        // Saving the definition also makes the marks before it durable.
+        // The progress record needs no force of its own: saving the definition afterwards forces
+        // all earlier writes.
         return new RestoredBatch()
                 .storeIn(queue, head.definition(), List.of(mark.ended().stored()), workers)
                 .thenRunAsync(

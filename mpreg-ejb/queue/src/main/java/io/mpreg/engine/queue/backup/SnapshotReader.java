@@ -111,7 +111,11 @@ final class SnapshotReader implements AutoCloseable {
                         .toList());
     }
 
-    /* The key of a send that the snapshot lacks would make a duplicate of its repetition. */
+    /*
+     * Only the deduplication keys of confirmed sends go into a backup. An unfinished send is not in
+     * the snapshot, so after a restore its key would make the sender's retry be dropped as a
+     * duplicate.
+     */
     private static boolean isConfirmed(QueueState state, StoredMark mark) {
         if (mark.isOfSeries()) {
             return true;
@@ -126,7 +130,8 @@ final class SnapshotReader implements AutoCloseable {
 
     /** Yields the next block: retained messages, other messages, keys, and last the end. */
     CompletableFuture<BackupBlock> read(Executor workers) {
-        // The timer of a node that stops may never fire.
+        // A backup rests between blocks to leave time for live traffic. It does not rest on a
+        // stopping node, whose timer may never fire.
         return !queue.shared().stopping.get() && pace.restsAt(queue.shared().now())
                 ? queue.shared()
                         .workers
@@ -182,7 +187,8 @@ final class SnapshotReader implements AutoCloseable {
         reached = Math.min(reached, end);
         if (reached - offset > count[0]) {
             lost += reached - offset - count[0];
-            // The retention has overtaken the copy, so the stream now begins behind the gap.
+            // The retention has removed messages before the backup could read them, so the saved
+            // stream begins after that gap.
             if (log.first() > offset) {
                 first = Math.min(log.first(), end);
             }

@@ -103,7 +103,8 @@ public final class AbsentOwners {
 
     private CompletableFuture<?> takeOver(KnownQueue queue) {
         if (isSubscription(queue)) {
-            // As a client's change, which may be provisional: one of two nodes has no majority.
+            // Use update, which works provisionally without a majority. A move needs one, and the
+            // survivor of two nodes has none, so its subscribers would wait.
             return context.definitions()
                     .update(
                             queue,

@@ -42,7 +42,8 @@ import java.util.concurrent.CompletableFuture;
  */
 public final class ClusterHolds implements QueueHolds {
 
-    // The stores of parts, beside HoldPart.OWN. Coordinators have them on their disks.
+    // Names for the store that holds a part, in addition to HoldPart.OWN. Coordinators write them
+    // to their journals, so they must not change.
     private static final String REPLICAS = "replicas";
     private static final String NODE = HoldPart.NODE;
 
@@ -103,7 +104,10 @@ public final class ClusterHolds implements QueueHolds {
         return HoldRequest.parts(acknowledgements, this::storeOf);
     }
 
-    /* A wrong answer does no harm: no delivery is in flight there, so the hold is refused. */
+    /*
+     * Returns the store that has the queue now. An outdated answer is harmless: the delivery is not
+     * in flight in that store, so it refuses the hold.
+     */
     private String storeOf(String queue) {
         KnownQueue known = directory.find(queue);
         if (known == null || known.home().equals(context.here())) {
@@ -203,7 +207,8 @@ public final class ClusterHolds implements QueueHolds {
                     Map.of("uncertain", false));
         }
         if (known != null && known.provisional() && request.outcome().isEmpty()) {
-            // Another queue of this name may win, and the settlement would go to its home.
+            // A provisional queue may lose against another queue of the same name. The settlement
+            // would then go to that queue and never end this hold, so refuse the hold.
             throw MpregException.of(
                     ErrorCode.UNAVAILABLE,
                     "the cluster has not agreed on queue '"

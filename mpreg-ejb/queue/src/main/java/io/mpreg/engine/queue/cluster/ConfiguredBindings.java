@@ -102,7 +102,9 @@ public final class ConfiguredBindings implements Standing {
         try {
             declare.accept(binding);
         } catch (MpregException e) {
-            // A limit would keep the node out for good, and with it the operator who could lift it.
+            // A binding that exceeds a limit or is invalid is logged and skipped. Failing would
+            // keep the node from ever becoming ready, so no operator could reach it to correct
+            // that.
             if (e.code() != ErrorCode.LIMIT_REACHED && e.code() != ErrorCode.BAD_REQUEST) {
                 throw refusal(binding, e);
             }

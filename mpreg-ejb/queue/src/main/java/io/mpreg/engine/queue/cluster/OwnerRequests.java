@@ -121,8 +121,9 @@ public final class OwnerRequests {
                                         .orElseGet(() -> again(call, since, uncertain));
                             }
                             MpregException why = ErrorCodec.typed(failure);
-                            // An error that names a queue is about another one, such as the target
-                            // of a redrive.
+                            // Only an unavailable owner is worth another attempt. An error that
+                            // names a queue concerns a different queue, such as the target of a
+                            // redrive, and goes to the caller.
                             if (why.code() != ErrorCode.UNAVAILABLE
                                     || why.details().containsKey("queue")) {
                                 throw why;

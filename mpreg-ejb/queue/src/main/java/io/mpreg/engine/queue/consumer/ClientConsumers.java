@@ -90,7 +90,8 @@ public record ClientConsumers(
         spec.group().ifPresent(ClientConsumers::checkGroup);
         admission.accept(spec.queue());
         context.permissions().authorizeRead(Action.CONSUME, spec.queue());
-        // A consumer may start while its queue has no owner that could refuse the selector.
+        // Parse the selector here only to reject an invalid one. The owner would do that too, but a
+        // consumer can start while its queue has no owner.
         MessageSelector.parse("selector", spec.selector());
         LocalConsumer.Client client = new LocalConsumer.Client(context, completions);
         NodeConsumer consumer =
@@ -103,7 +104,8 @@ public record ClientConsumers(
                                 listener));
         Permissions permissions = context.permissions();
         String queue = spec.queue();
-        // A temporary queue ends with its client's right, and its consumers with it.
+        // End the consumer if its permission is revoked. A temporary queue needs no such watch: the
+        // whole queue is deleted then, which ends its consumers.
         if (!TemporaryQueue.isTemporary(queue)) {
             OpenRights.Watch watch =
                     permissions.watch(

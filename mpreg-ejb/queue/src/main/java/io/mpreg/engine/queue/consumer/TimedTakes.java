@@ -59,7 +59,10 @@ final class TimedTakes implements NodeTakes {
         return takes;
     }
 
-    /* A former owner's delivery may come after its take. */
+    /*
+     * A delivery from a former owner can arrive after its take has ended or is full. It is
+     * released, so that it comes again without counting as an attempt.
+     */
     private static void pass(
             NodeDelivery delivery, @Nullable Take take, DeliverySink<NodeDelivery> listener)
             throws Exception {

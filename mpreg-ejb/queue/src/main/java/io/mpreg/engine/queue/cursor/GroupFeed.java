@@ -123,7 +123,9 @@ public final class GroupFeed {
             return false;
         }
         int rest = window + cursor.failures.size() * USUAL_FAILURE_BYTES;
-        // Messages that the cursor knows already have had their room before.
+        // The stored cursor has a size limit, and each loaded message may add a range to it.
+        // Offsets that the cursor already tracks were counted when they were first loaded, so they
+        // may always be loaded again.
         return rest + cursor.open.ranges() * MAX_RANGE_BYTES < CURSOR_BYTES
                 || nextToLoad() < cursor.untouched()
                 || rest + cursor.open.writtenBytes() < CURSOR_BYTES;

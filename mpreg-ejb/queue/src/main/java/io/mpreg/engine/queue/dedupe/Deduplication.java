@@ -132,19 +132,23 @@ public final class Deduplication {
         if (find(List.of(key), now) != null) {
             return true;
         }
-        // A store drops its oldest marks too, and may have had some of them twice.
+        // The span for which a missing key proves that no such send came. Near the limit of keys it
+        // is shorter than the window, because the oldest are dropped. Half the limit counts as
+        // near, since a store may count a key twice.
         long span =
                 recent.size() < MAX_KEYS / 2
                         ? window
                         : window - (recent.values().iterator().next().until - now);
-        // A tenth is left for the way here.
+        // The age was measured at the sender, so keep a tenth of the span as a margin for the
+        // transit.
         return ageMs < span / 10 * 9;
     }
 
     /** Returns whether a message from another part of the queue has been in this part too. */
     public boolean hasHad(DeliveryTerms terms, Ulid id, long now) {
         DedupeKey.InSeries place = terms.seriesKey(id);
-        // An earlier message of a series may have gone to the other part alone.
+        // In a merge, the highest id of a series does not prove that this part has had all lower
+        // ones: some may have gone only to the other part. So ask for this exact place.
         return place != null ? series().hasHad(place) : find(lasting(terms, id), now) != null;
     }
 
@@ -159,7 +163,8 @@ public final class Deduplication {
             if (key instanceof DedupeKey.InSeries place) {
                 series().add(place, first, !lasting.isEmpty());
             } else if (lasting.contains(key)) {
-                // Another message may have taken a key while this one was a dead letter.
+                // A dead letter does not hold its keys, so another message may have taken this one.
+                // That message keeps it.
                 pinned.putIfAbsent(key, first);
             } else {
                 add(key, first, Deadlines.after(now, window), now);

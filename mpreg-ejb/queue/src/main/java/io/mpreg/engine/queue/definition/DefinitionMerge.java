@@ -33,7 +33,8 @@ record DefinitionMerge(QueueSettings defaults) implements DefinitionKind.Merger 
         QueueDefinition one = QueueDefinition.of(present.value());
         QueueDefinition other = QueueDefinition.of(arriving.value());
         if (!Collections.disjoint(present.ids(), arriving.ids())) {
-            // Both are states of one queue, and neither is known to be the later.
+            // The definitions share an id, so they are two versions of one queue. Neither is known
+            // to be newer, so they are joined without ranking.
             return join(one, other, false)
                     .asTentative(one.tentative() && other.tentative())
                     .toBytes();
@@ -42,7 +43,10 @@ record DefinitionMerge(QueueSettings defaults) implements DefinitionKind.Merger 
                 .toBytes();
     }
 
-    /* No message may lose its replicas. */
+    /*
+     * Ranks a definition for a merge; the higher one wins. The number of replicas counts most, so
+     * that no message ends up with fewer replicas than it was confirmed with.
+     */
     private int rank(QueueDefinition queue) {
         QueueSettings settings = queue.settings();
         boolean chosen =
@@ -68,7 +72,10 @@ record DefinitionMerge(QueueSettings defaults) implements DefinitionKind.Merger 
                 .withBindings(QueueBindings.withinLimits(bindings.values()));
     }
 
-    /* The two limits of a retention go together: a mix could keep less than either stream. */
+    /*
+     * Takes both retention limits from the same definition. The time of one with the size of the
+     * other could retain less than either stream did.
+     */
     private QueueSettings retaining(QueueSettings one, QueueSettings other) {
         boolean canRetain =
                 one.type() != QueueType.PRIORITY && one.durability() != Durability.MEMORY;

@@ -137,7 +137,9 @@ public final class Choice {
             if (verdict == Verdict.SKIPPED) {
                 if (scanned != Source.GROUP && line.has(position)) {
                     skipped.accept(scanned, position);
-                    // The next copy of its key has not arrived during the scan, but waited.
+                    // Skipping this copy may expose the next one with its ordering key. That copy
+                    // was waiting before the scan began, so it must be examined before any later
+                    // match is delivered.
                     outdateScans();
                 }
             } else if (line.has(position)) {

@@ -69,7 +69,8 @@ public record ScanReader(QueueStore store, BoundedCounter readAhead) {
         try {
             content = known != null ? known : store.read(candidate.ref());
         } catch (RuntimeException e) {
-            // Usually another consumer has finished it. Otherwise its delivery reports the failure.
+            // Usually the read fails because another consumer has finished the message. If the
+            // record is damaged, the attempt to deliver it reports that.
             return Verdict.UNREADABLE;
         }
         return selector.matches(

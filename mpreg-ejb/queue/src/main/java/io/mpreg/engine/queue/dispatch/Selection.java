@@ -48,7 +48,9 @@ final class Selection {
     /** Notes a copy that has become deliverable. */
     void entered(CopyPosition position, boolean newest) {
         if (!matches.contains(position)) {
-            // One range takes in all further new copies, however long the consumer is busy.
+            // For a copy at the end of the line, the unseen range extends to the end of its
+            // priority. Later arrivals fall into the same range, so a busy consumer does not
+            // accumulate ranges.
             addUnseen(position, newest ? position.endOfPriority() : position.next());
         }
     }

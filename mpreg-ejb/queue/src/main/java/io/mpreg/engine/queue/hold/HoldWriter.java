@@ -94,10 +94,13 @@ public final class HoldWriter {
             LiveQueue queue, List<Settlement> settlements, boolean inOrder) {
         QueueStore store = queue.shared().store;
         if (settlements.isEmpty()) {
-            // A later leader may have the hold.
+            // No such hold exists here. If this node has been deposed without noticing, the new
+            // leader may have it, so confirm the leadership before reporting success.
             return write(store::confirmLead).thenCompose(confirmed -> DONE);
         }
-        // A hold that a loss of power brought back without its notes would wait for ever.
+        // Force the settlement, even for a queue with the durability OS. The coordinator forgets
+        // the transaction afterwards, so a hold that came back after a power loss would never end.
+        // In the coordinator's own journal, the order of records ensures this.
         Durability level =
                 inOrder || queue.settings().durability() == Durability.MEMORY
                         ? Durability.MEMORY
@@ -129,7 +132,10 @@ public final class HoldWriter {
         return result;
     }
 
-    /* A store's thread must not read or wait, so a worker goes on after it. */
+    /*
+     * Runs the next step after a write. The store's thread completes writes and must not read or
+     * block, so the step runs on a worker unless the write is already done.
+     */
     private static CompletableFuture<Void> after(
             LiveQueue queue,
             CompletableFuture<Void> before,
@@ -154,7 +160,10 @@ public final class HoldWriter {
                                 }));
     }
 
-    /* Only the caller gives up. The turn lasts as long as its writes. */
+    /*
+     * Adds a timeout for the caller only. The work goes on, and the next operation on this hold
+     * still waits for its writes.
+     */
     private static CompletableFuture<Void> bounded(LiveQueue queue, CompletableFuture<Void> work) {
         if (work.isDone()) {
             return work;

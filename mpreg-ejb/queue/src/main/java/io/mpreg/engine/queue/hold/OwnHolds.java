@@ -135,7 +135,8 @@ public record OwnHolds(ServedQueues served, HoldWriter writer) implements QueueH
         try {
             own.checkOpen();
             LiveQueue queue = own.find(name);
-            // A crash would bring the queue back with its holds.
+            // Refuse while the queue's deletion is not yet stored. A crash would bring the queue
+            // back with its holds, after the coordinator has forgotten them.
             own.checkNotDeleting(name);
             return request.runIn(queue, writer, inOrder);
         } catch (MpregException e) {

@@ -84,7 +84,8 @@ public final class OwnQueues implements AutoCloseable {
     public synchronized List<Integer> unlistForeign() {
         List<Integer> foreign = new ArrayList<>();
         for (LiveQueue queue : all()) {
-            // A node that has run alone meanwhile may have used the queue.
+            // A queue that has moved to another node is removed only if it is empty. This node may
+            // have run alone since the move and stored new messages in it.
             if (!queue.definition().movedTo().isEmpty() && queue.call(QueueContents::isEmpty)) {
                 foreign.add(queue.number());
                 unlist(queue);
@@ -149,7 +150,8 @@ public final class OwnQueues implements AutoCloseable {
             log.install(wanted.numbered(number));
             create(wanted, null);
         } catch (MpregException e) {
-            // No other queue may find these messages under its number.
+            // The log may already be installed under this number. Use the number up, so that no
+            // later queue finds these messages.
             numbers = number;
             shared.store.drop(number, new long[0]);
             throw e;
@@ -160,7 +162,8 @@ public final class OwnQueues implements AutoCloseable {
     /** Throws if a client, which is null if it is the node, may not create a further queue. */
     public void admit(String name, @Nullable Permissions by) {
         int limit = shared.settings.maxQueues();
-        // Subscription queues count as subscriptions instead.
+        // Subscription queues are exempt from the queue limit, because the limit of subscriptions
+        // covers them.
         if (queues.size() >= limit
                 && isLimited(name)
                 && queues.keySet().stream().filter(OwnQueues::isLimited).count() >= limit) {

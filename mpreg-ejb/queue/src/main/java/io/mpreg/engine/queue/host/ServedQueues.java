@@ -64,7 +64,7 @@ public record ServedQueues(QueueContext shared, OwnQueues own, QueueReplication 
     /** Checks a new queue and returns its settings. Its maker is null if it is the node. */
     public QueueSettings settings(QueueSpec spec, @Nullable Permissions by) {
         QueueArguments.check(spec.name());
-        // A send to a temporary queue that has ended comes here.
+        // A send to a temporary queue that has ended tries to create it. Report the end instead.
         if (TemporaryQueue.isTemporary(spec.name())) {
             throw TemporaryQueues.ended(spec.name());
         }

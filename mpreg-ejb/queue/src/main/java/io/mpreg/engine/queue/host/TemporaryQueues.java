@@ -91,7 +91,8 @@ public final class TemporaryQueues {
 
     private MpregException reason(LiveQueue closed) {
         String name = closed.name();
-        // A deleted queue leaves its node's list before it is closed.
+        // A deleted queue is unlisted before it is closed. So a closed queue that is still listed
+        // was closed by the node's stop.
         if (own.find(name) != null) {
             return MpregException.of(
                     ErrorCode.UNAVAILABLE,
@@ -171,7 +172,8 @@ public final class TemporaryQueues {
             handles.put(name, handle);
             handle.watch();
             LiveQueue queue = handle.queue;
-            // The sender's thread must not wait for the deletion.
+            // A temporary queue that overflows is deleted. That runs on a worker, so that the
+            // sender does not wait for it.
             var unused =
                     queue.writer().overflow().thenRunAsync(() -> overflowed(queue), shared.workers);
             changed(name);
@@ -300,7 +302,8 @@ public final class TemporaryQueues {
             try {
                 var unused = delete();
             } catch (MpregException e) {
-                // The queue of a stopping node ends anyway.
+                // UNAVAILABLE means that the node is stopping, which ends its temporary queues
+                // anyway.
                 if (e.code() != ErrorCode.UNAVAILABLE) {
                     throw e;
                 }

@@ -96,7 +96,8 @@ public final class UnusedQueues {
         Optional<Duration> timeout = timeout(queue);
         if (queue == null || timeout.isEmpty()) {
             watched.remove(name);
-            // Another queue may have got the name meanwhile.
+            // A new queue with this name may have been created since the lookup above, so check
+            // once more.
             changed(name);
             return;
         }
@@ -122,7 +123,8 @@ public final class UnusedQueues {
         LiveQueue queue = lull.queue;
         try {
             Optional<QueueEditor> editor = owner.editor(queue.name());
-            // The editor is that of this queue only if this is still served afterwards.
+            // The editor was looked up by name. Check that the name still belongs to this queue, so
+            // that a newer queue of that name is not deleted.
             if (editor.isPresent()
                     && owner.servedHere(queue.name()) == queue
                     && queue.call(state -> state.beginEnding(lull.mark))

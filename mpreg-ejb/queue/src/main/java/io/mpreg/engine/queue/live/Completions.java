@@ -50,8 +50,8 @@ public final class Completions {
         try {
             executor.execute(work);
         } catch (RuntimeException e) {
-            // The application is stopping and accepts no more tasks; only the application itself
-            // waits.
+            // The application is stopping and its executor refuses tasks. Run the callbacks on this
+            // thread, or its futures would never complete.
             work.run();
         }
     }

@@ -26,7 +26,8 @@ public final class ConfirmedBatches {
             callbacks.run();
             return;
         }
-        // Messages are accepted while the batch is open, so that it gathers their wake-ups too.
+        // Add the confirmed messages to their queues before the batch closes, so that the wake-ups
+        // of their consumers are combined too.
         gatherer.during(
                 () -> {
                     try {

@@ -86,7 +86,8 @@ final class DeliveryTask implements CooperativeTask {
             context.callbacks().execute(turn);
             return true;
         } catch (RuntimeException e) {
-            // Servers refuse tasks with different exceptions.
+            // The executor has refused the task. Each server has its own exception for that, so all
+            // are caught.
             live.refused(consumer);
             return false;
         }
@@ -152,7 +153,10 @@ final class DeliveryTask implements CooperativeTask {
         }
     }
 
-    /* A write that fails or waits, as on a full disk, must not stop the deliveries. */
+    /*
+     * Stores the crash count of a watched delivery before its listener runs. The wait for that
+     * write is limited, so that a full disk does not stop the deliveries.
+     */
     private @Nullable CompletableFuture<?> admit(LocalDelivery delivery) {
         WriteResult stored = new WriteResult();
         if (!live.call(stored, s -> s.crashes().admit(delivery, live.shared().suspects))) {
@@ -191,7 +195,8 @@ final class DeliveryTask implements CooperativeTask {
     }
 
     /*
-     * Only the first delivery of a batch measures latency; the others wait for the listener.
+     * Only the first delivery of a batch is measured for latency. The later ones have also waited
+     * for the listener, which is not the queue's delay.
      */
     private void deliver(LocalDelivery delivery, boolean first) {
         MessageContent content;
@@ -219,8 +224,9 @@ final class DeliveryTask implements CooperativeTask {
         }
         delivery.handed(live.shared().platform.clock().nanos());
         if (consumer.isGone() || !live.shared().store.mayDeliver()) {
-            // The thread that ended the consumer may have assumed that the listener has this
-            // delivery.
+            // The consumer has ended or the lease is lost. The delivery already counts as handed
+            // over, so the thread that ended the consumer may have left it to the listener. Release
+            // it here.
             live.run(s -> s.deliveries().release(delivery));
             return;
         }

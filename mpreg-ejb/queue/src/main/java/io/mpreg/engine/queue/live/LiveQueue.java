@@ -141,7 +141,8 @@ public final class LiveQueue implements StreamHost, RecordHost {
     /** Stores and opens a new queue. */
     public static LiveQueue create(QueueContext shared, StoredQueue stored) {
         if (stored.settings().isStream()) {
-            // A stream that cannot be opened must leave no definition.
+            // Open the log before saving the definition, so that a failure leaves no stream without
+            // a log.
             shared.store.stream(stored);
         }
         shared.store.save(stored);
@@ -336,7 +337,8 @@ public final class LiveQueue implements StreamHost, RecordHost {
 
     private void beginStep(long now, long millis) {
         lock.lock();
-        // The clock is read before the lock, so an earlier step may have had a later time.
+        // The clock was read before the lock was taken, so another step may have used a later time
+        // meanwhile. The queue's time must never go back.
         state.begin(Math.max(now, state.now()), millis);
     }
 
@@ -360,7 +362,8 @@ public final class LiveQueue implements StreamHost, RecordHost {
             if (effects.savesQueue()) {
                 save();
             }
-            // A failure is reported before the redelivery that it causes.
+            // Report failures before waking consumers, so that monitors see a failure before its
+            // redelivery.
             for (int i = 0; i < sequences.length; i++) {
                 settlements.report(effects.failures().get(i), sequences[i]);
             }
@@ -441,7 +444,10 @@ public final class LiveQueue implements StreamHost, RecordHost {
         joinOrdinary(group).ifPresent(live -> live.reserve(group, StreamPosition.NEXT));
     }
 
-    /* One step, so that a queue which becomes a stream has the group before or gets it after. */
+    /*
+     * Tests for a stream and joins under one hold of the lock. If the queue is just becoming a
+     * stream, the group then either exists before the change or is joined as a stream's group.
+     */
     private Optional<LiveStream> joinOrdinary(String group) {
         return call(
                 s -> {
@@ -468,7 +474,7 @@ public final class LiveQueue implements StreamHost, RecordHost {
         checkSelector(options);
         LocalConsumer.Request request =
                 new LocalConsumer.Request(spec, options, id, client, type, listener);
-        // The group is stored before it gets a delivery.
+        // Join the group first, so that it is stored before any message is delivered to it.
         return joinOrdinary(group)
                 .map(live -> live.attach(group, from, start -> seat(request, Optional.of(start))))
                 .orElseGet(() -> seat(request, Optional.empty()));
@@ -572,7 +578,10 @@ public final class LiveQueue implements StreamHost, RecordHost {
                 .forEach(state -> sink.accept(local(state).activity()));
     }
 
-    /* The state machine holds no other consumers and deliveries than those that this class gave it. */
+    /*
+     * The casts are safe: the state machine has only consumers and deliveries that this package has
+     * created.
+     */
     public static LocalDelivery local(DeliveryState delivery) {
         return (LocalDelivery) delivery;
     }
@@ -623,7 +632,8 @@ public final class LiveQueue implements StreamHost, RecordHost {
     /** Checks that the queue is open, and stores its definition if that is overdue. */
     void admit() {
         checkOpen();
-        // A message may be for a consumer group that the store does not know.
+        // If saving the definition has failed earlier, as on a full disk, save it now. The next
+        // message may be for a consumer group that the store does not know yet.
         definition.storeOverdue();
     }
 }

@@ -53,7 +53,8 @@ final class LiveSubscription {
      */
     void admit(PendingSend send) {
         DeliveryTerms message = send.message.head().terms();
-        // Older messages were admitted elsewhere, and the queue may have a repeat already.
+        // Limits apply only to new publications. Messages of a backlog or a merge were admitted
+        // elsewhere, and a repeated send may be stored already, so neither may be refused.
         boolean checked =
                 message.priority() == QueueSubscription.LIVE
                         && !(send.message.origin().repeat() && queue.settings().replicas() > 1);
@@ -87,7 +88,8 @@ final class LiveSubscription {
 
     /** Returns the level at which an admitted send has to be stored. */
     Durability level(PendingSend send) {
-        // The source of an older message is deleted once this write is confirmed.
+        // A message of a backlog or a merge is always forced, because its source is deleted as soon
+        // as this write is confirmed.
         boolean live = send.message.head().terms().priority() == QueueSubscription.LIVE;
         if (live
                 && !send.reserved

@@ -247,7 +247,8 @@ public final class LocalConsumer extends ConsumerState implements NodeConsumer {
         try {
             context.callbacks().execute(fail);
         } catch (RuntimeException e) {
-            // The application accepts no more tasks.
+            // The application is stopping and its executor refuses tasks, so report the end on this
+            // thread.
             fail.run();
         }
     }
@@ -321,7 +322,8 @@ public final class LocalConsumer extends ConsumerState implements NodeConsumer {
 
         void end() {
             open = null;
-            // Such a queue is paused, and its messages wait at the next owner.
+            // A queue that is moving delivers nothing although it may have messages. Fail the empty
+            // take, so that the consumer does not conclude that the queue is empty.
             if (given == 0 && (live.isLeaving() || live.isClosed())) {
                 result.completeExceptionally(live.moving());
             } else {

@@ -259,7 +259,8 @@ public final class LocalDelivery extends DeliveryState implements NodeDelivery {
         List<LocalDelivery> local = new ArrayList<>(batch.size());
         for (int i = 0; i < batch.size(); i++) {
             if (!(batch.get(i) instanceof LocalDelivery one)) {
-                // Acknowledgements for another node gather on their way.
+                // The batch has a delivery from another node. Acknowledge one by one; the channel
+                // to that node batches them again.
                 return NodeDelivery.super.ackBatch(batch);
             }
             local.add(one);

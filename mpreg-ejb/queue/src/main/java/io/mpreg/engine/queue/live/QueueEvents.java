@@ -259,7 +259,8 @@ public final class QueueEvents {
         long latency = Math.max(1, now - delivery.handedAt());
         Map<String, String> details = delivery.consumer().details;
         if (monitor.watches(MpregSystem.QUEUE)) {
-            // A consumer's processing time appears in the timeline but is not the queue's latency.
+            // This duration is the consumer's processing time. It goes into the timeline, but not
+            // into the queue's latency statistics.
             operations.increment();
             monitor.remember(
                     event(

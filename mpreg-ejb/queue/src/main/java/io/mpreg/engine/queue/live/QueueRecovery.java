@@ -97,7 +97,8 @@ public final class QueueRecovery implements QueueStore.Recovery {
         if (queue.records().isPresent() && queue.records().get().adopt(ref, states)) {
             return;
         }
-        // Only the wall clock gives the age, and it may have been set back.
+        // The age comes from the wall clock, which may have been set back since the send, so it
+        // could be negative.
         long age = Math.max(0, shared.millis() - head.sentAt());
         Deduplication.FirstSend first = Deduplication.FirstSend.known(head.id());
         List<DedupeKey> pinned = queue.deduplication().lasting(head.terms(), head.id());

@@ -53,7 +53,8 @@ public record QueueSend(
     /** Adds the send time, the consumer groups and the queue's defaults. */
     public StoredMessage stamped(LiveQueue queue, SendOrigin origin) {
         long now = queue.shared().millis();
-        // A stream records its topics, whatever their publishers ask of other receivers.
+        // A stream stores every publication on its topics as an ordinary message, even if the
+        // publisher has asked for a BROADCAST or QUORUM.
         boolean recorded = queue.streamOrNull() != null && content.topic().isPresent();
         DeliveryTerms given = recorded ? terms.undirected() : terms;
         StoredHead head =

@@ -29,8 +29,9 @@ final class QueueTopics {
         this.parking = QueueKind.of(queue) == QueueKind.PARKED;
         this.details = Map.of("queue", queue);
         this.forwardedDetails = Map.of("queue", queue, "forwarded", "true");
-        // A durable name may listen to these events, and would feed on those of its own queue.
-        // The name of a temporary queue is the right to send to it.
+        // Two kinds of queue publish no events. A persistent name could subscribe to the events of
+        // its own queue, which would loop. The name of a temporary queue is secret, because knowing
+        // it is enough to send to it.
         Function<TopicName, Topic> events =
                 QueueKind.of(queue).isSubscription() || TemporaryQueue.isTemporary(queue)
                         ? name -> new Topic(name, () -> false)

@@ -67,7 +67,8 @@ public final class QueueWriter {
      * otherwise null.
      */
     public @Nullable RefusedStage<SendReceipt> refusal(Guarantee guarantee) {
-        // Duplicates and FIRE_AND_FORGET messages need no capacity.
+        // Refuse early only if the send is sure to need room. A possible duplicate or a
+        // FIRE_AND_FORGET message can succeed on a full queue.
         boolean full =
                 capacity.messages().isFull()
                         && queue.settings().dedupe() == Dedupe.OFF
@@ -115,7 +116,8 @@ public final class QueueWriter {
         List<DedupeKey> keys = new ArrayList<>(lasting(message));
         keys.add(key);
         if (queue.streamOrNull() != null) {
-            // An append has the marks of all its keys.
+            // A stream stores all deduplication keys with the append, so the redrive key needs no
+            // mark of its own.
             return send(message, keys, () -> {}, Mode.PLAIN);
         }
         long until = Deadlines.after(shared.millis(), queue.settings().dedupeWindow());
@@ -136,7 +138,10 @@ public final class QueueWriter {
         }
     }
 
-    /* A journal releases the mark in a message with that message, so it gets a record of its own. */
+    /*
+     * Stores a deduplication mark in a record of its own. The message's record has the mark too,
+     * but the journal releases that record when the message is acknowledged.
+     */
     private void remember(StoredMark mark) {
         if (durability == Durability.MEMORY || queue.settings().replicas() > 1) {
             return;
@@ -144,7 +149,8 @@ public final class QueueWriter {
         try {
             shared.store.putMarks(List.of(mark));
         } catch (MpregException e) {
-            // The message is stored, so its send must not fail. It carries the key.
+            // The message is already stored, so the send must not fail. Its own record still has
+            // the key until it is acknowledged.
             LOG.log(Logger.Level.DEBUG, "the key of a redriven message is not stored", e);
         }
     }
@@ -154,13 +160,16 @@ public final class QueueWriter {
         boolean drive = mode == Mode.DRIVING;
         queue.admit();
         StoredHead head = message.head();
-        // A dead letter that returns to its own group gets no new offset.
+        // A redriven dead letter of a stream is stored as an ordinary message for its group.
+        // Appending it to the log would deliver it to all groups again.
         LiveStream stream = message.replaced().isPresent() ? null : queue.streamOrNull();
         LiveSubscription subscription = queue.subscription().orElse(null);
         if (stream != null) {
             checkGuarantee(head.terms().guarantee());
         } else if (head.terms().guarantee() == Guarantee.FIRE_AND_FORGET && subscription == null) {
-            // A pull consumer would miss it between two takes.
+            // A FIRE_AND_FORGET message is normally delivered at once or dropped. A pull consumer
+            // has no credit between two takes and would miss it, so it is stored for the groups
+            // that have one.
             long keepers = queue.keepers(message);
             return keepers == 0
                     ? sendUrgent(message, keys)
@@ -177,7 +186,8 @@ public final class QueueWriter {
             if (subscription != null) {
                 subscription.admit(pending);
             } else if (message.origin().repeat() && queue.settings().replicas() > 1) {
-                // The queue may be full because it has this message already.
+                // A repeated send may already be stored, and may be what fills the queue. A refusal
+                // would wrongly tell its sender that it is not, so it passes the limits.
                 forceCapacity(pending.size);
             } else if (mode == Mode.BEYOND_LIMITS) {
                 forceCapacity(pending.size);
@@ -340,7 +350,10 @@ public final class QueueWriter {
                 .orElse(null);
     }
 
-    /* Duplicates that arrived since the claim wait for this outcome. */
+    /*
+     * Duplicates of this send that arrived meanwhile wait for its outcome, so they get the same
+     * refusal.
+     */
     private static void failDuplicates(PendingSend pending, MpregException refusal) {
         pending.outcome.completeExceptionally(refusal);
     }

@@ -41,7 +41,8 @@ final class ReadAhead {
         boolean streamed = false;
         for (int i = 0; i < count; i++) {
             LocalDelivery delivery = deliveries[i];
-            // One read serves either a stream's messages or ordinary ones.
+            // A stream's messages are in its log and ordinary ones in the journal. One read covers
+            // only one of these, so skip deliveries of the other kind.
             if (!delivery.isLoaded()
                     && (wanted == 0 || streamed == delivery.copy().isStreamed())
                     && shared.readAhead.take(delivery.copy().size())) {
@@ -71,7 +72,8 @@ final class ReadAhead {
                 }
             }
         } catch (MpregException e) {
-            // Each message is then read alone, which reports its own error.
+            // Ignore a failure of the batch read. Each delivery then reads its own message, and
+            // reports its own error.
             LOG.log(Level.DEBUG, "messages are read one by one", e);
         } finally {
             Arrays.fill(contents, null);

@@ -29,7 +29,8 @@ public final class SendTerms {
         boolean timed = waits || message.timeToLive().isPresent();
         long now = timed ? shared.millis() : 0;
         long due = message.delay().isZero() ? 0 : Deadlines.after(now, message.delay());
-        // A time in the past means now, even if the queue has a delay.
+        // A deliverAt in the past becomes now. It must not become 0, which would let the queue's
+        // default delay apply.
         long notBefore =
                 message.deliverAt().map(time -> Math.max(now, Deadlines.millis(time))).orElse(0L);
         return new DeliveryTerms(

@@ -75,7 +75,10 @@ public final class SettingsChanges {
         definition.mark(transit);
     }
 
-    /* A stream takes no write before its definition is saved. Sends until then are ordinary ones. */
+    /*
+     * When a queue becomes a stream, its definition is saved before its log takes any write.
+     * Messages that are sent until then are stored as ordinary ones.
+     */
     private void change(QueueSettings changed, Runnable beforeSave) {
         StreamStore log =
                 changed.isStream() && queue.stream().isEmpty()

@@ -61,7 +61,8 @@ public final class Settlements {
     }
 
     /*
-     * The completion event includes the payload, which the store is about to remove.
+     * The event for an acknowledged message includes its payload. If anyone listens, load the
+     * payload now, before the store removes it.
      */
     private void prepare(LocalDelivery delivery) {
         if (delivery.isBare() && queue.topics().completed.reachesAnyone()) {
@@ -213,7 +214,8 @@ public final class Settlements {
         try {
             return UnreadablePayload.isGarbage(delivery.payload());
         } catch (MpregException e) {
-            // The next delivery deals with a message that the store cannot read.
+            // The store cannot read the payload, so it cannot be judged here. The next delivery
+            // meets that failure and handles it.
             return false;
         }
     }

@@ -54,7 +54,8 @@ final class RecordPeriod implements RecordQueue {
         checkLasts();
         long[] refs = found.getAndSet(null);
         if (refs == null) {
-            // A second user would take the table for empty.
+            // The recovered records are handed out only once in a period. A second caller would see
+            // an empty table, so end this period; the next one lists them again.
             table.renew();
             throw over();
         }

@@ -141,7 +141,8 @@ public final class BacklogMove extends PacedJob {
                                         .toList());
         LiveQueue own = resumes ? null : queues.pinOwn(to);
         if (own != null) {
-            // An append to a stream cannot take the place of a message in the same write.
+            // Within one store, a single atomic write replaces the message. That is impossible if
+            // the target is a stream, which is then treated like another store.
             if (own.shared().store == shared.store && own.stream().isEmpty()) {
                 return own.pins().unpinAfter(() -> replace(leaving, own));
             }
@@ -150,7 +151,10 @@ public final class BacklogMove extends PacedJob {
         return sendAcross(leaving);
     }
 
-    /* Each message gets a key of its own, because two may have one id. */
+    /*
+     * Withdraws a message for the move. Each gets a new deduplication key, because two different
+     * messages may have the same id.
+     */
     private Optional<Leaving> withdraw(Repairs repairs, Copy copy) {
         Optional<Failures.Move> earlier = repairs.moveOf(copy);
         if (earlier.isPresent() != resumes) {
@@ -169,7 +173,10 @@ public final class BacklogMove extends PacedJob {
                                                                 shared.ulids.next()))));
     }
 
-    /* It keeps its delay and its expiry. A due time keeps the target's delay from applying. */
+    /*
+     * A moved message keeps its delay and its expiry. If it has no delay, it is made due now, so
+     * that the target's default delay does not apply.
+     */
     private QueueSend sendOf(Leaving one) {
         Copy copy = one.message.first();
         DeliveryTerms own = copy.terms();
@@ -191,8 +198,9 @@ public final class BacklogMove extends PacedJob {
     }
 
     /*
-     * It is never flagged as a repeat: the target would look for its id, which it may know from another
-     * message. The key's first character sets it apart from the ids of senders.
+     * Repeats of a move are recognised by its key alone. With the repeat flag, the target would
+     * search for the message id, which another message there may share. The key's prefix keeps it
+     * apart from the deduplication ids of senders.
      */
     private Send keyed(Leaving one, boolean maybeSent) {
         QueueSend send = sendOf(one);
@@ -236,7 +244,8 @@ public final class BacklogMove extends PacedJob {
                 new StoredMessage.Replaced(one.message.first().ref(), QueueStore.ALL);
         WriteResult removed = new WriteResult();
         return target.writer()
-                // The removal must precede any acknowledgement, or the message could come back.
+                // Remove the original as soon as the new message is stored. If the new one were
+                // acknowledged first, a crash would bring the original back.
                 .resend(
                         new StoredMessage(next.head(), next.content(), Optional.of(replaced)),
                         () -> remove(one, removed))
@@ -359,7 +368,10 @@ public final class BacklogMove extends PacedJob {
                 Map.of("queue", to));
     }
 
-    /* A message that the target may have keeps its note, and so stays set aside. */
+    /*
+     * Ends a failed move. A message that may have reached the target keeps its note of the move, so
+     * it is not delivered here until a repeated send has settled that.
+     */
     private CompletableFuture<?> giveUp(List<Leaving> rest, int doubtful, MpregException why) {
         stop(why, doubtful > 0);
         List<CompletableFuture<?>> writes = new ArrayList<>();

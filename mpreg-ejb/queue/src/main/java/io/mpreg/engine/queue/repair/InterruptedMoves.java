@@ -74,7 +74,10 @@ public final class InterruptedMoves {
                 .whenComplete((moved, failure) -> changed(name));
     }
 
-    /* The target would refuse the repetition. */
+    /*
+     * Returns whether the target's deduplication window has passed since the move began. The target
+     * could then not recognise a repeat, and would refuse it.
+     */
     private boolean isTooLate(LiveQueue queue, Copy copy, Failures.Move move) {
         Duration window = queues.settings(move.target()).orElseGet(queue::settings).dedupeWindow();
         return queue.call(at -> at.repairs().since(copy, move)) >= Deadlines.millis(window);

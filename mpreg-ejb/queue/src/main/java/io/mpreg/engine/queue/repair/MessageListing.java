@@ -92,7 +92,8 @@ public final class MessageListing {
                         CopyCursor.among(ids).and(copy -> !(readsLog && copy.isStreamed())));
         for (var found = cursor.next(); found != null; found = cursor.next()) {
             Copy copy = found.getValue().copy();
-            // A message waits once for each group, and each of its deliveries is a row.
+            // A waiting message has a copy for each group but is listed once. Deliveries in flight
+            // are listed one by one.
             if (state == MessageState.UNACKED || listed.add(copy.ref())) {
                 if (left == 0) {
                     return false;

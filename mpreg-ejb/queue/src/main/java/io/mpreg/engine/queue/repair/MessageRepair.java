@@ -46,7 +46,8 @@ public final class MessageRepair {
         if (queue.stream().isPresent()) {
             throw ofStream(queue, "removed");
         }
-        // A delayed message that becomes ready meanwhile is found among the ready ones.
+        // Search the delayed messages first. One that becomes ready during the search is then still
+        // found among the ready ones.
         return change(ids, List.of(MessageState.DELAYED, MessageState.READY), Repairs::remove);
     }
 
@@ -79,7 +80,8 @@ public final class MessageRepair {
                                             }
                                         });
                     }
-                    // "Not waiting" is true only if this node still leads.
+                    // The result says which messages were not found. A deposed leader could be
+                    // wrong about that, so confirm the leadership before answering.
                     WriteResult leads = new WriteResult();
                     queue.shared().store.confirmLead(leads);
                     writes.add(leads);
@@ -133,7 +135,10 @@ public final class MessageRepair {
                 });
     }
 
-    /* A message may change its state during the search. It is in flight in between, if it is not found. */
+    /*
+     * The states are searched one after the other, and a message may be delivered meanwhile. So the
+     * deliveries in flight are searched both first and last.
+     */
     private Map<Copy, MessageState> locate(Ulid id) {
         Map<Copy, MessageState> found = new LinkedHashMap<>();
         for (MessageState state :

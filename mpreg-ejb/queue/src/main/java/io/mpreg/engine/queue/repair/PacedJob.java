@@ -144,8 +144,8 @@ public abstract class PacedJob implements Runnable, MessageJob {
                 shared.workers.after(Duration.ofNanos(wait), this);
                 return;
             }
-            // A message that is under way is in no queue, so a move of the queue has to wait for
-            // it.
+            // During a batch its messages are withdrawn from the queue, and a move of the queue
+            // would miss them. So a move waits for the batch, and no batch begins during a move.
             if (!queue.pins().beginJob()) {
                 shared.workers.after(Scheduler.POLL, this);
                 return;

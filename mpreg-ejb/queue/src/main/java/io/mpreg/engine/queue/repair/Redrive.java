@@ -117,7 +117,7 @@ public final class Redrive extends PacedJob {
             return resend;
         }
         Copy copy = dead.copy();
-        // A due time keeps the target's delay from applying.
+        // Make the message due now, so that the target's default delay does not apply.
         QueueSend send =
                 new QueueSend(
                         copy.id(),
@@ -132,7 +132,11 @@ public final class Redrive extends PacedJob {
         return removing(dead, placement.send(to, send, SendOptions.PLAIN, false));
     }
 
-    /* Every leader finds the same key. Its first character sets it apart from the ids of senders. */
+    /*
+     * Returns the deduplication key of a redrive. It is made only of replicated values, so a new
+     * leader that repeats the redrive computes the same key. Its prefix keeps it apart from the
+     * deduplication ids of senders.
+     */
     private String key(DeadLetters.Dead dead) {
         Copy copy = dead.copy();
         return "\0"
@@ -167,7 +171,8 @@ public final class Redrive extends PacedJob {
 
     private static DeliveryTerms terms(Copy copy, long due, long expires) {
         DeliveryTerms terms = copy.terms();
-        // Only a stream keeps a FIRE_AND_FORGET message. Its dead letter must not get lost now.
+        // A stream retains FIRE_AND_FORGET messages, so one can be a dead letter. It is resent as
+        // AT_LEAST_ONCE, or a target without a consumer would drop it.
         boolean unkept = terms.guarantee() == Guarantee.FIRE_AND_FORGET;
         return new DeliveryTerms(
                         unkept ? Guarantee.AT_LEAST_ONCE : terms.guarantee(),
@@ -190,11 +195,13 @@ public final class Redrive extends PacedJob {
             expires = Deadlines.after(now, target.settings().timeToLive().get());
         }
         DeliveryTerms again = terms(copy, 0, expires);
-        // A copy that returns to its own queue goes only to its own group.
+        // A dead letter that returns to its own queue goes only to the group for which it failed.
+        // The other groups have had the message.
         boolean home = target == queue && copy.group() >= 0;
         long groups = home ? 1L << copy.group() : target.receivers();
         StoredHead head = new StoredHead(target.number(), copy.id(), now, again, groups);
-        // An append to a stream cannot take the place of a dead letter in the same write.
+        // One atomic write can replace the dead letter only within a store, and not by an append to
+        // a stream. Otherwise send it with a deduplication key, and remove it afterwards.
         if (target.shared().store != shared.store
                 || (target != queue && target.stream().isPresent())) {
             return removing(
@@ -205,7 +212,8 @@ public final class Redrive extends PacedJob {
                 target.writer()
                         .resend(
                                 new StoredMessage(head, content, Optional.of(replaced)),
-                                // Must precede any acknowledgement, or the dead letter could come
+                                // Discard the dead letter as soon as the new message is stored. If
+                                // that were acknowledged first, a crash would bring the dead letter
                                 // back.
                                 () -> queue.run(state -> state.discardDead(copy)));
         return new Resend(dead, sent, sent);

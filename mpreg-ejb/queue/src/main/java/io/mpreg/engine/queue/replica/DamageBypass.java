@@ -155,7 +155,10 @@ final class DamageBypass {
             return null;
         }
 
-        /* UNAVAILABLE would send the caller in search of another leader. */
+        /*
+         * The code is STORAGE. With UNAVAILABLE, the caller would assume that this node no longer
+         * leads, and look for another leader.
+         */
         private MpregException unreadable(String node, String why) {
             return MpregException.of(
                     ErrorCode.STORAGE,

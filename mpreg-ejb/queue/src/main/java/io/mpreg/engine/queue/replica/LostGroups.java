@@ -33,7 +33,10 @@ public record LostGroups(ReplicatedQueues replicas) {
                 group, recovery.best(recovery.origin(group)), replicas.queuesOf(group));
     }
 
-    /* A leader goes on announcing itself for some seconds after its followers have gone. */
+    /*
+     * Counts the replicas that are present. An announced leader proves no majority, because it
+     * keeps announcing itself for some seconds after losing its followers.
+     */
     private boolean lacksMajority(String group) {
         GroupDirectory directory = replicas.groups().directory();
         int members =
@@ -70,7 +73,8 @@ public record LostGroups(ReplicatedQueues replicas) {
     /** Returns whether the best replica has, or has now got, all entries of the damaged ones. */
     boolean salvage(LostGroup group) {
         String origin = replicas.groups().recovery().origin(group.id());
-        // A recovery that was cut short has been decided already.
+        // A group that already has a new id is in an interrupted recovery. That recovery was
+        // decided before, so it needs no new salvage.
         return !origin.equals(group.id())
                 || group.source()
                         .map(survivor -> replicas.groups().salvage().complete(survivor, origin))
@@ -92,7 +96,8 @@ public record LostGroups(ReplicatedQueues replicas) {
                 group.source().isPresent()
                         ? recovery.successorOf(origin)
                         : replicas.chooseGroup(queues.get(0).name(), replicas.sizeOf(group.id()));
-        // The registry comes first, so that any node can complete a recovery that is cut short.
+        // Write the new home to the registry before recovering the group. If this node crashes in
+        // between, any other node can see that and complete the recovery.
         replicas.definitions().moveAll(queues, queue -> QueueHome.group(successor));
         group.source().ifPresent(survivor -> recovery.continueAt(survivor, origin, successor));
         LOG.log(

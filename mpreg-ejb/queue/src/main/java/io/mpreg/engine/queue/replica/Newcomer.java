@@ -60,8 +60,8 @@ final class Newcomer {
         List<String> nodes = group.status().nodes();
         String self = cluster.self().node();
         GroupDirectory directory = replicas.groups().directory();
-        // A group without a majority needs other nodes or an operator, who needs this node to be
-        // ready.
+        // Readiness waits only for groups that have a majority. A group without one cannot fill
+        // this node's replica, and may need an operator, who can only reach a node that is ready.
         return (group.leader().isPresent()
                         || directory.holders(group.status().id()).size() > nodes.size() / 2)
                 && (nodes.contains(self)

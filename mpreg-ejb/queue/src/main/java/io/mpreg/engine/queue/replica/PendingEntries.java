@@ -86,7 +86,8 @@ final class PendingEntries {
 
     /** Appends a message to a stream, or throws a refusal. */
     void append(StoredMessage message, List<StoredMark> marks, Progress progress) {
-        // No leader is built from the heads of a stream, so the replicas keep none on the heap.
+        // A new leader rebuilds ordinary queues from message headers that replicas keep on the
+        // heap. Streams are read from their logs instead, so no header is kept.
         Attachment attachment = attachment(message, RecordFormats.header(message, clockOffset), 0);
         List<StoredMark> stored =
                 marks.isEmpty()
@@ -133,7 +134,10 @@ final class PendingEntries {
                         + " with this mpreg.journal.segment-size");
     }
 
-    /* A repeat passes the limits: a refusal would say that its message is not stored. */
+    /*
+     * A repeated send is exempt from the limits. Its first attempt may be stored, and a refusal
+     * would tell the sender that it is not.
+     */
     private void admit(long bytes, boolean repeat) {
         if (sealed) {
             throw deposed;

@@ -157,7 +157,10 @@ final class ReplicatedState {
         return sends;
     }
 
-    /* A change that arrives after the deletion must not bring the queue back. */
+    /*
+     * Queue numbers only grow. An unknown number at or below the highest belongs to a deleted
+     * queue, which a late change must not bring back.
+     */
     private void define(StoredQueue queue, StreamStates.Changes changes) {
         if (queue.number() > highestNumber || has(queue.number())) {
             queues.put(queue.number(), queue);
@@ -211,7 +214,10 @@ final class ReplicatedState {
         }
     }
 
-    /* Expired marks have no effect, so replicas may drop them at different moments. */
+    /*
+     * Drops the expired deduplication marks and returns the rest. Replicas do this at different
+     * moments, which is safe because an expired mark has no effect.
+     */
     private List<StoredMark> currentMarks() {
         marks.values().forEach(all -> all.removeIf(mark -> mark.until() <= time));
         marks.values().removeIf(ArrayDeque::isEmpty);

@@ -284,7 +284,8 @@ final class ReplicatedStore implements QueueStore {
 
     @Override
     public void edit(long ref, MessageEdit edit, Durability level, Progress progress) {
-        // A character may take three bytes.
+        // The edit must fit into one log entry. Its limit is in characters, each of which may take
+        // three bytes.
         change(
                 ref,
                 states -> states.edited(edit),
@@ -292,7 +293,7 @@ final class ReplicatedStore implements QueueStore {
                 edits.begin(ref, edit, entries.commandBytes / 3, progress));
     }
 
-    /* Two texts of three bytes a character must fit into an entry. */
+    /* Cuts a text so that two of them fit into one log entry, at three bytes for each character. */
     private String shortened(String text) {
         return text.substring(0, Math.min(text.length(), entries.commandBytes / 8));
     }
@@ -321,7 +322,8 @@ final class ReplicatedStore implements QueueStore {
 
     @Override
     public void drive() {
-        // Only the replica's thread writes.
+        // Nothing to do: a caller cannot help with the write, because only the replica's thread
+        // writes the log.
     }
 
     /** Fails the unconfirmed writes, in their order. */

@@ -149,7 +149,10 @@ final class StreamCopier {
         }
     }
 
-    /* An empty log that could not be created learns of new space only by trying. */
+    /*
+     * A log that has run out of disk space is forced even if it has nothing to write, because only
+     * a new attempt shows that there is space again.
+     */
     private boolean isDue() {
         return log.needsForce() || !log.hasRoom();
     }

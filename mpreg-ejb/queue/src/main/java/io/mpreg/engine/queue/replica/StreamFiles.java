@@ -216,7 +216,8 @@ final class StreamFiles implements MachineFiles, StreamStates.Changes {
                                 .map(Throwable::getMessage);
             }
             List<String> files = log.damaged();
-            // A snapshot that is being fetched may have streams that the state lacks.
+            // Report damage only for known streams. While a snapshot is being fetched, logs can
+            // exist for streams that the state does not have yet.
             if (!files.isEmpty() && restored().streams().has(stream.getKey())) {
                 damaged.put(restored().nameOf(stream.getKey()), files);
             }
@@ -332,7 +333,7 @@ final class StreamFiles implements MachineFiles, StreamStates.Changes {
         try {
             logs.delete(queue);
         } catch (MpregException e) {
-            // The next start of the replica tries again.
+            // The log stays on the disk, and the next start of the replica deletes it.
             LOG.log(Logger.Level.WARNING, "{0}", e.getMessage());
         }
     }

@@ -130,7 +130,9 @@ public final class ConsumerGroups {
      * untouched message whose groups are all gone.
      */
     long receivers(long bits, long finished) {
-        // A stream's dead letter is for no group; without its cause it is an unfinished write.
+        // If all groups of a message are gone and none had finished it, the first remaining group
+        // inherits it. In a stream, a record without groups is a dead letter whose write was
+        // interrupted, and nobody gets it.
         if ((bits & mask) == 0 && !(stream && bits == 0)) {
             return finished == 0 ? 1L << all.get(0).bit : 0;
         }
@@ -270,7 +272,9 @@ public final class ConsumerGroups {
             return;
         }
         consumer.activity = ConsumerState.Activity.IDLE;
-        // A selector might skip the copy for which one consumer is woken; it watches the line.
+        // Each new copy wakes one idle consumer. A consumer with a selector might skip that copy
+        // and leave it undelivered, so it stays off the idle list and is woken for every copy
+        // instead.
         if (isActive(consumer) && !consumer.skips) {
             consumer.group.idle.addLast(consumer);
         }
@@ -357,7 +361,8 @@ public final class ConsumerGroups {
 
     /** Joins a group, and throws if a new consumer could not take the place of {@code replaced}. */
     public void admitReplacement(String name, boolean exclusive, ConsumerState replaced) {
-        // A stream's group comes with its position.
+        // A stream's group must be created together with its start position, so it is only looked
+        // up here.
         Optional<ConsumerGroup> joined = stream ? find(name) : Optional.of(join(name));
         joined.ifPresent(
                 group ->
@@ -475,7 +480,8 @@ public final class ConsumerGroups {
         if (consumer.setReadAhead(deliveries) > 0) {
             credited(consumer);
         } else {
-            // It may have been woken for messages that it can no longer take.
+            // The consumer has lost credit. It may have been woken for messages that it can no
+            // longer take, so wake the others.
             wakeAll();
         }
     }

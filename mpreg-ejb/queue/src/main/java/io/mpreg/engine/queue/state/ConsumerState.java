@@ -244,7 +244,10 @@ public abstract class ConsumerState {
         limit = (int) Math.min(MAX_CREDIT, (long) limit + more);
     }
 
-    /* For a pull consumer such messages are stored; see ConsumerGroups.keepers. */
+    /*
+     * Returns whether the consumer can take a FIRE_AND_FORGET message at once. A pull consumer
+     * never does: such messages are stored for it, see ConsumerGroups.keepers.
+     */
     final boolean acceptsUrgent() {
         return grant == null && urgent.size() < limit;
     }

@@ -142,7 +142,7 @@ final class CopyLifecycle {
                                     KEEP_DEAD),
                             on(BACKOFF, DISCARD, DONE, CANCEL_TIMER, FREE_KEY, RELEASE, STORE_DONE),
                             on(DEAD, DISCARD, DONE, STORE_DONE),
-                            // Operators only.
+                            // Transitions for an operator's move, edit or removal.
                             on(READY, WITHDRAW, WITHDRAWN),
                             on(SCHEDULED, WITHDRAW, WITHDRAWN, CANCEL_TIMER),
                             on(BACKOFF, WITHDRAW, WITHDRAWN, CANCEL_TIMER),
@@ -151,7 +151,7 @@ final class CopyLifecycle {
                             on(WITHDRAWN, POSTPONE, BACKOFF, SET_TIMER),
                             on(WITHDRAWN, ACK, DONE, FREE_KEY, RELEASE, STORE_DONE),
                             on(WITHDRAWN, DISCARD, DONE, FREE_KEY, RELEASE, STORE_DONE),
-                            // A stream's copies only.
+                            // Transitions by which a stream's copies leave the heap.
                             on(SCHEDULED, DROP, DONE, CANCEL_TIMER, RELEASE),
                             on(READY, DROP, DONE, DEQUEUE, RELEASE),
                             on(DELIVERED, DROP, DONE, FREE_KEY, RELEASE),

@@ -133,7 +133,10 @@ public final class Crashes {
         }
     }
 
-    /* The consumers of a broadcast may come back under new names. */
+    /*
+     * Returns the copy that carries the crash count. For a BROADCAST or QUORUM that is the
+     * original, because a crashed consumer may return under a new name and get a new copy.
+     */
     private static Copy bearer(Copy copy) {
         return copy.terms.isDirected() ? copy.fanOut().original : copy;
     }

@@ -67,7 +67,9 @@ public final class Deliveries {
     /** Changes the settings. A delivery in flight keeps at least the time that it was given. */
     void configure(QueueSettings changed, Duration maxBackoff) {
         if (changed.ackTimeout().compareTo(redelivery.ackTimeout()) < 0) {
-            // Later deliveries will be due before these, so these must be sorted.
+            // Deadlines are kept in the order of delivery, which assumes one timeout for all. With
+            // a shorter timeout new deliveries are due first, so move the present ones to the
+            // sorted deadlines.
             inFlight.select(any -> true).forEach(d -> inFlight.extend(d, d.deadline()));
         }
         redelivery = new RedeliveryPolicy(changed, maxBackoff);
@@ -380,7 +382,11 @@ public final class Deliveries {
         inFlight.due(step.now()).forEach(this::timeOut);
     }
 
-    /* The timeout counts from the hand-over to the listener, which may be later than the take. */
+    /*
+     * The first deadline was set when the consumer took the batch, but the timeout counts from the
+     * moment the listener got this delivery. So a delivery that has waited in its batch gets a
+     * later deadline.
+     */
     private void timeOut(DeliveryState delivery) {
         long handed = delivery.handedAt();
         long start = handed < 0 ? step.now() : handed / QueueStep.NANOS_PER_MILLI;
@@ -390,7 +396,8 @@ public final class Deliveries {
         } else if (delivery.aliveUntil > step.now()) {
             inFlight.extend(delivery, delivery.aliveUntil);
         } else if (delivery.consumer().gone) {
-            // The listener of a closed consumer may never have looked at it.
+            // The consumer is closed, and its listener may never have processed this delivery.
+            // Return it without counting a failed attempt.
             giveBack(delivery);
         } else {
             String more = delivery.aliveUntil == Long.MIN_VALUE ? "" : " and its extension";

@@ -121,14 +121,17 @@ abstract sealed class DeliveryOrder implements CopyLine.Order<Copy> {
 
         private boolean fillRing() {
             if (ring.size() == 0 && blocks.size() > 0) {
-                // Not visit(): a dead block in the old generation would keep its young copies
-                // alive.
+                // Unpack into a new list. If the block itself referred to the copies, it would keep
+                // them alive from the old generation of the heap long after their delivery.
                 blocks.remove(0).unpack().forEach(ring::insert);
             }
             return ring.size() > 0;
         }
 
-        /* An ended copy may have the order number of a ready one. */
+        /*
+         * Ended copies stay in the line for a while, and may have the same order number as the
+         * ready one that is wanted. So the state is checked too.
+         */
         @Override
         public @Nullable Copy remove(CopyPosition position) {
             long order = position.order();
@@ -298,7 +301,8 @@ abstract sealed class DeliveryOrder implements CopyLine.Order<Copy> {
             for (int at = after(order - 1); at < size() && get(at).order == order; at++) {
                 if (get(at).state == Copy.State.READY) {
                     Copy copy = copies.remove(at);
-                    // A selector may leave a few copies in each of many blocks.
+                    // A selector can leave a few copies in each of many blocks. Shrink the list
+                    // whenever its size reaches a power of two, so that those blocks stay small.
                     if (Integer.bitCount(copies.size()) == 1) {
                         copies.trimToSize();
                     }

@@ -115,7 +115,10 @@ public final class Dispatcher {
         }
     }
 
-    /* A consumer without a selector scans only while a message waits that it cannot decode. */
+    /*
+     * Switches a consumer between taking the head of the line and scanning it. It scans if it has a
+     * selector, or while a message waits that it could not decode.
+     */
     private void reviewChoice(ConsumerState consumer) {
         boolean skips = !consumer.unreadable.isEmpty() || consumer.options.selects();
         if (skips != consumer.skips && !consumer.gone) {
@@ -123,7 +126,8 @@ public final class Dispatcher {
             consumer.skips = skips;
             consumer.group.skipping += skips ? 1 : -1;
             beginChoice(consumer);
-            // It may have been woken for such a message, in the place of another consumer.
+            // This consumer may have been the only one woken for a message that it now skips, so
+            // wake the others.
             groups.wakeAll(consumer.group);
         }
     }
@@ -212,7 +216,8 @@ public final class Dispatcher {
         }
         Copy copy = line(consumer, next.source()).take(next.position());
         if (copy.terms.orderingKey().isPresent()) {
-            // The next copy of the key may become deliverable in this step, and is unseen.
+            // Taking this copy may make the next one with its ordering key deliverable. No scan has
+            // examined that one, so earlier scan results must not let a later copy pass it.
             consumer.choice.outdateScans();
             if (consumer.keys != null && next.source() != Source.OWN) {
                 shared.lend(copy, consumer.keys);
@@ -276,11 +281,15 @@ public final class Dispatcher {
         return all;
     }
 
-    /* A copy that only this consumer could take would wait for as long as the consumer lives. */
+    /*
+     * The consumer's selector skips a copy that was reserved for it, by a broadcast or by key
+     * affinity. Give up that reservation, or the copy would wait until the consumer ends.
+     */
     private void skip(ConsumerState consumer, Source source, CopyPosition position) {
         Copy copy = line(consumer, source).at(position);
         if (copy instanceof Copy.Directed directed) {
-            // An unreadable one stays for the next version, or becomes a dead letter.
+            // A broadcast that the consumer could not decode is not declined. It waits for a new
+            // version of the application, or becomes a dead letter.
             if (!consumer.unreadable.contains(copy.ref)) {
                 fanOut.decline(directed);
             }
@@ -327,7 +336,8 @@ public final class Dispatcher {
             deliveries.throttle.leave(consumer);
         }
         groups.suspend(consumer);
-        // The consumer may have been woken for a copy, or to load, in the place of another.
+        // This consumer may have been the only one woken for the group's work, and now takes no
+        // more. Wake another one.
         if (consumer.group.hasWork()) {
             groups.wakeOne(consumer.group);
         }

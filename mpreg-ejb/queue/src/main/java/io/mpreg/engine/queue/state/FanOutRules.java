@@ -65,7 +65,8 @@ final class FanOutRules {
             if (consumer.idKind != ConsumerIdKind.NONE) {
                 Addressee addressee =
                         new Addressee(consumer.name, consumer.idKind == ConsumerIdKind.NAME);
-                // Two consumers with one name could not be told apart when one comes back.
+                // Two consumers with one name could not be told apart when one comes back, so
+                // neither becomes an addressee.
                 attached.merge(
                         consumer.name, Optional.of(addressee), (one, other) -> Optional.empty());
             }
@@ -142,7 +143,8 @@ final class FanOutRules {
         if (!attached.isEmpty() || !away.isEmpty()) {
             copies.fire(original, Event.FAN_OUT);
         } else if (message.addressed && message.isAcknowledgedBroadcast()) {
-            // All addressees were done before a restart.
+            // Every addressee had acknowledged before a restart, but the end of the message was not
+            // stored. Finish it now.
             copies.fire(original, Event.FAN_OUT);
             copies.fire(original, Event.ACK);
         } else if (original.state != State.UNCLAIMED) {
@@ -231,8 +233,8 @@ final class FanOutRules {
         FanOutState message = copy.fanOut();
         if (message.hasEnded()) {
             end(copy, Event.ACK);
-            // The end of the message may not be stored yet, and the confirmation has to wait for
-            // it.
+            // The message has already ended, but that may not be stored yet. Write the end again,
+            // so that this acknowledgement is confirmed only when it is.
             step.effects().finish(copy.ref, QueueStore.ALL);
             return;
         }
@@ -286,7 +288,11 @@ final class FanOutRules {
         }
     }
 
-    /* An owner takes an ownerless name only to get the messages that wait under it. */
+    /*
+     * A consumer's name normally includes its owner, so that users cannot take each other's
+     * messages. The plain name is used only if there is no owner, or if messages wait under it and
+     * none under the owned name.
+     */
     ConsumerName nameFor(ConsumerName given, String owner) {
         boolean plain = given.plainId().equals(given.id());
         ConsumerName owned = given.ownedBy(owner);

@@ -125,7 +125,8 @@ final class FanOutState extends Copy.Siblings {
     /** Records that a consumer's selector skips the message. */
     void declined(ConsumerState consumer) {
         done.add(consumer);
-        // A message that nobody wants outlasts any number of consumers.
+        // A message that every selector declines can wait through any number of consumers. Forget
+        // the ended ones from time to time, so that the set stays small.
         if (done.size() % SWEEP_EVERY == 0) {
             done.removeIf(ConsumerState::isGone);
         }

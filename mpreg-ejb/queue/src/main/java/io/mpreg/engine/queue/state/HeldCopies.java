@@ -104,10 +104,12 @@ public final class HeldCopies {
             }
         }
         for (DeliveryState delivery : found.values()) {
-            // The end of the hold replaces a count that was stored in advance.
+            // A watched delivery has stored a raised crash count. Do not take it back here: the
+            // write that ends the hold replaces it.
             delivery.watch = Crashes.Watch.NONE;
             state.deliveries().settle(delivery);
-            // The listener's own object would keep its payload and body on the heap.
+            // Keep a bare stand-in for the delivery. The listener's own object would keep the
+            // payload and the decoded body on the heap for the whole transaction.
             DeliveryState trace = delivery.consumer().newDelivery(delivery.copy(), delivery.number);
             trace.settled = true;
             trace.handed(delivery.handedAt());
@@ -195,7 +197,9 @@ public final class HeldCopies {
     /** Plans the end of a hold, and changes nothing. */
     public Settlement settlement(Entry entry, HoldOutcome outcome) {
         Copy copy = entry.copy;
-        // The other copies and the deduplication marks are known only when the copy ends.
+        // One write can remove the whole message only if it has no other copies and no
+        // deduplication keys. Otherwise only this copy is finished now, and the rest follows when
+        // the settlement is applied.
         boolean alone = copy.siblings == null && !state.deduplication().givesKeys(copy.terms);
         return new Settlement(
                 entry,

@@ -105,7 +105,8 @@ public final class MessageIntake {
 
     /** Adds a message that a group has loaded from its stream. */
     void acceptStreamed(ConsumerGroup group, GroupFeed feed, StreamFeeds.Retained message) {
-        // Only the wall clock gives the age, and it may have been set back.
+        // The age comes from the wall clock, which may have been set back since the send, so it
+        // could be negative.
         long since = step.now() - Math.max(0, step.millis() - message.head().sentAt());
         Copy copy = new Copy.Streamed(message, since, group.bit, feed);
         copy.order = nextOrder++;
@@ -141,7 +142,8 @@ public final class MessageIntake {
             return;
         }
         long dead = stored.deadGroups();
-        // A group that has inherited the message keeps its hold, whichever groups there are now.
+        // A group may hold a message that it had inherited, and that was not addressed to it. Its
+        // copy is restored in any case, so that the transaction finds its hold.
         long held = stored.heldGroups() & groups.mask();
         long alive = (groups.receivers(head.groups(), stored.finished()) | held) & ~dead;
         int count = Long.bitCount(alive | dead);
@@ -161,7 +163,8 @@ public final class MessageIntake {
                 copy.failed = (short) failures.count();
                 holds.found(copy, stored.hold(group).orElseThrow());
             } else if (cause == null) {
-                // A group's name is stored before its first delivery.
+                // A copy that may have been delivered before is flagged as redelivered. A group's
+                // name is stored before its first delivery, so a group without a name has had none.
                 copy.mark(Copy.SEEN, offered && groups.at(group).name != null);
                 start(copy, content, failures);
                 if (copies.subscription != null) {

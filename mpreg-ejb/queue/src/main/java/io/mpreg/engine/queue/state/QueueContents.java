@@ -66,7 +66,10 @@ public record QueueContents(List<Held> messages, List<StoredMark> marks) {
                 .toList();
     }
 
-    /* The next owner derives the keys of a message from it. A stored mark would outlast its purge. */
+    /*
+     * Returns the deduplication marks to transfer. Keys of messages that move too are left out: the
+     * next owner derives them again, and a separate mark would remain after a purge of the message.
+     */
     private static List<StoredMark> marks(QueueState state, int queue, long millis) {
         Deduplication keys = state.deduplication();
         Map<Ulid, List<DedupeKey>> derived = new HashMap<>();
@@ -104,7 +107,8 @@ public record QueueContents(List<Held> messages, List<StoredMark> marks) {
                 progress = progress.failed(one.getKey(), one.getValue());
             }
         } else if ((groups & state.groups.mask()) == 0) {
-            // No group may inherit the dead letter of a group that is gone.
+            // This is the dead letter of a deleted group. Recovery gives a message without groups
+            // to the first group, so record it as finished there.
             progress = progress.finished(state.groups.all().get(0).bit);
         }
         return new Held(
@@ -289,7 +293,10 @@ public record QueueContents(List<Held> messages, List<StoredMark> marks) {
             copies += block.length / Copy.PACKED_LONGS;
         }
 
-        /* A FIRE_AND_FORGET delivery has no stored message, and the log has those of a stream. */
+        /*
+         * Only messages with a record in the store belong to the snapshot. A FIRE_AND_FORGET
+         * delivery has none, and a stream's messages are in its log.
+         */
         private void add(Copy copy) {
             if (copy.ref > 0) {
                 loose.add(copy);
@@ -323,7 +330,10 @@ public record QueueContents(List<Held> messages, List<StoredMark> marks) {
             return copy.terms.notBefore() != 0 && state.repairs().failures(copy).endsDelay();
         }
 
-        /* A delayed copy gets another position when it is due. */
+        /*
+         * A delayed copy gets a new order number when it becomes due, which would disturb sorting
+         * outside the lock. So the snapshot keeps a stand-in with the present number.
+         */
         private Copy fixed(Copy copy) {
             if (copy.state != Copy.State.SCHEDULED) {
                 return copy;

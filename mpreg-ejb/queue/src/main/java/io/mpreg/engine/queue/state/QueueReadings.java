@@ -125,7 +125,8 @@ public final class QueueReadings {
     /** Lists the next copies that are in flight or held, in the order of their deliveries. */
     public static CopyChunk<Listed> unacknowledged(
             QueueState state, BrowsePosition after, Predicate<Copy> wanted) {
-        // The credit of the consumers bounds these, not the depth of the queue.
+        // Visiting all deliveries under the lock is affordable, because the consumers' credit
+        // bounds their number, however deep the queue is.
         TreeMap<BrowsePosition, Supplier<Listed>> next = new TreeMap<>();
         BiConsumer<BrowsePosition, Supplier<Listed>> sink =
                 (position, copy) -> {
@@ -433,8 +434,8 @@ public final class QueueReadings {
                         oldest[0] =
                                 Math.max(
                                         oldest[0], copy.age(state.step.now(), state.step.millis()));
-        // Ready copies are in the order of sending, apart from delayed ones, so the first one will
-        // do.
+        // To find the oldest message, measure only the first ready copy of each line. They are in
+        // the order of sending, apart from formerly delayed ones.
         state.groups.forEachReady(
                 ready ->
                         ready.forEach(

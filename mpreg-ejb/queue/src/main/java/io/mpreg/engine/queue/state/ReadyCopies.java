@@ -360,7 +360,9 @@ final class ReadyCopies {
         Copy next = loan.next();
         Owner owner = loan.owner;
         if (!loan.lent.isEmpty() || (next != null && owner != null)) {
-            // A returned copy waits for the later ones in flight, which it would otherwise follow.
+            // A key's next copy is offered to its owner only if no later copy of that key is in
+            // flight. A rejected copy thus waits until the later ones are settled or returned, and
+            // then comes first.
             boolean due =
                     next != null
                             && next.state == Copy.State.READY

@@ -55,7 +55,10 @@ public final class Repairs {
                 : seen.state != State.DONE;
     }
 
-    /* Of a BROADCAST or QUORUM that has fanned out, only the waiting copies. */
+    /*
+     * Returns the present copies of a listed message. For a BROADCAST or QUORUM that has fanned
+     * out, these are only the waiting ones.
+     */
     private List<Copy> copiesOf(Copy seen) {
         if (seen.siblings instanceof FanOutState message) {
             return message.original.state == State.FANNED_OUT

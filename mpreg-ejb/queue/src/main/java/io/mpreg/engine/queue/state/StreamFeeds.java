@@ -81,7 +81,8 @@ public final class StreamFeeds {
             if (group.feed != null) {
                 boolean couldLoad = !group.mayHaveIdle() || group.feed.canLoad();
                 group.feed.extendTo(end);
-                // One consumer loads for the whole group, so a batch of appends wakes one.
+                // One consumer loads messages for its whole group. Wake one only if the group had
+                // nothing to load before, so that a batch of appends causes a single wake-up.
                 if (!couldLoad) {
                     groups.wakeToLoad(group);
                 }
@@ -151,7 +152,9 @@ public final class StreamFeeds {
     /** Begins the load that {@link Dispatcher#take} has asked for, unless it is no longer due. */
     public Optional<Load> beginLoad(ConsumerState consumer) {
         GroupFeed feed = consumer.group.feed;
-        // Refusing senders would not bound the dead letters of what is retained already.
+        // Loading pauses during an import, and while there are far too many dead letters. An
+        // ordinary queue refuses sends then, but a stream would still make dead letters of the
+        // messages that it retains.
         if (feed != null && (imports > 0 || copies.dead.isTwiceTheLimit())) {
             feed.rest();
         }
@@ -177,7 +180,8 @@ public final class StreamFeeds {
             Retained message = messages.get(i);
             if (message.offset > feed.nextToLoad()) {
                 if (feed.window() > before) {
-                    // The gap waits for the next load, so that the message behind it tells of it.
+                    // Some offsets are missing before this message. End the load here, so that the
+                    // gap is reported with the message after it, and not with one before it.
                     break;
                 }
                 countMissed(group, feed, feed.missUpTo(message.offset));
@@ -220,7 +224,8 @@ public final class StreamFeeds {
         step.effects().storeCursors();
         groups.wakeToLoad(group);
         if (group.name != null) {
-            // A group that stays away is overtaken at each trim, and reported once.
+            // A group without consumers misses messages at each trim of the retention. Report only
+            // the first time.
             if (feed.untold() == count || group.missedHere == 0) {
                 step.effects().stream().report(group.name);
             }

@@ -271,7 +271,8 @@ public final class StreamGroups {
             deleted.put(number, new GroupFeed(cursor, 0, true));
             return;
         }
-        // The definition may still have the name at the number of an earlier, deleted group.
+        // The stored definition may be older than the cursors, and list this name under the number
+        // of a deleted group. The cursor is right, so take the name from that group.
         named.filter(group -> group.bit != number)
                 .ifPresent(
                         group -> {
@@ -287,7 +288,10 @@ public final class StreamGroups {
         markSeen(group);
     }
 
-    /* The former owner or life may have delivered any open message to a group with a consumer. */
+    /*
+     * After a move or restart, any open message may have been delivered before. So all are flagged
+     * as redelivered, unless the group has never had a consumer.
+     */
     private void markSeen(ConsumerGroup group) {
         if (group.feed != null && group.feed.cursor().standing() == Standing.CLAIMED) {
             group.feed.seenBelow(feeds.store.next());
@@ -321,9 +325,11 @@ public final class StreamGroups {
             }
         }
         groups.all().forEach(this::markSeen);
-        // Until now the groups stood at 0, where the retention would seem to have overtaken them.
+        // Read the log's bounds only now that the cursors are in place. Earlier, the groups stood
+        // at offset 0 and would have counted the trimmed messages as missed.
         feeds.refresh();
-        // The highest epoch must last even if no group has come.
+        // Every stored cursor has the highest epoch so far. Store an empty one, so that epochs are
+        // not reused even if no group has moved here.
         markDeleted(StreamStore.OWN_CURSOR, Optional.empty());
     }
 }

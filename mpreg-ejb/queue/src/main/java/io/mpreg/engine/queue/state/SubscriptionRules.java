@@ -73,7 +73,8 @@ public final class SubscriptionRules {
     private long unguaranteed;
     private long unguaranteedBytes;
 
-    // The least that the queue has held since its consumer, or older messages, came.
+    // The size of the backlog that the consumer is working off: the lowest fill of the queue since
+    // it attached, or since older messages were added.
     private long backlog;
     private long backlogBytes;
 
@@ -191,7 +192,9 @@ public final class SubscriptionRules {
                         && terms.onSlow() != SlowConsumerPolicy.COALESCE
                         && isDroppable(arriving.terms);
         if (keepsOldest && terms.onSlow() == SlowConsumerPolicy.BLOCK) {
-            // Its sender waits only after a refusal. The writes under way bound the excess.
+            // With BLOCK, a full queue refuses a send before its write, and the sender waits. This
+            // message is already stored, so it stays. The excess is at most the writes that were
+            // under way.
             return;
         }
         while (arriving.isWaiting()
@@ -204,7 +207,10 @@ public final class SubscriptionRules {
         }
     }
 
-    /* The counts are those with a new message, and the bytes those without it. */
+    /*
+     * The number of messages includes the new one, but the bytes do not. So one message may exceed
+     * the byte limit.
+     */
     private boolean isBeyondLimits(long messages, long bytes) {
         SubscriptionLimits limits = terms.limits();
         if (!hasConsumer()) {
@@ -278,7 +284,8 @@ public final class SubscriptionRules {
         }
         rivals.forEach(rival -> end(rival, taken(consumer, rival)));
         if (!hasConsumer()) {
-            // What a consumer is told to be its backlog must not be replaced.
+            // The new consumer is told how many messages wait for it. Forget their keys, so that no
+            // newer message replaces one of them and makes that number wrong.
             byKey.clear();
             keysLeftOut = true;
             beginBacklog();

@@ -87,7 +87,8 @@ final class Throttle {
         int allowed = admit(consumer);
         if (allowed == 0) {
             consumer.activity = ConsumerState.Activity.HELD;
-            // Another consumer of the group may have an empty buffer.
+            // This consumer may be refused only because its own buffer is full, so let another one
+            // of the group try.
             if (consumer.group.hasWork()) {
                 groups.wakeOne(consumer.group);
             }
@@ -103,7 +104,8 @@ final class Throttle {
     private boolean hasDeliverable(ConsumerState consumer) {
         boolean active = groups.isActive(consumer);
         Choice.Next next = consumer.next(active);
-        // A scan needs no turn.
+        // Only a known match counts as deliverable. Scanning for one delivers nothing, so it is not
+        // throttled.
         boolean copy =
                 consumer.choice != null
                         ? next != null && next.seen()
@@ -124,7 +126,8 @@ final class Throttle {
             return 0;
         }
         leave(consumer);
-        // The wait for the turn is no latency of the queue.
+        // Restart the latency measurement, so that time spent waiting for the rate limit does not
+        // count as the queue's latency.
         consumer.markAvailable(step.now());
         return isAnybodyWaiting()
                 ? 1

@@ -218,7 +218,11 @@ final class BatchWriter {
             work.journal.release(new long[] {moves.resolve(intent)}, level, listener);
         }
 
-        /* The notes claim that the messages exist, so they go before those, and the intent goes last. */
+        /*
+         * Undoes a failed batch in reverse order, so that a crash at any point is safe: the notes,
+         * which say that the messages exist, then the messages, and last the intent, which voids
+         * whatever remains.
+         */
         void discard() {
             while (count > 0) {
                 work.discard(refs[--count]);

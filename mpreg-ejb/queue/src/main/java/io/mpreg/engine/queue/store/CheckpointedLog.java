@@ -89,7 +89,8 @@ final class CheckpointedLog {
             log.flush();
             checkpointSoon();
         }
-        // A log from another node, or one that has outlived the journal's end, has no bounds yet.
+        // The log reaches beyond the bounds in the journal if it came from another node, or if the
+        // journal has lost its tail. Store its bounds now.
         if (found.messages.isEmpty() && log.next() > end) {
             storeBounds(Progress.IGNORED);
         }
@@ -173,7 +174,8 @@ final class CheckpointedLog {
         synchronized (this) {
             gone = dropped;
             if (!gone) {
-                // An offset beyond the end would move the log away from the offsets under way.
+                // Never trim beyond the end of the log. That would advance its next offset past
+                // those of the appends that are under way.
                 log.trim(Math.min(first, log.next()));
             }
         }
@@ -238,7 +240,8 @@ final class CheckpointedLog {
         if (!forced.isEmpty()) {
             storeBounds(new Release(forced));
         }
-        // Only a checkpoint finds out whether there is room again.
+        // A log without room is checked again too, because only a checkpoint notices that there is
+        // space again.
         if (log.needsForce() || unforcedBytes > 0 || !log.hasRoom()) {
             checkpointLater();
         }
@@ -273,8 +276,9 @@ final class CheckpointedLog {
     }
 
     /*
-     * The journal has every message below the log's end before this record. The bounds are read
-     * when they are written, so that older ones never replace newer ones.
+     * Stores the log's first and next offset. All messages below that next offset precede this
+     * record in the journal. The values are read at the moment of the write, so older bounds never
+     * replace newer ones.
      */
     private void storeBounds(Progress progress) {
         cursors.put(CursorWriter.BOUNDS, this::bounds, Durability.DISK, progress);
@@ -297,7 +301,10 @@ final class CheckpointedLog {
             release();
         }
 
-        /* A full journal needs the release more than the bounds. */
+        /*
+         * The bounds could not be stored, usually because the journal is full. Release the records
+         * anyway: the log has their messages, and only releases make room.
+         */
         @Override
         public void failed(MpregException reason) {
             release();

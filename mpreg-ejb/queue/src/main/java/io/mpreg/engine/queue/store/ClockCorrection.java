@@ -24,7 +24,8 @@ record ClockCorrection(long latest, long now) {
             return head;
         }
         boolean before = head.id().millis() - head.sentAt() < SET_BACK;
-        // A message from the future predates the change, whatever id its sender gave it.
+        // A send time in the future proves that the message is from before the clock was set back.
+        // That holds even if its sender chose an id with another time.
         long back = Math.max(before ? latest - now : 0, head.sentAt() - now);
         return back <= 0 ? head : earlier(head, back);
     }

@@ -144,7 +144,7 @@ final class CursorWriter {
             try {
                 work.journal.tryNote(JournalStore.CURSOR, record, JournalStore.safe(level), this);
             } catch (MpregLimitException e) {
-                // The journal is busy.
+                // The journal's write buffer is full, so try again shortly.
                 retries.after(RETRY, this::start);
             } catch (MpregException e) {
                 failed(e);

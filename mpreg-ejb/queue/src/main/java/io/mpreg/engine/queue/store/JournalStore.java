@@ -200,7 +200,8 @@ public final class JournalStore implements QueueStore {
             AwaitedWrite written = new AwaitedWrite();
             work().release(position, 0, Durability.DISK, written);
             while (work().journal.drive() && !written.isDone()) {
-                // A round may end before this record.
+                // Help the journal to write. One round may end before it reaches this record, so
+                // repeat.
             }
             written.await();
         }
@@ -309,7 +310,10 @@ public final class JournalStore implements QueueStore {
         return MessageRecord.header(message, replaced);
     }
 
-    /* A waiting message that is moved need not have a state record. */
+    /*
+     * Returns a message's sequence in the journal. A message without a state record, such as a
+     * waiting one that is moved, has to be read for that.
+     */
     private long sequence(long ref) {
         long known = work().states.sequence(ref);
         return known != 0
@@ -393,7 +397,8 @@ public final class JournalStore implements QueueStore {
     }
 
     /*
-     * A malformed record is reported when it is read alone.
+     * Returns null for a malformed record of a batch read. Its delivery then reads it alone and
+     * reports the error.
      */
     private static @Nullable MessageContent contentOrNull(
             EditedContents edits, long ref, JournalRecord entry) {
@@ -437,8 +442,8 @@ public final class JournalStore implements QueueStore {
 
     @Override
     public void edit(long ref, MessageEdit edit, Durability level, Progress progress) {
-        // The record must also hold the causes of dead letters, and a character may take three
-        // bytes.
+        // An edit may have a quarter of a record's size in characters. Each may take three bytes,
+        // and the rest is for the causes of dead letters.
         change(
                 ref,
                 states -> states.edited(edit),

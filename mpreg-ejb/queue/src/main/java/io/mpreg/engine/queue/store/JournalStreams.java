@@ -65,11 +65,13 @@ final class JournalStreams {
         this.folder = folder;
         this.platform = platform;
         this.retries = retries;
-        // A refused checkpoint must not run on the journal's thread, which asks for it.
+        // If the workers refuse a checkpoint, it is retried later. It must not run on the calling
+        // thread, which is the journal's own.
         this.checkpoints = new Scheduler(platform.workers(), platform, () -> closed).loop();
         JournalStatus status = work.journal.status();
         long segment = status.bytes() / Math.max(1, status.segments() + status.spareSegments());
-        // A small journal must not fill up with records that wait for a checkpoint.
+        // Appends stay in the journal until the next checkpoint. Limit them to a quarter of a
+        // segment, so that they cannot fill a small journal.
         this.checkpointBytes = Math.min(MAX_CHECKPOINT_BYTES, segment / 4);
     }
 
@@ -82,7 +84,8 @@ final class JournalStreams {
         }
         for (String key : folder.exists().getAsBoolean() ? logs().list() : List.<String>of()) {
             if (key.startsWith(KEY) && !keys.contains(key)) {
-                // The journal may be the wrong one, or may have lost the definition in a repair.
+                // This log has no definition. Set it aside and do not delete it: the journal may be
+                // the wrong one, or may have lost the definition in a repair.
                 LOG.log(
                         Logger.Level.WARNING,
                         "the journal has no stream for the files that are now in {0}. If they are left from a deletion or a move, remove them; otherwise stop the node, restore the folder ''queues'', and rename them to {1}",
@@ -117,7 +120,7 @@ final class JournalStreams {
     }
 
     private synchronized void install(StagedLog staged, StoredQueue queue) {
-        // A creation that has failed may have left an empty stream of this number.
+        // A failed creation may have left an empty stream with this number, so remove that first.
         drop(queue.number());
         staged.install(KEY + queue.number());
         open(queue, new StreamReplay.Found());
@@ -195,7 +198,8 @@ final class JournalStreams {
         try {
             logs().delete(key);
         } catch (MpregException e) {
-            // The stream is gone with its definition, so its deletion has not failed.
+            // The definition is already deleted, so the stream no longer exists. Files that remain
+            // are only worth a warning.
             LOG.log(
                     Logger.Level.WARNING,
                     "the files of a deleted stream stay until the next start: {0}",

@@ -183,9 +183,7 @@ final class MessageRecord {
         return new MessageContent(topic, headers, new Payload(type, bytes));
     }
 
-    /*
-     * A delivery already has the head, so this returns only its flags.
-     */
+    /* Skips the head of a record, which a delivery already has, and returns its flags. */
     static int skipHead(FieldReader in) {
         checkVersion(in);
         in.number();

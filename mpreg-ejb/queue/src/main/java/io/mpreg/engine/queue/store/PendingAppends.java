@@ -161,7 +161,8 @@ final class PendingAppends {
                     one.progress.failed(failure);
                 }
             } catch (RuntimeException e) {
-                // The other senders must still be told.
+                // Log the failure of one sender's callback and go on, so that the other senders
+                // still get their outcomes.
                 LOG.log(Logger.Level.ERROR, "a listener of a stream failed", e);
             }
         }
@@ -206,7 +207,10 @@ final class PendingAppends {
             }
         }
 
-        /* A later message may be confirmed already, but cannot follow the gap. */
+        /*
+         * A failed append leaves a gap in the offsets, which the log cannot have. So the stream
+         * fails as a whole, even if the journal has confirmed later messages.
+         */
         @Override
         public void onFailure(MpregStorageException failure) {
             decided = true;

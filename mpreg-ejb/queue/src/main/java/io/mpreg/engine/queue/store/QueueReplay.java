@@ -109,7 +109,10 @@ final class QueueReplay implements ReplayListener {
         remember(marks, mark);
     }
 
-    /* The journal may have ten times the marks that a queue keeps, and a start has no more heap. */
+    /*
+     * Trims the deduplication marks during the replay. The journal may have ten times as many as a
+     * queue keeps, and collecting them all could exhaust the heap.
+     */
     private static void remember(Map<Integer, List<StoredMark>> all, StoredMark mark) {
         List<StoredMark> ofQueue = all.computeIfAbsent(mark.queue(), queue -> new ArrayList<>());
         ofQueue.add(mark);
@@ -204,14 +207,18 @@ final class QueueReplay implements ReplayListener {
                 recovery.note(note.stored);
             }
         }
-        // An intent must outlive the members of its batch.
+        // Discard the intents last. If a crash left members of an unfinished batch without their
+        // intent, the next start would take them for committed.
         intents.values().forEach(intent -> supersede(intent.position));
         for (Long position : superseded) {
             work.discard(position);
         }
     }
 
-    /* A mark outlasts its message in a record of its own, which a crash may have prevented. */
+    /*
+     * A deduplication mark inside a message is also written as a record of its own, to outlast the
+     * message. A crash may have come between the two writes, so write the missing records now.
+     */
     private void completeMarks(OpenJournal work, int queue, List<StoredMark> some, long now) {
         Set<StoredMark> missing = new LinkedHashSet<>(some);
         missing.removeIf(mark -> mark.until() <= now);
@@ -220,7 +227,7 @@ final class QueueReplay implements ReplayListener {
         try {
             work.marks.write(List.copyOf(missing), SyncLevel.DISK);
         } catch (MpregException full) {
-            // A full journal has to open. The messages still carry the marks.
+            // A full journal must still open. The marks remain in their messages' records for now.
             LOG.log(Logger.Level.DEBUG, "the keys of moved messages are not stored", full);
         }
     }
@@ -232,7 +239,8 @@ final class QueueReplay implements ReplayListener {
                 retaining.put(definition.value.number(), definition.value);
             }
         }
-        // A new queue may get the number of a deleted stream, whose records must be gone by then.
+        // Release the records of deleted streams at once. A new queue may reuse such a number, and
+        // must not find them after a crash.
         work.releaseNow(streams.retain(retaining.keySet(), this::isUnfinished));
         work.streams.restore(retaining.values(), streams);
     }

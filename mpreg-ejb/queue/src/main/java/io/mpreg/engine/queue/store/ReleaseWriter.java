@@ -122,7 +122,7 @@ final class ReleaseWriter implements AppendListener {
             mark();
             journal.tryRelease(positions, level, this);
         } catch (MpregLimitException e) {
-            // The journal is busy.
+            // The journal's write buffer is full, so try again shortly.
             retries.after(RETRY, this::release);
         } catch (MpregException e) {
             failed(e);
@@ -138,8 +138,9 @@ final class ReleaseWriter implements AppendListener {
             try {
                 marks.write(known, level);
             } catch (MpregStorageException e) {
-                // A full journal needs the release more than the marks. A failed journal refuses
-                // the release too.
+                // The deduplication marks could not be stored. Release the messages anyway, because
+                // only releases make room in a full journal. If the journal has failed, the release
+                // fails too.
                 LOG.log(Logger.Level.WARNING, LOST, known.size(), e.getMessage());
             }
         }

@@ -70,7 +70,10 @@ final class StateRecord {
         return out.toBytes();
     }
 
-    /* Earlier versions read no further than this, so the notes need no version of their own. */
+    /*
+     * Errors and notes of moves come last. Earlier releases stop reading before them, so they need
+     * no new version of the record.
+     */
     private static void notes(FieldWriter out, Map<Integer, Failures> failed) {
         failed.forEach(
                 (group, failures) -> {

@@ -61,7 +61,8 @@ final class StateWriter {
                 if (state == null) {
                     Optional<JournalRecord> message = work.journal.read(moves.resolve(ref));
                     if (message.isEmpty()) {
-                        // Another thread has finished the message.
+                        // Another thread has finished the message, so there is no state left to
+                        // change.
                         progress.reached(ref, level);
                         return;
                     }
@@ -86,7 +87,7 @@ final class StateWriter {
                 progress.reached(ref, level);
             }
         } catch (MpregLimitException e) {
-            // The journal is busy.
+            // The journal's write buffer is full, so try again shortly.
             retries.after(RETRY, () -> change(ref, change, level, progress));
         } catch (MpregException e) {
             progress.failed(e);

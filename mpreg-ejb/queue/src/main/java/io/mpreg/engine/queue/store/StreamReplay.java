@@ -88,8 +88,8 @@ final class StreamReplay {
                             gone.add(one.position);
                         }
                     }
-                    // Only a repair of the journal leaves two records of one offset; the later
-                    // counts.
+                    // After a repair of the journal, two records may have the same offset. Sort the
+                    // later one first, because it is the valid one.
                     found.messages.sort(
                             Comparator.comparingLong(Message::offset)
                                     .thenComparingLong(one -> -one.sequence));

@@ -70,7 +70,8 @@ final class CursorRounds {
                 waiting = new ArrayList<>();
             }
             try {
-                // A change that this round confirms may be part of the unfinished one.
+                // If an earlier round is unfinished, write all cursors. This round may confirm a
+                // change that the earlier one has taken but not yet stored.
                 round.begin(queue.call(state -> state.streamGroups().takeChanged(overlaps)));
             } finally {
                 synchronized (this) {
@@ -137,7 +138,10 @@ final class CursorRounds {
             }
         }
 
-        /* Failed cursors go with the next round, which a settlement or the tick begins. */
+        /*
+         * Cursors whose write has failed count as changed again. The next round, which a settlement
+         * or the tick begins, writes them.
+         */
         private void record(List<StreamGroups.Write> all, boolean stored) {
             if (!stored) {
                 queue.run(state -> all.forEach(write -> write.feed().notWritten()));

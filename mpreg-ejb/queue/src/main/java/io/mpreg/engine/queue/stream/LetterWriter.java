@@ -90,7 +90,10 @@ final class LetterWriter {
         }
     }
 
-    /* The later letters would meet the same refusal. */
+    /*
+     * The store has refused a dead letter, and would refuse the waiting ones too. So all of them
+     * are retried after a pause.
+     */
     private void pause(Letter first, MpregException why) {
         List<Letter> all;
         synchronized (this) {
@@ -136,7 +139,8 @@ final class LetterWriter {
             if (e.code() != ErrorCode.PAYLOAD_TOO_LARGE) {
                 throw e;
             }
-            // A letter that never fits would hold up all later ones.
+            // With the added headers the dead letter is too large. Store it without them, because
+            // retrying for ever would block all later ones.
             put(letter, found.get().head(), content);
         }
     }
@@ -160,7 +164,10 @@ final class LetterWriter {
         }
     }
 
-    /* A store fails the cause only when it has ended. The offset stays open for the next one. */
+    /*
+     * Stores the cause of a dead letter. That fails only if the store has closed; the offset then
+     * stays open, and the next owner delivers the message again.
+     */
     private void list(Letter letter, long ref, StoredMessage message) {
         synchronized (this) {
             refused = false;

@@ -192,7 +192,10 @@ public final class LiveStream {
         }
     }
 
-    /* Also completes the work of an earlier caller whose wait has failed. */
+    /*
+     * Waits until a group's cursor and the definition are stored. The group may exist without them,
+     * if an earlier caller's write has failed or timed out.
+     */
     private void confirm(String group) {
         if (!queue.call(state -> state.streamGroups().isStored(group))) {
             CompletableFuture<Long> stored = new CompletableFuture<>();

@@ -67,7 +67,8 @@ final class Retention {
 
     /** Returns the milliseconds until the next tick. */
     private long work() {
-        // A stream that moves keeps its messages, and only a leader with a lease decides.
+        // Do not trim while the stream is moving, or without the leader's lease, when another node
+        // may already lead.
         boolean decides = !queue.isLeaving() && context.queues().mayDeliver();
         boolean busy = queue.call(state -> state.streamFeeds().tick());
         busy |= !decides || trim();
@@ -77,7 +78,7 @@ final class Retention {
         return busy ? TICK_MS : Math.max(TICK_MS, idle);
     }
 
-    /* A trim that fails is due again at the next tick. */
+    /* Applies the retention. A failure is ignored, because the next tick trims again. */
     private boolean trim() {
         long first = log.firstToKeep(context.clock().millis(), queue.settings());
         if (first <= log.first()) {
@@ -108,7 +109,7 @@ final class Retention {
         try {
             reader.read(offset, 1, oldest);
         } catch (MpregException e) {
-            // A load warns of the same failure.
+            // Log quietly: a consumer's load of this message meets the same failure and warns.
             LOG.log(Logger.Level.DEBUG, "the age of a stream's backlog is unknown", LogText.of(e));
         }
         oldest.forEach(

@@ -92,7 +92,8 @@ final class StreamReader {
             long next = read(page.next, Math.min(READ_MESSAGES, wanted), messages);
             if (log.first() > page.next
                     && (messages.isEmpty() || messages.get(0).offset() > page.next)) {
-                // The retention has overtaken the page. Only at its start can it say so.
+                // The retention has removed the next messages during this read. A page can report a
+                // gap only at its start, so end it here unless it is still empty.
                 if (!page.messages.isEmpty()) {
                     break;
                 }

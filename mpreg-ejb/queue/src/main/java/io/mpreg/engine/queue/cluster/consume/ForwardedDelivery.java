@@ -160,7 +160,8 @@ public final class ForwardedDelivery implements NodeDelivery, DistantConsumer.De
                     Logger.Level.DEBUG,
                     "consumer '" + LogText.of(request.id()) + "' rejected a message",
                     LogText.of(e));
-            // The owner takes back the unsettled deliveries of a node that has stopped.
+            // A listener that fails while its node stops does not reject the message, which would
+            // cost an attempt. The owner takes the delivery back when the node has gone.
             if (!attachment.isStopping()) {
                 nack(LocalConsumer.reason(e));
             }
@@ -175,7 +176,9 @@ public final class ForwardedDelivery implements NodeDelivery, DistantConsumer.De
     @Override
     public void discardPayload() {
         MessageContent whole = content;
-        // The prefetch and the owner's limit of bytes bound the deliveries of other consumers.
+        // Only a pull consumer needs to free the payload, because it may keep any number of
+        // deliveries unsettled. For others, the prefetch and the owner's byte limit bound the
+        // memory.
         if (attachment.request.client().pulls()) {
             content = new MessageContent(whole.topic(), whole.headers(), DISCARDED);
             body = null;

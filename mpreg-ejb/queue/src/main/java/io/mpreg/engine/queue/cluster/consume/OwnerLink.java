@@ -89,7 +89,7 @@ final class OwnerLink {
                     return false;
                 }
                 default -> {
-                    // An entry of a later release.
+                    // Ignore an entry type that only a later release knows.
                 }
             }
         }

@@ -145,7 +145,10 @@ final class RemoteAttachment implements OwnerAttachment, CooperativeTask {
         link.tell(ConsumerChannel.CREDIT, number, out -> out.number(deliveries));
     }
 
-    /* It travels as a negative credit: an owner of 0.3.0 refuses that, but could not skip a new entry. */
+    /*
+     * The read-ahead is encoded as a negative CREDIT entry. An owner of 0.3.0 answers that with a
+     * refusal, whereas an unknown entry type would leave it unable to parse the frame.
+     */
     @Override
     public CompletionStage<Boolean> readAhead(int deliveries) {
         return link.ask(
@@ -277,8 +280,8 @@ final class RemoteAttachment implements OwnerAttachment, CooperativeTask {
             request.client().context().callbacks().execute(turn);
             return true;
         } catch (RuntimeException e) {
-            // Servers refuse tasks with different exceptions. Other consumers may take the
-            // deliveries.
+            // The executor has refused the task; each server has its own exception for that. End
+            // the attachment after a pause, so that other consumers get its deliveries.
             context.workers().after(REFUSED, () -> fail(link.unavailable()));
             return false;
         }
@@ -307,7 +310,8 @@ final class RemoteAttachment implements OwnerAttachment, CooperativeTask {
         Runnable ending = null;
         if (request.client().pulls()) {
             synchronized (this) {
-                // A later run may have begun, and has the deliveries of its grant before it.
+                // The end of a grant must follow its deliveries. If another run has begun
+                // meanwhile, it may still have some to hand over, so leave the end to that run.
                 if (!running) {
                     ending = afterDeliveries;
                     afterDeliveries = null;

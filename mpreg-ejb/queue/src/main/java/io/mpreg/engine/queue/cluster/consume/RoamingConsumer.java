@@ -83,7 +83,10 @@ public final class RoamingConsumer implements NodeConsumer {
         this.existedAt = since;
     }
 
-    /* The next owner gets only the credit that a subscriber has left. */
+    /*
+     * Counts each delivery against the subscriber's credit, so that after a change of owner the new
+     * one gets only the remaining credit.
+     */
     private ConsumerRequest spending(ConsumerRequest given) {
         return new ConsumerRequest(
                 given.spec(),
@@ -166,7 +169,8 @@ public final class RoamingConsumer implements NodeConsumer {
     @Override
     public PullGrant grant(int max) {
         RoamingGrant made = new RoamingGrant(max, context, this::wake);
-        // Set first: if the attachment is lost from here on, the loop breaks the grant off.
+        // Publish the grant before placing it. If the attachment is lost in between, the loop then
+        // finds the grant and breaks it off.
         grant = made;
         if (!made.place(life.present())) {
             wake();
@@ -244,13 +248,15 @@ public final class RoamingConsumer implements NodeConsumer {
     }
 
     private void supervise(OwnerAttachment at, QueueLocation location) {
-        // Read first, because the rank and the start arrive before the acceptance.
+        // Read the acceptance before noting rank and start. Those arrive first, so an accepted
+        // attachment is then sure to have them.
         boolean accepted = at.isAccepted();
         note(at);
         if (accepted) {
             started.complete(true);
         }
-        // A deposed leader ends the consumers of its own node itself.
+        // Keep the attachment unless it has ended or another owner has taken over. A local one
+        // needs no such check, because a deposed leader ends its local consumers itself.
         if (!at.ended().isDone()
                 && (at instanceof OwnerAttachment.Here || !location.supersedes(at.owner()))) {
             return;
@@ -364,7 +370,10 @@ public final class RoamingConsumer implements NodeConsumer {
         }
     }
 
-    /* No later owner would decide otherwise. */
+    /*
+     * Returns whether a refusal concerns permissions or options. Every owner would refuse likewise,
+     * so the consumer ends and does not try again.
+     */
     private static boolean isFinal(MpregException why) {
         return why.code() == ErrorCode.FORBIDDEN
                 || why.code() == ErrorCode.BAD_SELECTOR

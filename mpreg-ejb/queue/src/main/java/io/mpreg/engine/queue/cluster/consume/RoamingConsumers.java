@@ -74,7 +74,9 @@ public final class RoamingConsumers {
         cluster.onLost(
                 member -> {
                     lose(member);
-                    // A node that stops in order has detached its consumers before it leaves.
+                    // A node that stops normally detaches its consumers before it leaves. So
+                    // consumers that remain from a departed member have crashed; if it is still a
+                    // member, only frames were lost.
                     boolean present = cluster.members().contains(member);
                     Optional.ofNullable(present ? served.get(member) : served.remove(member))
                             .ifPresent(

@@ -43,12 +43,16 @@ final class GapNotices {
         if (minority) {
             missed.set(member);
         } else if (cluster.members().contains(member) && !cluster.standing().isCurrent()) {
-            // It had excluded this node, as during a pause.
+            // The member is still there but this node is behind, so the others had excluded this
+            // node, as after a long pause. Its temporary queues may have missed messages.
             announce();
         }
     }
 
-    /* The other node of a pair has confirmed nothing while it was restarting. */
+    /*
+     * Announces a gap when a lost member is back. In a pair whose other node has restarted there is
+     * no gap, because nobody confirmed messages while that node was down.
+     */
     private void joined(Member member) {
         Member before = missed.getAndSet(null);
         if (before != null && (before.equals(member) || cluster.standing().nodes().size() > 2)) {
@@ -78,7 +82,7 @@ final class GapNotices {
                     new QueueSend(context.shared().ulids.next(), content, DeliveryTerms.PLAIN, true)
                             .writeBeyondLimits(queue, SendOrigin.HERE);
         } catch (MpregException ended) {
-            // The end of a queue tells its consumer too.
+            // The queue has ended. Its consumer is told so, and needs no gap notice.
         }
     }
 }

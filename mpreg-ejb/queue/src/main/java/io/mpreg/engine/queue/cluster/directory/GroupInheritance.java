@@ -23,8 +23,8 @@ record GroupInheritance(OwnerContext context, LiveQueue queue) {
     /** Joins a group, and gives it the unfinished messages that were sent since a time. */
     void join(String group, long since) {
         if (!queue.definition().groupNames().contains(group)) {
-            // The sends that are being stored do not have the group, and no further one begins
-            // until the queue has it.
+            // Sends that are being stored were addressed without the new group. Wait for them, so
+            // that the group inherits them too. No new send begins until the queue has the group.
             context.awaitDone(
                     context.workers().until(() -> !queue.pins().isPinned(), WRITES), WRITES);
         }
@@ -66,7 +66,8 @@ record GroupInheritance(OwnerContext context, LiveQueue queue) {
         } catch (MpregException e) {
             if (queue.call(state -> QueueContents.held(state, Set.of(message.head().id())))
                     .isEmpty()) {
-                // The other groups have just finished it, so it no longer waits.
+                // The read failed because the other groups have just finished the message. The new
+                // group inherits only waiting messages, so skip it.
                 return Optional.empty();
             }
             throw e;

@@ -132,7 +132,10 @@ public final class OldFolder {
         }
     }
 
-    /* A stream would give its offsets again. */
+    /*
+     * Returns whether serving this queue from an old data folder could repeat work. That is true
+     * even for an empty stream, which would reuse offsets that it has given out since.
+     */
     private boolean hasOldWork(LiveQueue queue) {
         if (queue.records().isPresent()) {
             return queue.recordDepth() > 0;
@@ -212,7 +215,9 @@ public final class OldFolder {
                         out -> out.fixed(time).texts(queues.stream().map(this::key).toList())));
     }
 
-    /* A later queue of the name has another id. */
+    /*
+     * The key includes the queue's id, so that it does not match a later queue with the same name.
+     */
     private String key(LiveQueue queue) {
         return key(new HeldQueue(context.here(), queue).id(), queue.name());
     }

@@ -135,7 +135,9 @@ public final class QueueCreation {
             return;
         }
         List<String> groups = known.definition().groups();
-        // The first group takes all that the queue has, so no other node needs to know it in time.
+        // A further group gets only later messages, so the consumer waits until all nodes know it.
+        // The first group gets everything that the queue has, so it need not wait for an
+        // unreachable registry.
         boolean waits =
                 !groups.isEmpty()
                         || context.registry().isWritable()
@@ -242,7 +244,10 @@ public final class QueueCreation {
         }
     }
 
-    /* The keeper would do this a moment later, but the creator should learn of a full disk. */
+    /*
+     * Stores a new queue at once if its home is this node. QueueKeeper would do that a moment
+     * later, but could not report a full disk to the creator.
+     */
     private boolean store(String name) {
         KnownQueue known = definitions.find(name);
         if (known != null && known.home().equals(context.here())) {

@@ -120,7 +120,8 @@ public final class QueueDirectory {
             return locateUnannounced(name);
         }
         if (place == null && definitions.find(name) != null) {
-            // A definition is listed a moment before it has its place.
+            // The definition has just arrived, and its place is not computed yet. Report the
+            // location as unknown, so that nobody takes the queue for absent.
             return QueueLocation.unknown("", "it is taking in the queue's definition; try again");
         }
         QueueLocation known = place == null ? QueueLocation.ABSENT : place.location();
@@ -137,7 +138,11 @@ public final class QueueDirectory {
         return trusted ? known : QueueLocation.unknown(known.node(), registry.obstacle());
     }
 
-    /* A node that may lack a member or its catalog cannot tell that a temporary queue has ended. */
+    /*
+     * Locates a temporary queue that no member has announced. It counts as ended only if this node
+     * is current and has the catalogs of all members; otherwise the announcement may just be
+     * missing.
+     */
     private QueueLocation locateUnannounced(String name) {
         if (temporaries.own(name) != null) {
             return servedBy(cluster.self());
@@ -187,7 +192,10 @@ public final class QueueDirectory {
         return place == null || place.location().replicated() ? null : pin(place);
     }
 
-    /* While the node starts, its queue may have been deleted or replaced. */
+    /*
+     * Pins a queue that is ready to serve. A starting node does not serve an unreplicated queue
+     * yet, because the cluster may have deleted or replaced it while the node was down.
+     */
     private @Nullable LiveQueue pin(QueuePlace place) {
         LiveQueue queue = place.queue();
         return queue != null
@@ -267,7 +275,8 @@ public final class QueueDirectory {
             KnownQueue known = definitions.find(name);
             QueuePlace before = places.get(name);
             QueuePlace next = known == null ? temporaryPlace(name) : place(known, before);
-            // A binding is routed only while its queue has a place.
+            // Add the place before routing its bindings, so that a routed message always finds its
+            // queue.
             if (next != null) {
                 places.put(name, next);
             }

@@ -112,7 +112,8 @@ public final class QueueHosts {
         leaving = value;
         announce();
         if (value) {
-            // Sends it at once, for the members that stop at the same moment.
+            // Send the announcement at once, so that members which are stopping too do not choose
+            // this node for their queues.
             var unused = cluster.catalog().propagated();
         }
     }

@@ -149,7 +149,8 @@ public final class QueueKeeper {
                 definitions.at(context.here()).stream()
                         .filter(name -> context.host().own().find(name) == null)
                         .toList();
-        // A provisional queue was defined on this folder, so it is new and not lost.
+        // Warn of queues that the registry places here but the store lacks. Provisional ones are
+        // left out: this node has only just defined them, so no data is lost.
         List<String> lost = missing.stream().filter(name -> !isProvisional(name)).toList();
         if (!counted.getAndSet(true) && !lost.isEmpty()) {
             LOG.log(
@@ -256,9 +257,11 @@ public final class QueueKeeper {
      * its name now.
      */
     private boolean remove(HeldQueue held) {
-        // The queue that replaces it may come in a later part of an import.
+        // While other nodes still import their definitions, a queue that replaces this one may yet
+        // appear. Its absence decides nothing until they have finished.
         boolean undecided = registry.othersImport();
-        // The registry is asked, because the definitions follow it a moment later.
+        // Ask the registry itself for a replacement, because the decoded definitions lag a moment
+        // behind it.
         boolean replaced =
                 definitions
                         .homeInRegistry(held.queue().name())
@@ -327,7 +330,11 @@ public final class QueueKeeper {
         }
     }
 
-    /* Only the queue's node knows when a group is abandoned, and of a first group that has attached while it was not current. */
+    /*
+     * Makes a running queue match its definition in the registry. Two facts go the other way,
+     * because only the queue's node has them: that a group was abandoned, and that a first group
+     * attached while the node was behind the registry.
+     */
     private void conform(LiveQueue queue, KnownQueue known) {
         String name = known.name();
         QueueDefinition wanted = known.definition();
@@ -345,8 +352,9 @@ public final class QueueKeeper {
             if (heirs.contains(group) && !inherited.getOrDefault(name, List.of()).contains(group)) {
                 new GroupInheritance(context, queue).join(group, Long.MIN_VALUE);
             } else if (!has.contains(group) && !abandoned.contains(group)) {
-                // The messages that this node has confirmed while it missed the group are the
-                // group's too.
+                // The group is new to this node. If the node has been cut off from the registry, it
+                // may have confirmed messages after the group was created, so the group inherits
+                // the messages since then.
                 registry.lapsedAt()
                         .ifPresentOrElse(
                                 since -> new GroupInheritance(context, queue).join(group, since),
@@ -368,7 +376,11 @@ public final class QueueKeeper {
         report(known, present -> present.without(abandoned, heirs).withGroups(has, false));
     }
 
-    /* A stream's group may be deleted before this node has seen it in the registry. */
+    /*
+     * Returns the groups that the registry lists but the stream has deleted. A deletion can reach
+     * the stream before the group's entry in the registry does, and that entry must not create the
+     * group again.
+     */
     private static Stream<String> deletedGroups(LiveQueue queue, QueueDefinition wanted) {
         return queue.stream().stream()
                 .flatMap(stream -> wanted.groups().stream().filter(stream::isDeleted));

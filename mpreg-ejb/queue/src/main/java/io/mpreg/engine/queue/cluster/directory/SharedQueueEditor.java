@@ -92,7 +92,10 @@ public record SharedQueueEditor(OwnerContext context, QueueCreation creation, Kn
                 .definition();
     }
 
-    /* The number of replicas is only asked for here. It changes when the queue has its new home. */
+    /*
+     * A different number of replicas is only recorded as a request. The settings keep the present
+     * number until the queue has been relocated.
+     */
     private static QueueDefinition configured(QueueSpec spec, QueueDefinition present) {
         int has = present.settings().replicas();
         int asked = spec.replicas().orElse(has);

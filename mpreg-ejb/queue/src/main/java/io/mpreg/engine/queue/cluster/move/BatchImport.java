@@ -141,12 +141,14 @@ final class BatchImport {
     }
 
     /*
-     * A batch whose receiver has crashed before confirming it is on two disks, at an end of each
-     * part of the queue.
+     * Finds the messages of the batch that this queue has already. If the receiver of an earlier
+     * move crashed between storing and confirming a batch, both nodes have that batch. It lies at
+     * one end of the queue, so only the first and last batch need the search.
      */
     private Map<Ulid, List<QueueContents.Held>> present() {
         boolean atAnEnd = batch.first() || (batch.last() && !batch.handOver());
-        // Each part of a durable name may have collected any of the messages.
+        // Both parts of a persistent name may have collected the same publications, so each of
+        // their batches is searched.
         if (!(atAnEnd || isMergeOfSubscription())) {
             return Map.of();
         }
@@ -174,7 +176,8 @@ final class BatchImport {
             return held.head().terms().isDirected() == message.head().terms().isDirected()
                     && queue.read(held.ref()).equals(message.content());
         } catch (MpregException e) {
-            // It has just been consumed, so it cannot be compared.
+            // The stored message has just been consumed and cannot be compared. Treat it as
+            // different: a duplicate is better than a loss.
             return false;
         }
     }
@@ -219,7 +222,11 @@ final class BatchImport {
         }
     }
 
-    /* With several groups, a message with this id that is still here may be for other groups than this one. */
+    /*
+     * In a merge, an EXACTLY_ONCE message is dropped if this queue has had it. The exception is a
+     * queue with several groups in which it still waits, because the arriving one may be for other
+     * groups.
+     */
     private boolean isDuplicate(StoredHead head) {
         return !batch.handOver()
                 && head.terms().guarantee() == Guarantee.EXACTLY_ONCE

@@ -87,7 +87,10 @@ final class CopyArrivals {
                         context.workers());
     }
 
-    /* A queue that arrived at a stopping node would have to move again. */
+    /*
+     * A stopping node refuses a queue for its own store, because that queue would have to move
+     * again.
+     */
     private boolean takes(CopyStep step) {
         return step.home().replicated() || !directory.hosts().isLeaving();
     }
@@ -104,7 +107,8 @@ final class CopyArrivals {
             return QueueArrivals.refuse(context);
         }
         if (!home.replicated() && definition.settings().isStream()) {
-            // The store refuses a log that would leave too little room for its other queues.
+            // Stage an empty log only to have the space checked: the store refuses a stream that
+            // would leave too little room for its other queues.
             context.shared().store.stage(definition.settings(), step.offset()).discard();
         }
         CompletableFuture<Boolean> created =

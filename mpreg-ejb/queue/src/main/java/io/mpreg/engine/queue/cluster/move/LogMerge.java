@@ -117,7 +117,10 @@ final class LogMerge {
         return low >= high ? CompletableFuture.completedFuture(null) : compare(low, high, high - 1);
     }
 
-    /* The last offset goes first, because mostly one log is a prefix of the other. */
+    /*
+     * Searches for the end of the messages that both logs share. The first probe is at the last
+     * offset, because usually one log is a prefix of the other and one probe is enough.
+     */
     private CompletableFuture<Void> compare(long low, long high, long offset) {
         return probe(offset)
                 .thenComposeAsync(

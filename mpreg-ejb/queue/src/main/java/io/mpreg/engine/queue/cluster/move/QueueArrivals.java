@@ -94,7 +94,8 @@ final class QueueArrivals {
 
     /** Refuses a request that has had no effect. */
     static <T> CompletableFuture<T> refuse(OwnerContext context) {
-        // The sender learns first that this node is leaving, and then chooses another.
+        // Refuse only after the sender has this node's announcement that it is leaving. Otherwise
+        // the sender could choose this node again.
         return context.cluster()
                 .catalog()
                 .propagated()
@@ -132,14 +133,20 @@ final class QueueArrivals {
                 });
     }
 
-    /* The keeper merges the part into the stream at its sender, which has the same log. */
+    /*
+     * Abandons the hand-over of a stream. Its home stays at the sender, which still has the log,
+     * and QueueKeeper merges back whatever has arrived here.
+     */
     private void giveBack(String name, HandOver handOver) {
         if (handOvers.remove(name, handOver)) {
             keeper.arriving(name, false);
         }
     }
 
-    /* The sender deletes its log after a confirmation, so nothing less than the home will do. */
+    /*
+     * Confirms the hand-over of a stream only once the registry has this node as its home, because
+     * the sender deletes its log after the confirmation.
+     */
     private CompletableFuture<Void> serveStream(String name, HandOver handOver) {
         KnownQueue known = context.definitions().find(name);
         if (known == null

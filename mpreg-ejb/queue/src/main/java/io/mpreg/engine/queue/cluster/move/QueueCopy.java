@@ -130,7 +130,11 @@ final class QueueCopy {
                                         : round(number + 1));
     }
 
-    /* The addressees of a message are part of its head, and may change until it is dead. */
+    /*
+     * Returns whether a message can be transferred while the queue still serves. The addressees of
+     * a BROADCAST or QUORUM are stored in its head and can change, so it must wait unless it is a
+     * dead letter.
+     */
     private static boolean isStable(QueueContents.Held one) {
         return !one.head().terms().isDirected() || !one.copies().dead().isEmpty();
     }
@@ -209,7 +213,9 @@ final class QueueCopy {
     private Optional<TransferBatch.Moved> read(QueueContents.Held one, boolean closed) {
         MpregException earlier = unread.get(one.ref());
         if (earlier != null) {
-            // It was not acknowledged, and later messages have overtaken it.
+            // An earlier read of this message failed, and it was skipped as probably acknowledged.
+            // It is still here, and later messages have been sent ahead of it, so the attempt must
+            // fail to keep the order.
             throw earlier;
         }
         try {
@@ -225,7 +231,10 @@ final class QueueCopy {
         }
     }
 
-    /* It ends with a block that has reached the end which the log had when that block was read. */
+    /*
+     * Transfers the log while it grows. The loop stops when a block reaches the end that the log
+     * had just before that block was read.
+     */
     private CompletableFuture<Void> copyLog() {
         long[] end = {isStream ? log().next() : 0};
         return repeat(
@@ -305,7 +314,10 @@ final class QueueCopy {
                 });
     }
 
-    /* Not a chain of futures, which would grow with the queue. */
+    /*
+     * Repeats an asynchronous step, and completes one future at the end. Chaining the steps would
+     * keep a future for each batch of the queue on the heap.
+     */
     private CompletableFuture<Void> repeat(
             BooleanSupplier more, Supplier<CompletableFuture<Void>> step) {
         CompletableFuture<Void> done = new CompletableFuture<>();

@@ -103,7 +103,10 @@ final class QueueMerge {
                 .whenCompleteAsync(this::released, context.workers());
     }
 
-    /* One step, so that a dying message is an open offset, a dead letter or both. */
+    /*
+     * Takes contents and cursors under one hold of the lock. A message that is just becoming a dead
+     * letter could otherwise be missing from both.
+     */
     private QueueContents takeContents(QueueState state) {
         QueueContents all = QueueContents.of(state, queue.number(), context.shared().millis());
         cursors = queue.stream().isPresent() ? state.streamGroups().export() : List.of();
@@ -121,7 +124,10 @@ final class QueueMerge {
         return merge.begin();
     }
 
-    /* A queue that became a stream after its definition was frozen has no retained message. */
+    /*
+     * Goes by the definition that was frozen for the merge. If the queue became a stream after
+     * that, its log is empty and nothing is lost.
+     */
     private boolean isStream() {
         return queue.definition().settings().isStream();
     }
@@ -137,7 +143,10 @@ final class QueueMerge {
                 .thenComposeAsync(stored -> release(batch), context.workers());
     }
 
-    /* A dead letter holds the deduplication keys of its retained message, so it goes later. */
+    /*
+     * Retained messages go before dead letters. A dead letter has the same deduplication keys as
+     * its retained message, which would be dropped as a duplicate if it came second.
+     */
     private TransferBatch batch() {
         return retained.filter(LogMerge::hasMore).map(this::batchOf).orElseGet(this::ordinaryBatch);
     }
@@ -154,7 +163,10 @@ final class QueueMerge {
                 Optional.empty());
     }
 
-    /* The marks go last, or they would make duplicates of their own messages. */
+    /*
+     * Deduplication marks go after all messages. If a mark came first, the receiver would drop its
+     * message as a duplicate.
+     */
     private TransferBatch ordinaryBatch() {
         List<TransferBatch.Moved> messages = new ArrayList<>();
         long bytes = 0;

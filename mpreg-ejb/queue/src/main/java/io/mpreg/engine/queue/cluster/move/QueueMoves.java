@@ -80,7 +80,8 @@ public final class QueueMoves {
         if (limit.isZero() || names.isEmpty() || directory.hosts().successors().isEmpty()) {
             return;
         }
-        // The answers tell which members are stopping too.
+        // Exchange catalogs with all members first, to learn which of them are stopping too and
+        // cannot take queues.
         context.awaitDone(context.cluster().catalog().propagated(), ROLL_CALL);
         if (directory.hosts().successors().isEmpty()) {
             return;
@@ -164,7 +165,8 @@ public final class QueueMoves {
             String name = names.next();
 
             if (relocations.isRunning(name)) {
-                // That attempt ends at its next step.
+                // A relocation of this queue is still running. It will end at its next step, so
+                // look again shortly.
                 loop.wakeAfter(Scheduler.POLL);
                 continue;
             }
@@ -187,7 +189,8 @@ public final class QueueMoves {
     private void merge(QueueKeeper.Merge merge) {
         LiveQueue queue = merge.source().queue();
         if (QueueMerge.isTied(merge.source())) {
-            // The keeper reports the merge again in each round.
+            // Transactions still hold messages of the queue, so it cannot be merged yet.
+            // QueueKeeper asks for the merge again in each round.
             warnOfHolds(queue);
             return;
         }

@@ -108,7 +108,8 @@ final class RelocationAttempt {
         }
         directory.hosts().checkAllCopy();
         long old = context.shared().millis() - QueueClosing.SETTLING.toMillis();
-        // The queue would stop for nothing.
+        // Held messages cannot move. A hold this old is unlikely to end in time, so fail now,
+        // before the queue is paused for an attempt that cannot succeed.
         if (queue.call(state -> state.holds().all()).stream()
                 .anyMatch(one -> one.hold().since() < old)) {
             throw QueueClosing.held();
@@ -216,7 +217,8 @@ final class RelocationAttempt {
     }
 
     private QueueContents seal() {
-        // A MEMORY queue that stayed on a stopping node would lose all its messages.
+        // Holds normally prevent the move. A MEMORY queue on a stopping node moves in spite of
+        // them, because it would lose all its messages by staying.
         closing.close(
                 isTied()
                         && !(stopping.getAsBoolean()
@@ -234,7 +236,8 @@ final class RelocationAttempt {
                             return listed;
                         });
         contents = all;
-        // The definition is frozen, so this only waits for a save that is under way.
+        // The definition is frozen, so this call writes nothing. It waits for a running save, which
+        // would otherwise overwrite the seal.
         queue.save();
         queue.shared().store.save(sealed());
         return all;
@@ -245,7 +248,10 @@ final class RelocationAttempt {
                 .withTransit(new StoredQueue.Transit(StoredQueue.Transit.Stage.SEALED, number));
     }
 
-    /* Before the proposal nobody else can switch the home, so the queue needs no registry to serve again. */
+    /*
+     * Reopens the queue after a failed attempt. If the switch was never proposed, the home cannot
+     * change, so the seal is removed at once. Otherwise it stays until the registry has decided.
+     */
     private void reopen() {
         if (contents == null) {
             return;

@@ -221,7 +221,7 @@ final class Relocations {
             watched.remove(name);
             failures.remove(name);
             arrivedAt.remove(name);
-            // It may have got work meanwhile.
+            // New work for this queue may have come after the test above, so check once more.
             check(name);
         }
     }
@@ -292,7 +292,10 @@ final class Relocations {
                                 });
     }
 
-    /* This node's stop, or that of a successor, has ended the attempt. */
+    /*
+     * A stopping node has no time for a backoff. It repeats an attempt at once if the stop itself,
+     * or the stop of a successor, was the reason for its end.
+     */
     private boolean repeatsAtOnce(boolean drains, List<Member> successors) {
         return stopping && !(drains && directory.hosts().successors().containsAll(successors));
     }

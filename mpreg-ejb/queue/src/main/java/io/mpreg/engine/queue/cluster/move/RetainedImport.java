@@ -140,7 +140,8 @@ final class RetainedImport {
                 count,
                 MAX_COMPARED_BYTES,
                 (offset, head, content) -> {
-                    // A sender may have given two messages one id.
+                    // A sender may have given two messages the same id, so compare the contents
+                    // too.
                     for (int i : byId.getOrDefault(head.id(), List.of())) {
                         if (batch.messages().get(i).message().content().equals(content)
                                 && present.putIfAbsent(i, offset) == null) {

@@ -164,7 +164,8 @@ final class StagedCopy {
                         with(before.head(), update.groups()),
                         before.size(),
                         update.copies()));
-        // The note of a move to another queue must not outlast that move.
+        // Clear the failure records that the sender no longer has. One of them may say that the
+        // message is moving to another queue, which would keep it from being delivered here.
         StoredCopies now = update.copies();
         for (int group : before.copies().failed().keySet()) {
             if (!now.failed().containsKey(group)
@@ -189,7 +190,10 @@ final class StagedCopy {
         return BatchImport.write(result -> store.finish(ref, group, level, result));
     }
 
-    /* A later offset means that the sender's retention has removed all before it. */
+    /*
+     * If a batch begins beyond the end of the log, the sender's retention has removed everything
+     * before it. The log then restarts at that offset.
+     */
     private CompletableFuture<Void> append(long offset, List<TransferBatch.Moved> batch) {
         StreamStore log = queue.stream("a copy").store();
         CompletableFuture<Long> begun =

@@ -120,7 +120,10 @@ final class StreamArrivals {
         }
     }
 
-    /* A part that is still here has offsets of its own, and must be merged away first. */
+    /*
+     * A stream is refused while this node still has a queue of that name. That queue has offsets of
+     * its own, and must first be merged into its home.
+     */
     private boolean takes(StoredQueue definition) {
         KnownQueue known = context.definitions().find(definition.name());
         return !directory.hosts().isLeaving()
@@ -129,7 +132,10 @@ final class StreamArrivals {
                 && context.host().own().find(definition.name()) == null;
     }
 
-    /* Only a part that is not leaving answers, so two parts never rely on each other's log. */
+    /*
+     * A queue that is itself leaving does not answer a probe. Otherwise two parts of a stream could
+     * each skip messages because the other has them, and both be deleted.
+     */
     private CompletableFuture<LogProbe.Answer> answer(LogProbe probe) {
         LiveQueue queue = directory.pin(probe.queue());
         if (queue == null) {

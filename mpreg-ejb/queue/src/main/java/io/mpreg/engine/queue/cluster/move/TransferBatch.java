@@ -95,7 +95,8 @@ record TransferBatch(
         boolean first = in.flag();
         boolean last = in.flag();
         boolean retained = in.flag();
-        // The copy of a stream keeps its times as it keeps its offsets.
+        // Times are normally shifted to this node's clock. Retained messages of a hand-over keep
+        // their times, as they keep their offsets, so that positions by time stay valid.
         long shift = handOver && retained ? 0 : ahead;
         return new TransferBatch(
                 definition,

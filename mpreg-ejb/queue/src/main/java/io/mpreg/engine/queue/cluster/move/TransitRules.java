@@ -73,7 +73,8 @@ final class TransitRules {
         } else if (!won) {
             open(held.queue(), StoredQueue.Transit.NONE);
         } else if (known.orElseThrow().home().equals(held.home())) {
-            // The node of the copy was given up, and no other queue will serve to say so.
+            // The switch had succeeded, but the receiving node was given up and the home is here
+            // again. The receiver will never end the attempt, so this node does.
             report(known.orElseThrow(), state -> state.ending(attempt, false));
         }
     }
@@ -95,7 +96,7 @@ final class TransitRules {
     }
 
     private void report(KnownQueue known, UnaryOperator<ReplicaChange> edit) {
-        // After a failure, the next round comes here again.
+        // A failed report needs no handling, because the next round reports again.
         if (reporting.add(known.name())) {
             var unused =
                     context.definitions()

@@ -101,7 +101,8 @@ public final class OrderedSender implements OrderedSends {
         try {
             return own == null ? null : write(own, send);
         } catch (MpregException refused) {
-            // An offer tells the reason.
+            // The short path has failed. The caller falls back to an offer, which reports the
+            // reason.
             return null;
         }
     }
@@ -152,7 +153,8 @@ public final class OrderedSender implements OrderedSends {
     private CompletableFuture<List<SendOutcome>> begin(
             String name, @Nullable Permissions creator, List<SendBatch.Item> batch) {
         if (replicas(name) == 0) {
-            // Only an ordinary send creates a queue, or knows that there is none.
+            // The queue is unknown here. Send the first message alone on the ordinary path, which
+            // creates the queue or finds that it does not exist.
             return writeAll(
                     name, batch.subList(0, 1), new SendOptions(creator != null, creator, false));
         }
@@ -218,7 +220,10 @@ public final class OrderedSender implements OrderedSends {
         return new SendBatch.Item(plain(send), send.repeat());
     }
 
-    /* The holding queue deduplicates what its queue would, which may be too late to do so. */
+    /*
+     * Wraps a send for a holding queue. That queue deduplicates EXACTLY_ONCE messages itself,
+     * because a duplicate might reach the target only after the target's window has closed.
+     */
     @Override
     public Send wrap(String holdingQueue, Send send) {
         QueueSend held = held(send.queue(), item(send));

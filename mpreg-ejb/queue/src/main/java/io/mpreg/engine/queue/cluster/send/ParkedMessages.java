@@ -242,7 +242,10 @@ final class ParkedMessages implements SendForwarder.Route {
         return parking.carrier.send(owner, new SendBatch(target, 0, 0, true, items));
     }
 
-    /* A commit that waits for them need not wait for the disk too. */
+    /*
+     * The owner has confirmed the batch, so commits that wait for these messages can go on before
+     * the removal is on the disk.
+     */
     @Override
     public void removing() {
         stalledBy = null;

@@ -52,7 +52,7 @@ record SendBatch(String queue, long epoch, long sequence, boolean parked, List<I
             return new Item(send, true, firstSender, forced);
         }
 
-        /* Parked messages are stored in this form. */
+        /* This encoding is also the stored format of parked messages, so it must stay readable. */
         void write(BinaryWriter out) {
             out.octet(
                             (send.ownLife() ? OWN_LIFE : 0)

@@ -72,7 +72,8 @@ final class SendCarrier {
         long millis = context.shared().millis();
         int size = request.length;
         context.memory().add(size);
-        // The store's thread must not write the reply to a socket.
+        // Continue on workers: the store's thread completes the write, and must not be the one that
+        // writes the reply to a socket.
         return CompletableFuture.completedFuture(request)
                 .thenComposeAsync(
                         bytes -> write(from, SendBatch.of(bytes, millis)),

@@ -116,7 +116,10 @@ final class SendForwarder {
     }
 
     /*
-     * A replicated queue takes a repeat even if it is full, which the queue of held messages mostly is. So a mere guess is left to its deduplication, if that applies.
+     * Returns whether to flag a send as a possible repeat. After a takeover that is only a guess,
+     * and it has a price: a replicated queue accepts repeats even when full, as the target of a
+     * holding queue usually is. So EXACTLY_ONCE messages of a holding queue are not flagged, and
+     * deduplication catches them.
      */
     private boolean mayBeStored(int index, QueueSend send) {
         return index < uncertain

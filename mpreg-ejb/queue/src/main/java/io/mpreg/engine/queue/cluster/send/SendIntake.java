@@ -61,13 +61,16 @@ final class SendIntake {
         Arrays.fill(outcomes, SendOutcome.NOT_TAKEN);
         Map<Ulid, OptionalLong> known;
         try {
-            // The replicas know nothing of the sends that the former home has stored.
+            // Replicas recognise repeated sends themselves, but not those that were stored before a
+            // relocation. So the messages are searched only for an unreplicated or recently
+            // relocated queue.
             known =
                     replicated && queue.definition().transit().equals(StoredQueue.Transit.NONE)
                             ? Map.of()
                             : storedBefore(batch);
         } catch (MpregException unreadable) {
-            // The sender repeats the batch, and reports the sends as uncertain if that lasts.
+            // The search for repeats has failed, so take nothing. The sender repeats the batch, and
+            // reports its sends as uncertain if the failure lasts.
             endEpoch(batch);
             end(batch, outcomes);
             return CompletableFuture.completedFuture(Arrays.asList(outcomes));
@@ -129,7 +132,11 @@ final class SendIntake {
         return batch.parked() ? parked : direct;
     }
 
-    /* A new epoch waits for the outcomes of the last one, which it may repeat. */
+    /*
+     * Accepts a batch only if it follows the previous one. After a refusal the sender begins a new
+     * epoch at sequence 0 and repeats sends; that must wait until the open batches have ended, or
+     * the repeats would go unrecognised.
+     */
     private synchronized boolean begin(SendBatch batch) {
         Position at = position(batch);
         boolean follows =

@@ -172,7 +172,8 @@ final class SendLine {
                     && sends.allowsMoreInFlight()
                     && launch(to);
         }
-        // The end of a temporary queue is final, also if this node has waited long to learn of it.
+        // A temporary queue never returns. Report its end even if the send is overdue, because a
+        // timeout would invite a useless retry.
         if (location.state() == QueueLocation.State.ABSENT && TemporaryQueue.isTemporary(queue)) {
             sends.fail(waiting.remove(), TemporaryQueues.ended(queue));
             return true;
@@ -198,7 +199,8 @@ final class SendLine {
             sends.park(queue, waiting.remove());
             return true;
         }
-        // An owner that confirms batches is only slow.
+        // An overdue send fails only if its owner is gone or has changed. If the same owner still
+        // confirms batches, it is just slow, and the send keeps waiting.
         if (overdue && (sends.isClosed() || to == null || !to.equals(owner))) {
             sends.refused.increment();
             sends.fail(waiting.remove(), location.refusal(queue, oldest.uncertain));

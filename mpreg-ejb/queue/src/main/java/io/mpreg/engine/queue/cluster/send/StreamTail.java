@@ -53,7 +53,8 @@ final class StreamTail implements StreamStore.Sink {
     public void message(long offset, StoredHead head, MessageContent content) {
         bytes += content.size();
         if (wanted.contains(head.id())) {
-            // A sender may use an id twice; the repeat is of its latest send.
+            // A sender may use one id for several messages. A repeat refers to the latest of them,
+            // so keep the highest offset.
             found.merge(head.id(), offset, Math::max);
         }
     }

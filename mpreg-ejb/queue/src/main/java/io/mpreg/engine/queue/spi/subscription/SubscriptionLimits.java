@@ -22,7 +22,7 @@ public record SubscriptionLimits(
         Duration dedupeWindow) {
 
     public SubscriptionLimits {
-        // As it is stored, so that equal limits stay equal.
+        // Round to the stored precision, so that limits are still equal after they are read back.
         dedupeWindow = Duration.ofMillis(Deadlines.millis(dedupeWindow));
     }
 }
