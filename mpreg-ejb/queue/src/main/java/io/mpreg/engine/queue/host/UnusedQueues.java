@@ -45,8 +45,8 @@ public final class UnusedQueues {
         }
     }
 
-    /** A time in which a queue has had the same {@link QueueState#unusedMark}. */
-    private record Lull(LiveQueue queue, long mark, long since) {}
+    /** A time in which a queue has had the same {@link QueueState#idleVersion}. */
+    private record Lull(LiveQueue queue, long version, long since) {}
 
     private final QueueContext shared;
     private final Owner owner;
@@ -101,14 +101,14 @@ public final class UnusedQueues {
             changed(name);
             return;
         }
-        OptionalLong mark = queue.call(QueueState::unusedMark);
-        if (mark.isEmpty() || !owner.isWithMajority() || shared.stopping.get()) {
+        OptionalLong version = queue.call(QueueState::idleVersion);
+        if (version.isEmpty() || !owner.isWithMajority() || shared.stopping.get()) {
             return;
         }
         Lull lull =
-                before != null && before.queue == queue && before.mark == mark.getAsLong()
+                before != null && before.queue == queue && before.version == version.getAsLong()
                         ? before
-                        : new Lull(queue, mark.getAsLong(), shared.now());
+                        : new Lull(queue, version.getAsLong(), shared.now());
         lulls.put(name, lull);
         if (shared.now() >= Deadlines.after(lull.since, timeout.get()) && queue.pins().beginJob()) {
             try {
@@ -127,7 +127,7 @@ public final class UnusedQueues {
             // that a newer queue of that name is not deleted.
             if (editor.isPresent()
                     && owner.servedHere(queue.name()) == queue
-                    && queue.call(state -> state.beginEnding(lull.mark))
+                    && queue.call(state -> state.beginEnding(lull.version))
                     && editor.get().delete()) {
                 LOG.log(
                         Logger.Level.INFO,

@@ -8,7 +8,7 @@ import io.mpreg.engine.queue.dedupe.Deduplication;
 import io.mpreg.engine.queue.spi.DedupeKey;
 import io.mpreg.engine.queue.spi.QueueStore;
 import io.mpreg.engine.queue.spi.StoredMessage;
-import io.mpreg.engine.queue.state.MessageIntake.PendingAddressees;
+import io.mpreg.engine.queue.state.PendingAddressees;
 import io.mpreg.engine.queue.state.QueueState;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

@@ -18,7 +18,7 @@ import io.mpreg.engine.queue.spi.MessageContent;
 import io.mpreg.engine.queue.spi.StoredHead;
 import io.mpreg.engine.queue.spi.StoredMark;
 import io.mpreg.engine.queue.spi.StoredMessage;
-import io.mpreg.engine.queue.state.MessageIntake.PendingAddressees;
+import io.mpreg.engine.queue.state.PendingAddressees;
 import io.mpreg.engine.queue.stream.LiveStream;
 import io.mpreg.engine.time.Deadlines;
 import java.lang.System.Logger;

@@ -167,6 +167,10 @@ public final class ConsumerGroups {
         return all.stream().filter(g -> g.name == null).findFirst();
     }
 
+    boolean isStream() {
+        return stream;
+    }
+
     /** Makes these the groups of a stream, which never expire. */
     void beginStream() {
         stream = true;

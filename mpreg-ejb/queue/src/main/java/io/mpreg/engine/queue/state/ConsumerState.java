@@ -30,7 +30,7 @@ public abstract class ConsumerState {
         /** Waits for credit. */
         STALLED,
         /** Waits for its turn at the {@link Throttle}. */
-        HELD,
+        THROTTLED,
         /** Waits until its executor accepts tasks again. */
         REFUSED
     }

@@ -120,7 +120,10 @@ public sealed class Copy {
     /** The copy waits for a consumer that can decode it. */
     static final int UNREADABLE = 2;
 
-    private static final int MARK_BITS = 2;
+    /** The crash count at which a copy becomes a dead letter. */
+    static final int MAX_CRASHES = 11;
+
+    private static final int FLAG_BITS = 2;
 
     private final long idHigh;
     private final long idLow;
@@ -145,7 +148,7 @@ public sealed class Copy {
      * The bits {@link #SEEN} and {@link #UNREADABLE}, and above them the {@link #crashes}. A second
      * field would cost eight bytes.
      */
-    private byte marks;
+    private byte flags;
 
     State state = State.NEW;
     @Nullable MessageContent cached;
@@ -175,7 +178,7 @@ public sealed class Copy {
         this.order = original.order;
         this.group = original.group;
         this.siblings = original.siblings;
-        mark(SEEN, original.is(SEEN));
+        flag(SEEN, original.is(SEEN));
         crashes(original.crashes());
     }
 
@@ -187,7 +190,7 @@ public sealed class Copy {
         this.sentAt = packed[at + 3];
         this.order = packed[at + 4];
         this.size = (int) (packed[at + 5] >>> Integer.SIZE) & Integer.MAX_VALUE;
-        mark(SEEN, packed[at + 5] < 0);
+        flag(SEEN, packed[at + 5] < 0);
         this.since = (int) packed[at + 5];
         this.group = group;
         this.terms = DeliveryTerms.PLAIN;
@@ -282,27 +285,27 @@ public sealed class Copy {
 
     /** Records that a listener may have had this copy, also for a copy that takes its place. */
     void markSeen() {
-        mark(SEEN, true);
+        flag(SEEN, true);
     }
 
-    final boolean is(int mark) {
-        return (marks & mark) != 0;
+    final boolean is(int flag) {
+        return (flags & flag) != 0;
     }
 
-    final void mark(int mark, boolean set) {
-        marks = (byte) (set ? marks | mark : marks & ~mark);
+    final void flag(int flag, boolean set) {
+        flags = (byte) (set ? flags | flag : flags & ~flag);
     }
 
     /** Returns the count of {@link Crashes}. */
     final int crashes() {
-        return marks >> MARK_BITS;
+        return flags >> FLAG_BITS;
     }
 
     final void crashes(int count) {
-        marks =
+        flags =
                 (byte)
-                        ((marks & (SEEN | UNREADABLE))
-                                | (Math.min(count, Crashes.LIMIT) << MARK_BITS));
+                        ((flags & (SEEN | UNREADABLE))
+                                | (Math.min(count, MAX_CRASHES) << FLAG_BITS));
     }
 
     /** Returns the content, or null if only the store has it. */
@@ -371,7 +374,7 @@ public sealed class Copy {
         final GroupFeed feed;
         private volatile long missed;
 
-        Streamed(StreamFeeds.Retained message, long since, int group, GroupFeed feed) {
+        Streamed(LoadedMessage message, long since, int group, GroupFeed feed) {
             super(~message.offset(), message.head(), message.content().size(), since, group);
             this.feed = feed;
         }

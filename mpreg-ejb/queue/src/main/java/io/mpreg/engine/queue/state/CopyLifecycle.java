@@ -79,6 +79,7 @@ import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -374,14 +375,14 @@ final class CopyLifecycle {
 
     /** Lets a copy wait for a consumer that can decode it; returns the age since which it does. */
     long beginUnreadable(Copy copy, long age) {
-        copy.mark(Copy.UNREADABLE, true);
+        copy.flag(Copy.UNREADABLE, true);
         return unreadable.begin(copy, age);
     }
 
     /** Forgets that any consumer could not decode a copy. */
     void endUnreadable(Copy copy) {
         if (copy.is(Copy.UNREADABLE)) {
-            copy.mark(Copy.UNREADABLE, false);
+            copy.flag(Copy.UNREADABLE, false);
             unreadable.forget(copy);
             groups.offerAgain(copy);
         }
@@ -392,8 +393,7 @@ final class CopyLifecycle {
         if (keepsDead && copy instanceof Copy.Streamed streamed) {
             fire(copy, DROP);
             streamed.feed.addDying(1);
-            step.effects().stream()
-                    .bury(new StreamFeeds.Dying(groups.at(copy.group), streamed, cause));
+            step.effects().stream().bury(new DyingCopy(groups.at(copy.group), streamed, cause));
         } else if (keepsDead) {
             fire(copy, GIVE_UP, cause);
         } else {
@@ -536,6 +536,23 @@ final class CopyLifecycle {
         if (evicted != null) {
             fire(evicted.copy(), DISCARD);
         }
+    }
+
+    /** Returns the failures of a copy that is not withdrawn, as a store has to have them now. */
+    Failures failures(Copy copy) {
+        return failures(copy, copy.state, () -> schedule.dueOf(copy));
+    }
+
+    /** Returns the failures that a copy has in a state, with the end of its backoff. */
+    Failures failures(Copy copy, State waits, LongSupplier due) {
+        long retryAge = 0;
+        if (waits == BACKOFF && copy.failed > 0) {
+            retryAge = step.ageAt(copy, due.getAsLong());
+        } else if (waits != SCHEDULED && copy.failed == 0 && step.isBeforeItsTime(copy)) {
+            retryAge = Failures.RELEASED;
+        }
+        return notes.stored(copy, copy.failed, unreadable.storedAge(copy, retryAge))
+                .withCrashes(copy.crashes());
     }
 
     void storeFailures(Copy copy, long retryAge) {

@@ -1,6 +1,7 @@
 package io.mpreg.engine.queue.state;
 
 import io.mpreg.engine.queue.retry.SuspectTurns;
+import io.mpreg.engine.queue.state.DeliveryState.Watch;
 import io.mpreg.engine.topic.QueueKind;
 import java.util.Comparator;
 import java.util.List;
@@ -18,8 +19,6 @@ import java.util.List;
  * crash counts only for a delivery that has had its turn in the {@link SuspectTurns}.
  */
 public final class Crashes {
-    /** The count at which a copy becomes a dead letter. */
-    static final int LIMIT = 11;
 
     private static final int SUSPECT = 3;
 
@@ -28,20 +27,17 @@ public final class Crashes {
 
     private static final long MAX_FIRST_TURN_MS = 15_000;
 
-    enum Watch {
-        NONE,
-        DUE,
-        /** The store has another count than the copy. */
-        COUNTED
-    }
-
-    private final QueueState state;
+    private final CopyLifecycle copies;
+    private final Deliveries deliveries;
+    private final QueueStep step;
 
     /** False for the node's own queues, whose messages no application gets. */
     private final boolean applies;
 
-    Crashes(String queue, QueueState state) {
-        this.state = state;
+    Crashes(String queue, CopyLifecycle copies, Deliveries deliveries, QueueStep step) {
+        this.copies = copies;
+        this.deliveries = deliveries;
+        this.step = step;
         this.applies = QueueKind.of(queue).isConsumed();
     }
 
@@ -50,7 +46,9 @@ public final class Crashes {
         ConsumerGroup group = delivery.consumer().group;
         if (applies
                 && (copy.crashes() > 0
-                        || (copy.is(Copy.SEEN) && state.takenOver && group.watched < WINDOW))) {
+                        || (copy.is(Copy.SEEN)
+                                && deliveries.takenOver
+                                && group.watched < WINDOW))) {
             group.watched++;
             delivery.watch = Watch.DUE;
         }
@@ -64,12 +62,12 @@ public final class Crashes {
         int count = delivery.copy().crashes();
         boolean counts = !delivery.settled && !buryIfDue(delivery);
         if (counts && count >= SUSPECT) {
-            long first = Math.min(MAX_FIRST_TURN_MS, state.deliveries().ackTimeoutMs() / 2);
+            long first = Math.min(MAX_FIRST_TURN_MS, deliveries.ackTimeoutMs() / 2);
             SuspectTurns.Answer answer =
                     turns.request(
                             delivery.consumer(),
                             delivery::isSettled,
-                            state.now(),
+                            step.now(),
                             first << (count - SUSPECT));
             if (answer == SuspectTurns.Answer.WAIT) {
                 return false;
@@ -86,8 +84,7 @@ public final class Crashes {
     /** Counts the loss of a consumer, before its deliveries are taken back. */
     void lost(ConsumerState consumer) {
         List<DeliveryState> oldest =
-                state
-                        .deliveries()
+                deliveries
                         .inFlight
                         .select(one -> applies && one.consumer() == consumer && one.handedAt() >= 0)
                         .stream()
@@ -106,11 +103,10 @@ public final class Crashes {
     }
 
     private boolean buryIfDue(DeliveryState delivery) {
-        return delivery.copy().crashes() >= LIMIT
-                && state.deliveries()
-                        .bury(
-                                delivery,
-                                "its consumer or its node was lost in " + LIMIT + " deliveries");
+        return delivery.copy().crashes() >= Copy.MAX_CRASHES
+                && deliveries.bury(
+                        delivery,
+                        "its consumer or its node was lost in " + Copy.MAX_CRASHES + " deliveries");
     }
 
     void settled(DeliveryState delivery) {
@@ -129,7 +125,7 @@ public final class Crashes {
     private void store(Copy copy, int count) {
         Copy bearer = bearer(copy);
         if (!bearer.state.hasEnded()) {
-            state.copies.store(bearer, state.repairs().failures(bearer).withCrashes(count));
+            copies.store(bearer, copies.failures(bearer).withCrashes(count));
         }
     }
 

@@ -32,7 +32,10 @@ public final class Deliveries {
     /** Null unless the deliveries have limits. */
     @Nullable Throttle throttle;
 
-    private final Crashes crashes;
+    /** Whether another owner, or this node before a restart, may have made deliveries. */
+    boolean takenOver;
+
+    final Crashes crashes;
     private final CopyLifecycle copies;
     private final ConsumerGroups groups;
     private final FanOutRules fanOut;
@@ -44,7 +47,7 @@ public final class Deliveries {
     private long nextNumber;
 
     Deliveries(
-            Crashes crashes,
+            String queue,
             CopyLifecycle copies,
             ConsumerGroups groups,
             FanOutRules fanOut,
@@ -53,7 +56,7 @@ public final class Deliveries {
             QueueMemory memory,
             RedeliveryPolicy redelivery,
             long firstNumber) {
-        this.crashes = crashes;
+        this.crashes = new Crashes(queue, copies, this, step);
         this.copies = copies;
         this.groups = groups;
         this.fanOut = fanOut;

@@ -42,11 +42,18 @@ abstract sealed class DeliveryOrder implements CopyLine.Order<Copy> {
     /** Visits the copies in order, including ended ones, until the sink returns false. */
     abstract boolean forEach(Predicate<Copy> sink);
 
+    /** The receiver of copies and packed blocks, which it shares with the queue. */
+    interface Sink {
+        void addReady(Copy copy);
+
+        void addPacked(byte group, long[] block);
+    }
+
     /**
      * Shows all copies, including ended ones, and unpacks none. Packed blocks come in order, and
      * never change.
      */
-    abstract void share(QueueContents.Snapshot into);
+    abstract void share(Sink into);
 
     /**
      * First in, first out. The first copies lie in a ring, and the rest of a deep queue in blocks.
@@ -168,7 +175,7 @@ abstract sealed class DeliveryOrder implements CopyLine.Order<Copy> {
         }
 
         @Override
-        void share(QueueContents.Snapshot into) {
+        void share(Sink into) {
             for (int i = 0; i < ring.size(); i++) {
                 into.addReady(ring.get(i));
             }
@@ -407,7 +414,7 @@ abstract sealed class DeliveryOrder implements CopyLine.Order<Copy> {
         }
 
         @Override
-        void share(QueueContents.Snapshot into) {
+        void share(Sink into) {
             levels.values().forEach(level -> level.share(into));
         }
 

@@ -23,11 +23,19 @@ public abstract class DeliveryState extends TimedDelivery<DeliveryState> {
 
     private volatile long handedAt = -1;
 
+    /** The progress of storing a raised crash count before the listener runs. */
+    enum Watch {
+        NONE,
+        DUE,
+        /** The store has another count than the copy. */
+        COUNTED
+    }
+
     /**
      * Creates a delivery. The copy is null for a FIRE_AND_FORGET message, which is never settled.
      */
     /** Set before the delivery leaves the step that has made it. */
-    Crashes.Watch watch = Crashes.Watch.NONE;
+    Watch watch = Watch.NONE;
 
     protected DeliveryState(@Nullable Copy copy, long number) {
 
@@ -91,6 +99,6 @@ public abstract class DeliveryState extends TimedDelivery<DeliveryState> {
 
     /** Returns whether {@link Crashes#admit} must come before the listener. */
     public final boolean isWatched() {
-        return watch == Crashes.Watch.DUE;
+        return watch == Watch.DUE;
     }
 }

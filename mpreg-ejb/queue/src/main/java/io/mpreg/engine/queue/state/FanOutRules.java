@@ -9,7 +9,6 @@ import io.mpreg.engine.queue.spi.QueueStore;
 import io.mpreg.engine.queue.spi.StoredCopies;
 import io.mpreg.engine.queue.state.Copy.Event;
 import io.mpreg.engine.queue.state.Copy.State;
-import io.mpreg.engine.queue.state.MessageIntake.PendingAddressees;
 import io.mpreg.engine.time.Deadlines;
 import java.util.HashSet;
 import java.util.LinkedHashMap;

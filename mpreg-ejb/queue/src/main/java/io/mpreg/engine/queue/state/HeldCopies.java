@@ -5,6 +5,7 @@ import io.mpreg.api.MpregException;
 import io.mpreg.api.MpregRequestException;
 import io.mpreg.api.Ulid;
 import io.mpreg.api.queue.Durability;
+import io.mpreg.engine.queue.counters.QueueCounters;
 import io.mpreg.engine.queue.spi.DeadLetterCause;
 import io.mpreg.engine.queue.spi.Failures;
 import io.mpreg.engine.queue.spi.QueueStore;
@@ -79,14 +80,28 @@ public final class HeldCopies {
     }
 
     private final String queue;
-    private final QueueState state;
+    private final CopyLifecycle copies;
+    private final ConsumerGroups groups;
+    private final Deliveries deliveries;
+    private final QueueStep step;
+    private final QueueCounters counters;
     private final Map<HoldId, Map<Claim, Entry>> byId = new LinkedHashMap<>(0);
     private int size;
     private boolean refusing;
 
-    HeldCopies(String queue, QueueState state) {
+    HeldCopies(
+            String queue,
+            CopyLifecycle copies,
+            ConsumerGroups groups,
+            Deliveries deliveries,
+            QueueStep step,
+            QueueCounters counters) {
         this.queue = queue;
-        this.state = state;
+        this.copies = copies;
+        this.groups = groups;
+        this.deliveries = deliveries;
+        this.step = step;
+        this.counters = counters;
     }
 
     /**
@@ -106,14 +121,14 @@ public final class HeldCopies {
         for (DeliveryState delivery : found.values()) {
             // A watched delivery has stored a raised crash count. Do not take it back here: the
             // write that ends the hold replaces it.
-            delivery.watch = Crashes.Watch.NONE;
-            state.deliveries().settle(delivery);
+            delivery.watch = DeliveryState.Watch.NONE;
+            deliveries.settle(delivery);
             // Keep a bare stand-in for the delivery. The listener's own object would keep the
             // payload and the decoded body on the heap for the whole transaction.
             DeliveryState trace = delivery.consumer().newDelivery(delivery.copy(), delivery.number);
             trace.settled = true;
             trace.handed(delivery.handedAt());
-            StoredHold hold = new StoredHold(id, delivery.number, state.step.millis());
+            StoredHold hold = new StoredHold(id, delivery.number, step.millis());
             add(new Entry(hold, delivery.copy(), trace), Event.HOLD);
         }
         return find(id, claims);
@@ -122,7 +137,7 @@ public final class HeldCopies {
     private Map<Claim, DeliveryState> inFlight(Set<Claim> claims, Predicate<DeliveryState> own) {
         Map<Claim, DeliveryState> found = new LinkedHashMap<>();
         for (Claim claim : claims) {
-            DeliveryState delivery = state.deliveries().inFlight.find(claim.delivery);
+            DeliveryState delivery = deliveries.inFlight.find(claim.delivery);
             if (delivery != null
                     && delivery.copy().id().equals(claim.messageId)
                     && own.test(delivery)) {
@@ -136,10 +151,10 @@ public final class HeldCopies {
         if (delivery == null || refusing) {
             throw notInFlight(queue, claim.messageId);
         }
-        if (state.feeds != null) {
+        if (groups.isStream()) {
             throw unsupported("'" + queue + "' is a stream");
         }
-        if (state.copies.subscription != null) {
+        if (copies.subscription != null) {
             throw unsupported("queue '" + queue + "' belongs to a persistent name");
         }
         if (delivery.copy().terms.isDirected()) {
@@ -175,7 +190,7 @@ public final class HeldCopies {
     }
 
     private void add(Entry entry, Event event) {
-        state.copies.fire(entry.copy, event);
+        copies.fire(entry.copy, event);
         byId.computeIfAbsent(entry.hold.id(), id -> new LinkedHashMap<>())
                 .put(entry.claim(), entry);
         size++;
@@ -190,7 +205,7 @@ public final class HeldCopies {
     /** Fails those of some deliveries that are in flight, so that nobody holds them later. */
     public void failUnheld(Set<Claim> claims, Predicate<DeliveryState> own) {
         for (DeliveryState delivery : inFlight(claims, own).values()) {
-            state.deliveries().fail(delivery, ROLLED_BACK, 0, null);
+            deliveries.fail(delivery, ROLLED_BACK, 0, null);
         }
     }
 
@@ -200,7 +215,7 @@ public final class HeldCopies {
         // One write can remove the whole message only if it has no other copies and no
         // deduplication keys. Otherwise only this copy is finished now, and the rest follows when
         // the settlement is applied.
-        boolean alone = copy.siblings == null && !state.deduplication().givesKeys(copy.terms);
+        boolean alone = copy.siblings == null && !copies.deduplication.givesKeys(copy.terms);
         return new Settlement(
                 entry,
                 outcome,
@@ -231,31 +246,31 @@ public final class HeldCopies {
 
     private void commit(Entry entry, Event event, long nanos) {
         DeliveryState delivery = entry.delivery;
-        long now = state.now();
-        state.counters.acknowledged(now, nanos, delivery == null ? -1 : delivery.handedAt());
+        long now = step.now();
+        counters.acknowledged(now, nanos, delivery == null ? -1 : delivery.handedAt());
         if (delivery != null) {
             delivery.consumer().countAcknowledgement(now);
         }
-        state.copies.fire(entry.copy, event);
+        copies.fire(entry.copy, event);
     }
 
     private void rollBack(Entry entry) {
         Copy copy = entry.copy;
-        state.counters.failed++;
-        state.copies.notes.failed(copy, ROLLED_BACK);
-        Optional<DeadLetterCause> cause = state.deliveries().exhaustion(copy.failed, ROLLED_BACK);
+        counters.failed++;
+        copies.notes.failed(copy, ROLLED_BACK);
+        Optional<DeadLetterCause> cause = deliveries.exhaustion(copy.failed, ROLLED_BACK);
         if (entry.delivery != null) {
-            state.step.effects().report(entry.delivery, Optional.of(ROLLED_BACK), cause);
+            step.effects().report(entry.delivery, Optional.of(ROLLED_BACK), cause);
         }
         if (cause.isPresent()) {
-            state.copies.giveUp(copy, cause.get());
+            copies.giveUp(copy, cause.get());
             return;
         }
-        state.counters.requeued++;
-        if (state.step.hasExpired(copy)) {
-            state.deliveries().expire(copy, Event.DISCARD);
+        counters.requeued++;
+        if (step.hasExpired(copy)) {
+            deliveries.expire(copy, Event.DISCARD);
         } else {
-            state.copies.fire(copy, Event.RETURN);
+            copies.fire(copy, Event.RETURN);
         }
     }
 
@@ -274,7 +289,7 @@ public final class HeldCopies {
         long oldest = 0;
         for (Map<Claim, Entry> entries : byId.values()) {
             long since = entries.values().iterator().next().hold.since();
-            oldest = Math.max(oldest, state.step.millis() - since);
+            oldest = Math.max(oldest, step.millis() - since);
         }
         return oldest;
     }

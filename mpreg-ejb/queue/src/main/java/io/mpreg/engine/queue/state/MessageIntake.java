@@ -3,8 +3,6 @@ package io.mpreg.engine.queue.state;
 import io.mpreg.engine.queue.capacity.QueueCapacity;
 import io.mpreg.engine.queue.counters.QueueCounters;
 import io.mpreg.engine.queue.cursor.GroupFeed;
-import io.mpreg.engine.queue.spi.Addressee;
-import io.mpreg.engine.queue.spi.ConsumerName;
 import io.mpreg.engine.queue.spi.DeadLetterCause;
 import io.mpreg.engine.queue.spi.Failures;
 import io.mpreg.engine.queue.spi.MessageContent;
@@ -13,8 +11,6 @@ import io.mpreg.engine.queue.spi.StoredCopies;
 import io.mpreg.engine.queue.spi.StoredHead;
 import io.mpreg.engine.queue.spi.StoredMessage;
 import io.mpreg.engine.queue.state.Copy.Event;
-import java.util.ArrayList;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,6 +25,7 @@ public final class MessageIntake {
     private final QueueStep step;
     private final QueueCounters counters;
     private final QueueCapacity capacity;
+    private final Deliveries deliveries;
     private final HeldCopies holds;
 
     private boolean deleted;
@@ -41,6 +38,7 @@ public final class MessageIntake {
             QueueStep step,
             QueueCounters counters,
             QueueCapacity capacity,
+            Deliveries deliveries,
             HeldCopies holds) {
         this.copies = copies;
         this.groups = groups;
@@ -48,6 +46,7 @@ public final class MessageIntake {
         this.step = step;
         this.counters = counters;
         this.capacity = capacity;
+        this.deliveries = deliveries;
         this.holds = holds;
     }
 
@@ -104,13 +103,13 @@ public final class MessageIntake {
     }
 
     /** Adds a message that a group has loaded from its stream. */
-    void acceptStreamed(ConsumerGroup group, GroupFeed feed, StreamFeeds.Retained message) {
+    void acceptStreamed(ConsumerGroup group, GroupFeed feed, LoadedMessage message) {
         // The age comes from the wall clock, which may have been set back since the send, so it
         // could be negative.
         long since = step.now() - Math.max(0, step.millis() - message.head().sentAt());
         Copy copy = new Copy.Streamed(message, since, group.bit, feed);
         copy.order = nextOrder++;
-        copy.mark(Copy.SEEN, feed.mayBeSeen(message.offset()));
+        copy.flag(Copy.SEEN, feed.mayBeSeen(message.offset()));
         capacity.force(0);
         start(copy, message.content(), feed.cursor().failures(message.offset()));
     }
@@ -127,7 +126,7 @@ public final class MessageIntake {
         if (head.terms().isDirected()) {
             Copy original = new Copy(ref, head, size, since, QueueStore.ALL);
             original.order = order;
-            original.mark(Copy.SEEN, offered);
+            original.flag(Copy.SEEN, offered);
             original.siblings = new FanOutState(original, head.addressees(), stored);
             DeadLetterCause cause = stored.dead().get(QueueStore.ALL);
             if (cause == null) {
@@ -165,7 +164,7 @@ public final class MessageIntake {
             } else if (cause == null) {
                 // A copy that may have been delivered before is flagged as redelivered. A group's
                 // name is stored before its first delivery, so a group without a name has had none.
-                copy.mark(Copy.SEEN, offered && groups.at(group).name != null);
+                copy.flag(Copy.SEEN, offered && groups.at(group).name != null);
                 start(copy, content, failures);
                 if (copies.subscription != null) {
                     copies.subscription.added(copy, content);
@@ -194,7 +193,7 @@ public final class MessageIntake {
         boolean delayed = copy.terms.notBefore() != 0 && !failures.endsDelay();
         long due = delayed ? step.toMonotonic(copy, copy.terms.notBefore()) : step.now();
         if (due > step.now()) {
-            copy.mark(Copy.SEEN, false);
+            copy.flag(Copy.SEEN, false);
             copies.fire(copy, Event.DELAY, due);
         } else {
             enqueue(copy);
@@ -209,10 +208,17 @@ public final class MessageIntake {
         }
     }
 
-    /** Ends the delay of a copy, which takes its place behind all earlier ones. */
-    void due(Copy copy) {
-        copy.order = nextOrder++;
-        enqueue(copy);
+    /**
+     * Offers a copy whose delay has ended. After a backoff it returns to its place; a delayed
+     * message goes behind all earlier ones.
+     */
+    void delayEnded(Copy copy) {
+        if (copy.state == Copy.State.BACKOFF) {
+            deliveries.requeue(copy, Event.OFFER);
+        } else {
+            copy.order = nextOrder++;
+            enqueue(copy);
+        }
     }
 
     boolean isClosed() {
@@ -223,34 +229,5 @@ public final class MessageIntake {
     void close() {
         deleted = true;
         capacity.close();
-    }
-
-    /**
-     * The addressees of a message that is being stored. Guarded by the queue's lock, except for
-     * {@link #all}.
-     */
-    public static final class PendingAddressees {
-
-        private final List<Addressee> all;
-        private final List<ConsumerName> closed = new ArrayList<>(0);
-
-        PendingAddressees(List<Addressee> all) {
-            this.all = all;
-        }
-
-        public List<Addressee> all() {
-            return all;
-        }
-
-        /** Returns the addressees whose consumers were closed in the meantime. */
-        List<ConsumerName> closed() {
-            return closed;
-        }
-
-        void close(ConsumerName name) {
-            if (!closed.contains(name) && all.stream().anyMatch(one -> one.name().equals(name))) {
-                closed.add(name);
-            }
-        }
     }
 }

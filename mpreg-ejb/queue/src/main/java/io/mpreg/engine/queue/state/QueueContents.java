@@ -247,7 +247,7 @@ public record QueueContents(List<Held> messages, List<StoredMark> marks) {
      *
      * <p><b>Threads.</b> Created within a step, then used by one thread at a time.
      */
-    public static final class Snapshot {
+    public static final class Snapshot implements DeliveryOrder.Sink {
         private static final Comparator<Copy> IN_ORDER =
                 Comparator.comparingLong(copy -> copy.order);
 
@@ -282,13 +282,15 @@ public record QueueContents(List<Held> messages, List<StoredMark> marks) {
             copies += loose.size();
         }
 
-        void addReady(Copy copy) {
+        @Override
+        public void addReady(Copy copy) {
             if (copy.state == Copy.State.READY) {
                 add(copy);
             }
         }
 
-        void addPacked(byte group, long[] block) {
+        @Override
+        public void addPacked(byte group, long[] block) {
             packed.computeIfAbsent(group, any -> new ArrayDeque<>()).add(block);
             copies += block.length / Copy.PACKED_LONGS;
         }

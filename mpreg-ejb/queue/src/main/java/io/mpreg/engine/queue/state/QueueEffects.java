@@ -201,16 +201,16 @@ public final class QueueEffects {
 
     /** The effects of a step on a stream. Each of them includes a write of the changed cursors. */
     public static final class StreamEffects {
-        private List<StreamFeeds.Dying> dying = List.of();
+        private List<DyingCopy> dying = List.of();
         private List<String> overtaken = List.of();
         private long trimsTo = -1;
 
-        void bury(StreamFeeds.Dying copy) {
+        void bury(DyingCopy copy) {
             dying = with(dying, copy);
         }
 
         /** Returns the copies whose dead letters have to be stored. */
-        public List<StreamFeeds.Dying> dying() {
+        public List<DyingCopy> dying() {
             return dying;
         }
 

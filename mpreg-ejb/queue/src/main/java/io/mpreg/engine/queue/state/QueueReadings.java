@@ -313,7 +313,7 @@ public final class QueueReadings {
             return consumer.grant == null ? FlowReading.Wait.CREDIT : FlowReading.Wait.TAKE;
         }
         return switch (consumer.activity) {
-            case HELD -> FlowReading.Wait.TURN;
+            case THROTTLED -> FlowReading.Wait.TURN;
             case REFUSED -> FlowReading.Wait.THREAD;
             case IDLE -> idleWait(consumer);
             case BUSY, STALLED -> FlowReading.Wait.NOTHING;

@@ -15,7 +15,6 @@ import io.mpreg.engine.queue.spi.StreamStore;
 import io.mpreg.engine.queue.spi.client.ConsumerEnd;
 import io.mpreg.engine.queue.state.ConsumerState.Seat;
 import io.mpreg.engine.queue.state.Copy.Event;
-import io.mpreg.engine.queue.state.Copy.State;
 import io.mpreg.engine.queue.timeout.CopySchedule;
 import io.mpreg.engine.time.Deadlines;
 import java.time.Duration;
@@ -51,7 +50,6 @@ public final class QueueState {
     @Nullable StreamFeeds feeds;
     private @Nullable StreamGroups streamGroups;
 
-    boolean takenOver;
     private boolean ending;
 
     private final String name;
@@ -65,7 +63,6 @@ public final class QueueState {
     private final HeldCopies holds;
     private final Dispatcher dispatcher;
     private final Repairs repairs;
-    private final Crashes crashes;
 
     /**
      * Creates a queue without messages.
@@ -93,12 +90,9 @@ public final class QueueState {
                         queue.number(), settings, limits, step, groups, counters, capacity);
         this.fanOut =
                 new FanOutRules(copies, groups, step, dropsGroups ? groupTimeout : Deadlines.NEVER);
-        this.holds = new HeldCopies(name, this);
-        this.intake = new MessageIntake(copies, groups, fanOut, step, counters, capacity, holds);
-        this.crashes = new Crashes(name, this);
         this.deliveries =
                 new Deliveries(
-                        crashes,
+                        name,
                         copies,
                         groups,
                         fanOut,
@@ -108,10 +102,23 @@ public final class QueueState {
                         new RedeliveryPolicy(settings, limits.maxBackoff()),
                         seed);
         this.dispatcher = new Dispatcher(deliveries, groups, fanOut, step, counters);
-        this.repairs = new Repairs(this, fanOut);
+        this.holds = new HeldCopies(name, copies, groups, deliveries, step, counters);
+        this.intake =
+                new MessageIntake(
+                        copies, groups, fanOut, step, counters, capacity, deliveries, holds);
+        this.repairs = new Repairs(copies, groups, deliveries, intake, step, fanOut);
         copies.subscription =
                 queue.subscription()
-                        .map(terms -> new SubscriptionRules(name, terms, this, capacity))
+                        .map(
+                                terms ->
+                                        new SubscriptionRules(
+                                                name,
+                                                terms,
+                                                copies,
+                                                groups,
+                                                step,
+                                                displaced -> detach(displaced, ConsumerEnd.LOST),
+                                                capacity))
                         .orElse(null);
         limit(settings);
         step.begin(now, 0);
@@ -157,7 +164,7 @@ public final class QueueState {
     }
 
     public Crashes crashes() {
-        return crashes;
+        return deliveries.crashes;
     }
 
     public Repairs repairs() {
@@ -178,8 +185,8 @@ public final class QueueState {
 
     /** Makes the queue a stream, to which no limit of depth or bytes applies. */
     public void beginStream(StreamStore store) {
-        feeds = new StreamFeeds(this, store);
-        streamGroups = new StreamGroups(name, this, feeds);
+        feeds = new StreamFeeds(copies, groups, deliveries, intake, step, counters, store);
+        streamGroups = new StreamGroups(name, copies, groups, deliveries, holds, step, feeds);
         groups.beginStream();
         capacity.liftLimits();
     }
@@ -237,7 +244,7 @@ public final class QueueState {
      * Records that another owner, or an earlier life of this node, may have delivered until now.
      */
     public void tookOver() {
-        takenOver = true;
+        deliveries.takenOver = true;
         if (deliveries.throttle != null) {
             deliveries.throttle.tookOver();
         }
@@ -248,7 +255,7 @@ public final class QueueState {
      * has had another owner or life.
      */
     public OptionalLong pastConsumers() {
-        return takenOver || !groups.consumers().isEmpty()
+        return deliveries.takenOver || !groups.consumers().isEmpty()
                 ? OptionalLong.empty()
                 : OptionalLong.of(groups.ranks.highest());
     }
@@ -257,7 +264,7 @@ public final class QueueState {
      * Returns a number that each new consumer raises; empty while the queue has or expects one, or
      * a delivery is unsettled or held.
      */
-    public OptionalLong unusedMark() {
+    public OptionalLong idleVersion() {
         boolean used =
                 groups.ranks.isCallingRoll()
                         || !groups.consumers().isEmpty()
@@ -266,9 +273,9 @@ public final class QueueState {
         return used ? OptionalLong.empty() : OptionalLong.of(groups.ranks.highest());
     }
 
-    /** Refuses consumers from now on if the {@link #unusedMark} is the same, and says so. */
-    public boolean beginEnding(long mark) {
-        ending = unusedMark().equals(OptionalLong.of(mark));
+    /** Refuses consumers from now on if the {@link #idleVersion} is the same, and says so. */
+    public boolean beginEnding(long version) {
+        ending = idleVersion().equals(OptionalLong.of(version));
         return ending;
     }
 
@@ -298,7 +305,7 @@ public final class QueueState {
             return;
         }
         if (end == ConsumerEnd.CRASHED) {
-            crashes.lost(consumer);
+            deliveries.crashes.lost(consumer);
         }
         consumer.gone = true;
         consumer.mayReturn = end.mayReturn;
@@ -327,7 +334,7 @@ public final class QueueState {
             if (due.end()) {
                 waitEnded(due.copy());
             } else {
-                delayEnded(due.copy());
+                intake.delayEnded(due.copy());
             }
         }
         Copy unread;
@@ -339,15 +346,6 @@ public final class QueueState {
         groups.abandoned(step.now(), groupTimeout).forEach(this::expireGroup);
         step.tickBy(Math.min(copies.schedule.next(), deliveries.inFlight.next()));
         step.tickBy(groups.nextEnd(groupTimeout));
-    }
-
-    /** Offers a copy whose delay has left the schedule. */
-    void delayEnded(Copy copy) {
-        if (copy.state == State.BACKOFF) {
-            deliveries.requeue(copy, Event.OFFER);
-        } else {
-            intake.due(copy);
-        }
     }
 
     private void waitEnded(Copy copy) {

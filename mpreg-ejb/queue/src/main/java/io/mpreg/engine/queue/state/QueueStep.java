@@ -78,4 +78,8 @@ final class QueueStep {
     boolean hasExpired(Copy copy) {
         return copy.expires() && toMonotonic(copy, copy.terms.expiresAt()) <= now;
     }
+
+    boolean isBeforeItsTime(Copy copy) {
+        return copy.terms.notBefore() != 0 && toMonotonic(copy, copy.terms.notBefore()) > now;
+    }
 }

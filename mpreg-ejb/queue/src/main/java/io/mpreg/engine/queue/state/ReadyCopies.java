@@ -289,7 +289,7 @@ final class ReadyCopies {
     }
 
     /** Adds the copies to a snapshot, without unpacking any. */
-    void share(QueueContents.Snapshot into) {
+    void share(DeliveryOrder.Sink into) {
         ready.share(into);
         byKey.values().forEach(sameKey -> sameKey.all().forEach(into::addReady));
     }

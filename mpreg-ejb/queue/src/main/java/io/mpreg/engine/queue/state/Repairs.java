@@ -34,24 +34,34 @@ public final class Repairs {
     /** The state of a copy before its withdrawal, with the end and the number of its delay. */
     private record Former(State state, long due, long number) {}
 
-    private final QueueState state;
+    private final ConsumerGroups groups;
+    private final Deliveries deliveries;
+    private final MessageIntake intake;
     private final CopyLifecycle copies;
     private final QueueStep step;
     private final FanOutRules fanOut;
     private final Map<Copy, Former> withdrawn = new LinkedHashMap<>(0);
 
-    Repairs(QueueState state, FanOutRules fanOut) {
-        this.state = state;
-        this.copies = state.copies;
-        this.step = state.step;
+    Repairs(
+            CopyLifecycle copies,
+            ConsumerGroups groups,
+            Deliveries deliveries,
+            MessageIntake intake,
+            QueueStep step,
+            FanOutRules fanOut) {
+        this.groups = groups;
+        this.deliveries = deliveries;
+        this.intake = intake;
+        this.copies = copies;
+        this.step = step;
         this.fanOut = fanOut;
     }
 
     /** Returns whether a listed copy is still in the queue; false if a packed one was delivered. */
     public boolean has(Copy seen) {
         return seen.isPackable()
-                ? (state.groups.mask() & 1L << seen.group) != 0
-                        && state.groups.at(seen.group).ready.hasPackable(seen)
+                ? (groups.mask() & 1L << seen.group) != 0
+                        && groups.at(seen.group).ready.hasPackable(seen)
                 : seen.state != State.DONE;
     }
 
@@ -95,7 +105,7 @@ public final class Repairs {
                 copies.schedule.cancel(copy);
                 copies.notes.moving(copy, Optional.empty());
                 copies.storeFailures(copy, copy.failed > 0 ? 0 : Failures.RELEASED);
-                state.delayEnded(copy);
+                intake.delayEnded(copy);
                 released = true;
             }
         }
@@ -119,7 +129,7 @@ public final class Repairs {
 
     private Copy withdrawOne(Copy seen) {
         boolean ready = seen.state == State.READY;
-        Copy copy = ready ? state.groups.at(seen.group).ready.withdraw(seen) : seen;
+        Copy copy = ready ? groups.at(seen.group).ready.withdraw(seen) : seen;
         withdrawn.put(
                 copy,
                 ready
@@ -148,10 +158,10 @@ public final class Repairs {
     public void restore(Withdrawal message) {
         for (Copy copy : message.copies) {
             Former former = Objects.requireNonNull(withdrawn.remove(copy));
-            if (state.intake().isClosed()) {
+            if (intake.isClosed()) {
                 copies.fire(copy, Event.DISCARD);
             } else if (step.hasExpired(copy)) {
-                state.deliveries().expire(copy, Event.DISCARD);
+                deliveries.expire(copy, Event.DISCARD);
             } else if (former.state == State.READY && copies.notes.move(copy).isEmpty()) {
                 copies.fire(copy, Event.RETURN);
             } else {
@@ -234,8 +244,8 @@ public final class Repairs {
         for (Copy copy : message.waiting.copies) {
             copies.uncache(copy);
             copies.endUnreadable(copy);
-            ConsumerGroup group = state.groups.at(copy.group);
-            CopyPosition position = state.groups.linePosition(copy);
+            ConsumerGroup group = groups.at(copy.group);
+            CopyPosition position = groups.linePosition(copy);
             for (ConsumerState consumer : group.consumers) {
                 if (consumer.choice != null) {
                     consumer.choice.forget(position);
@@ -249,21 +259,9 @@ public final class Repairs {
     /** Returns the failures of an active copy as a store has to have them now. */
     Failures failures(Copy copy) {
         Former former = withdrawn.get(copy);
-        State waits = former == null ? copy.state : former.state;
-        long retryAge = 0;
-        if (waits == State.BACKOFF && copy.failed > 0) {
-            retryAge = step.ageAt(copy, former == null ? copies.schedule.dueOf(copy) : former.due);
-        } else if (waits != State.SCHEDULED && copy.failed == 0 && isBeforeItsTime(copy)) {
-            retryAge = Failures.RELEASED;
-        }
-        return copies.notes
-                .stored(copy, copy.failed, copies.unreadable.storedAge(copy, retryAge))
-                .withCrashes(copy.crashes());
-    }
-
-    private boolean isBeforeItsTime(Copy copy) {
-        return copy.terms.notBefore() != 0
-                && step.toMonotonic(copy, copy.terms.notBefore()) > step.now();
+        return former == null
+                ? copies.failures(copy)
+                : copies.failures(copy, former.state, () -> former.due);
     }
 
     /** Returns a new list of the withdrawn copies. */

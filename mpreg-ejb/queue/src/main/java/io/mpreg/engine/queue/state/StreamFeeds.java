@@ -2,9 +2,6 @@ package io.mpreg.engine.queue.state;
 
 import io.mpreg.engine.queue.counters.QueueCounters;
 import io.mpreg.engine.queue.cursor.GroupFeed;
-import io.mpreg.engine.queue.spi.DeadLetterCause;
-import io.mpreg.engine.queue.spi.MessageContent;
-import io.mpreg.engine.queue.spi.StoredHead;
 import io.mpreg.engine.queue.spi.StoredMessage;
 import io.mpreg.engine.queue.spi.StreamStore;
 import io.mpreg.engine.queue.state.Copy.Event;
@@ -46,20 +43,21 @@ public final class StreamFeeds {
     /** A read that a consumer's thread makes for its group. */
     public record Load(ConsumerGroup group, GroupFeed feed, long from, int count) {}
 
-    /** A message as it was read from the stream. */
-    public record Retained(long offset, StoredHead head, MessageContent content) {}
-
-    /** A message that has died for a group. Its offset stays open until its letter is stored. */
-    public record Dying(ConsumerGroup group, Copy.Streamed copy, DeadLetterCause cause) {}
-
-    StreamFeeds(QueueState state, StreamStore store) {
+    StreamFeeds(
+            CopyLifecycle copies,
+            ConsumerGroups groups,
+            Deliveries deliveries,
+            MessageIntake intake,
+            QueueStep step,
+            QueueCounters counters,
+            StreamStore store) {
         this.store = store;
-        this.copies = state.copies;
-        this.groups = state.groups;
-        this.deliveries = state.deliveries();
-        this.intake = state.intake();
-        this.step = state.step;
-        this.counters = state.counters;
+        this.copies = copies;
+        this.groups = groups;
+        this.deliveries = deliveries;
+        this.intake = intake;
+        this.step = step;
+        this.counters = counters;
     }
 
     // The bounds
@@ -168,7 +166,7 @@ public final class StreamFeeds {
      *
      * @param next the offset at which the read ended; the messages that it lacks are lost
      */
-    public void loaded(Load load, List<Retained> messages, long next) {
+    public void loaded(Load load, List<LoadedMessage> messages, long next) {
         ConsumerGroup group = load.group;
         GroupFeed feed = load.feed;
         feed.endLoad(false);
@@ -177,17 +175,17 @@ public final class StreamFeeds {
         }
         int before = feed.window();
         for (int i = 0; i < messages.size(); i++) {
-            Retained message = messages.get(i);
-            if (message.offset > feed.nextToLoad()) {
+            LoadedMessage message = messages.get(i);
+            if (message.offset() > feed.nextToLoad()) {
                 if (feed.window() > before) {
                     // Some offsets are missing before this message. End the load here, so that the
                     // gap is reported with the message after it, and not with one before it.
                     break;
                 }
-                countMissed(group, feed, feed.missUpTo(message.offset));
+                countMissed(group, feed, feed.missUpTo(message.offset()));
             }
-            if (message.offset == feed.nextToLoad()) {
-                feed.admit(message.offset);
+            if (message.offset() == feed.nextToLoad()) {
+                feed.admit(message.offset());
                 intake.acceptStreamed(group, feed, message);
             }
         }
@@ -236,9 +234,9 @@ public final class StreamFeeds {
     // Dead letters
 
     /** Lists the stored message of a dying copy as a dead letter, unless its group is deleted. */
-    public void bury(Dying dying, long ref, StoredMessage letter) {
-        if (groups.all().contains(dying.group) && !intake.isClosed()) {
-            intake.acceptDead(ref, letter, dying.group.bit, dying.cause);
+    public void bury(DyingCopy dying, long ref, StoredMessage letter) {
+        if (groups.all().contains(dying.group()) && !intake.isClosed()) {
+            intake.acceptDead(ref, letter, dying.group().bit, dying.cause());
         } else {
             step.effects().finish(ref, List.of());
         }
@@ -249,16 +247,16 @@ public final class StreamFeeds {
      *
      * @param lettered false if the message was no longer in the stream, so that it is missed
      */
-    public void died(Dying dying, boolean lettered) {
-        Copy.Streamed copy = dying.copy;
+    public void died(DyingCopy dying, boolean lettered) {
+        Copy.Streamed copy = dying.copy();
         copy.feed.addDying(-1);
         if (lettered) {
             copy.feed.close(copy.offset(), copy.missed());
             step.effects().storeCursors();
-            groups.wakeToLoad(dying.group);
+            groups.wakeToLoad(dying.group());
         } else {
             copy.feed.miss(copy.offset(), copy.missed());
-            countMissed(dying.group, copy.feed, 1);
+            countMissed(dying.group(), copy.feed, 1);
         }
     }
 

@@ -45,14 +45,21 @@ public final class StreamGroups {
     @SuppressWarnings("ArrayRecordComponent") // Never compared.
     public record Write(int number, GroupFeed feed, byte[] state, boolean isFirst) {}
 
-    StreamGroups(String queue, QueueState state, StreamFeeds feeds) {
+    StreamGroups(
+            String queue,
+            CopyLifecycle copies,
+            ConsumerGroups groups,
+            Deliveries deliveries,
+            HeldCopies holds,
+            QueueStep step,
+            StreamFeeds feeds) {
         this.queue = queue;
         this.feeds = feeds;
-        this.groups = state.groups;
-        this.copies = state.copies;
-        this.deliveries = state.deliveries();
-        this.holds = state.holds();
-        this.step = state.step;
+        this.groups = groups;
+        this.copies = copies;
+        this.deliveries = deliveries;
+        this.holds = holds;
+        this.step = step;
     }
 
     /** Puts the groups of a queue that has just become a stream before its first message. */

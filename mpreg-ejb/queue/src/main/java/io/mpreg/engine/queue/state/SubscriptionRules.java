@@ -9,7 +9,6 @@ import io.mpreg.api.topic.SlowConsumerPolicy;
 import io.mpreg.engine.queue.capacity.QueueCapacity;
 import io.mpreg.engine.queue.spi.DeliveryTerms;
 import io.mpreg.engine.queue.spi.MessageContent;
-import io.mpreg.engine.queue.spi.client.ConsumerEnd;
 import io.mpreg.engine.queue.spi.subscription.DroppedMessage;
 import io.mpreg.engine.queue.spi.subscription.QueueSubscription;
 import io.mpreg.engine.queue.spi.subscription.SubscriptionGauges;
@@ -27,6 +26,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import java.util.function.LongToIntFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -53,7 +53,10 @@ public final class SubscriptionRules {
                     .thenComparingLong(copy -> copy.order);
 
     private final String queue;
-    private final QueueState state;
+    private final CopyLifecycle copies;
+    private final ConsumerGroups groups;
+    private final QueueStep step;
+    private final Consumer<ConsumerState> detach;
     private final QueueCapacity capacity;
     private QueueSubscription terms;
 
@@ -83,10 +86,19 @@ public final class SubscriptionRules {
     }
 
     SubscriptionRules(
-            String queue, QueueSubscription terms, QueueState state, QueueCapacity capacity) {
+            String queue,
+            QueueSubscription terms,
+            CopyLifecycle copies,
+            ConsumerGroups groups,
+            QueueStep step,
+            Consumer<ConsumerState> detach,
+            QueueCapacity capacity) {
         this.queue = queue;
         this.terms = terms;
-        this.state = state;
+        this.copies = copies;
+        this.groups = groups;
+        this.step = step;
+        this.detach = detach;
         this.capacity = capacity;
     }
 
@@ -179,7 +191,7 @@ public final class SubscriptionRules {
 
     private void collectKeys(Copy arriving) {
         keysLeftOut = false;
-        state.copies.waiting().stream()
+        copies.waiting().stream()
                 .filter(copy -> copy != arriving)
                 .sorted(BY_AGE)
                 .forEach(copy -> copy.terms.orderingKey().ifPresent(key -> byKey.put(key, copy)));
@@ -250,14 +262,13 @@ public final class SubscriptionRules {
 
     private void drop(Copy copy, DroppedMessage.Cause cause) {
         report(copy, cause);
-        state.copies.fire(copy, Copy.Event.DISCARD);
+        copies.fire(copy, Copy.Event.DISCARD);
     }
 
     /** Reports a copy that is about to be given up. */
     void report(Copy copy, DroppedMessage.Cause cause) {
         Label label = labels.getOrDefault(copy, Label.UNKNOWN);
-        state.step
-                .effects()
+        step.effects()
                 .subscription()
                 .dropped()
                 .add(new DroppedMessage(copy.id(), label.topic, label.correlationId, cause));
@@ -309,8 +320,8 @@ public final class SubscriptionRules {
     }
 
     private void end(ConsumerState consumer, MpregException why) {
-        state.detach(consumer, ConsumerEnd.LOST);
-        state.step.effects().subscription().ended().put(consumer, why);
+        detach.accept(consumer);
+        step.effects().subscription().ended().put(consumer, why);
     }
 
     private void beginBacklog() {
@@ -324,8 +335,7 @@ public final class SubscriptionRules {
      */
     public LongToIntFunction priorityByAge() {
         NavigableMap<Integer, Long> oldest = new TreeMap<>();
-        state.copies
-                .waiting()
+        copies.waiting()
                 .forEach(copy -> oldest.merge(copy.terms.priority(), copy.sentAt, Math::min));
         int first = (oldest.isEmpty() ? QueueSubscription.LIVE : oldest.lastKey()) + 1;
         return sentAt ->
@@ -339,7 +349,7 @@ public final class SubscriptionRules {
     /** Returns the number of waiting messages with each id that outlive a wall-clock time. */
     public Map<Ulid, Integer> waitingIds(long millis) {
         Map<Ulid, Integer> counts = new HashMap<>();
-        state.copies.waiting().stream()
+        copies.waiting().stream()
                 .filter(copy -> copy.terms.expiresAt() > millis)
                 .forEach(copy -> counts.merge(copy.id(), 1, Integer::sum));
         return counts;
@@ -350,9 +360,9 @@ public final class SubscriptionRules {
                 messages(),
                 messages() - unguaranteed,
                 bytes(),
-                hasConsumer() || state.groups.ranks.isCallingRoll()
+                hasConsumer() || groups.ranks.isCallingRoll()
                         ? OptionalLong.empty()
-                        : OptionalLong.of(state.now() - group().emptySince));
+                        : OptionalLong.of(step.now() - group().emptySince));
     }
 
     private static boolean isDroppable(DeliveryTerms message) {
@@ -376,6 +386,6 @@ public final class SubscriptionRules {
     }
 
     private ConsumerGroup group() {
-        return state.groups.all().get(0);
+        return groups.all().get(0);
     }
 }

@@ -86,7 +86,7 @@ final class Throttle {
         }
         int allowed = admit(consumer);
         if (allowed == 0) {
-            consumer.activity = ConsumerState.Activity.HELD;
+            consumer.activity = ConsumerState.Activity.THROTTLED;
             // This consumer may be refused only because its own buffer is full, so let another one
             // of the group try.
             if (consumer.group.hasWork()) {
@@ -187,7 +187,7 @@ final class Throttle {
 
     /** Wakes a consumer if it waits for its turn. */
     void wake(ConsumerState consumer) {
-        if (consumer.activity == ConsumerState.Activity.HELD) {
+        if (consumer.activity == ConsumerState.Activity.THROTTLED) {
             consumer.activity = ConsumerState.Activity.BUSY;
             step.effects().wake(consumer);
         }

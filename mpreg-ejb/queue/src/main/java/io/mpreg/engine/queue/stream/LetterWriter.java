@@ -7,8 +7,8 @@ import io.mpreg.engine.queue.spi.MessageContent;
 import io.mpreg.engine.queue.spi.QueueStore.Progress;
 import io.mpreg.engine.queue.spi.StoredHead;
 import io.mpreg.engine.queue.spi.StoredMessage;
-import io.mpreg.engine.queue.state.StreamFeeds.Dying;
-import io.mpreg.engine.queue.state.StreamFeeds.Retained;
+import io.mpreg.engine.queue.state.DyingCopy;
+import io.mpreg.engine.queue.state.LoadedMessage;
 import io.mpreg.wire.text.LogText;
 import java.lang.System.Logger;
 import java.time.Duration;
@@ -43,7 +43,7 @@ final class LetterWriter {
     private boolean refused;
 
     /** A dying message, and the caller that waits for the end of its three writes. */
-    private record Letter(Dying dying, Progress caller) {}
+    private record Letter(DyingCopy dying, Progress caller) {}
 
     LetterWriter(StreamContext context, StreamReader reader) {
         this.context = context;
@@ -54,7 +54,7 @@ final class LetterWriter {
     /**
      * Stores a dead letter. If the store refuses it, the caller is told, and the attempts go on.
      */
-    void write(Dying dying, Progress caller) {
+    void write(DyingCopy dying, Progress caller) {
         unfinished.incrementAndGet();
         if (add(new Letter(dying, caller))) {
             context.workers().execute(this::writeWaiting);
@@ -122,7 +122,7 @@ final class LetterWriter {
     }
 
     private void put(Letter letter) {
-        Optional<Retained> found = reader.find(letter.dying.copy().offset());
+        Optional<LoadedMessage> found = reader.find(letter.dying.copy().offset());
         if (found.isEmpty()) {
             end(letter, false);
             return;

@@ -11,11 +11,12 @@ import io.mpreg.engine.queue.spi.MessageContent;
 import io.mpreg.engine.queue.spi.QueueStore.Progress;
 import io.mpreg.engine.queue.spi.StreamStore;
 import io.mpreg.engine.queue.state.ConsumerState;
+import io.mpreg.engine.queue.state.DyingCopy;
+import io.mpreg.engine.queue.state.LoadedMessage;
 import io.mpreg.engine.queue.state.QueueEffects.StreamEffects;
 import io.mpreg.engine.queue.state.QueueReadings;
 import io.mpreg.engine.queue.state.QueueState;
 import io.mpreg.engine.queue.state.StreamFeeds;
-import io.mpreg.engine.queue.state.StreamFeeds.Retained;
 import io.mpreg.engine.topic.TopicPattern;
 import io.mpreg.wire.text.LogText;
 import java.lang.System.Logger;
@@ -246,7 +247,7 @@ public final class LiveStream {
     }
 
     private void load(StreamFeeds.Load load) {
-        List<Retained> messages = new ArrayList<>(load.count());
+        List<LoadedMessage> messages = new ArrayList<>(load.count());
         long next = -1;
         retention.tickSoon();
         try {
@@ -294,9 +295,9 @@ public final class LiveStream {
         if (offsets[count - 1] - offsets[0] != count - 1) {
             return;
         }
-        List<Retained> found = new ArrayList<>(count);
+        List<LoadedMessage> found = new ArrayList<>(count);
         reader.read(offsets[0], count, found);
-        for (Retained one : found) {
+        for (LoadedMessage one : found) {
             int index = (int) Math.min(count, one.offset() - offsets[0]);
             if (index < count && offsets[index] == one.offset()) {
                 into[index] = one.content();
@@ -326,7 +327,7 @@ public final class LiveStream {
             return Continuation.then(cursors::write, last);
         }
         List<CompletableFuture<Long>> stored = new ArrayList<>();
-        for (StreamFeeds.Dying dying : effects.dying()) {
+        for (DyingCopy dying : effects.dying()) {
             CompletableFuture<Long> one = new CompletableFuture<>();
             stored.add(one);
             letters.write(dying, new Continuation(one::complete, one::completeExceptionally));

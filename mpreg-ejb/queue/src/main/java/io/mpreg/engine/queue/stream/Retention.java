@@ -3,7 +3,7 @@ package io.mpreg.engine.queue.stream;
 import io.mpreg.api.MpregException;
 import io.mpreg.engine.queue.spi.QueueStore.Progress;
 import io.mpreg.engine.queue.spi.StreamStore;
-import io.mpreg.engine.queue.state.StreamFeeds.Retained;
+import io.mpreg.engine.queue.state.LoadedMessage;
 import io.mpreg.engine.time.Deadlines;
 import io.mpreg.engine.time.TickTimer;
 import io.mpreg.wire.text.LogText;
@@ -105,7 +105,7 @@ final class Retention {
         if (offset < 0) {
             return;
         }
-        List<Retained> oldest = new ArrayList<>(1);
+        List<LoadedMessage> oldest = new ArrayList<>(1);
         try {
             reader.read(offset, 1, oldest);
         } catch (MpregException e) {

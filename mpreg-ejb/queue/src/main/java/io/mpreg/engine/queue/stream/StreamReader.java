@@ -7,7 +7,7 @@ import io.mpreg.api.stream.StreamPosition;
 import io.mpreg.api.stream.StreamStart;
 import io.mpreg.engine.queue.spi.MessageContent;
 import io.mpreg.engine.queue.spi.StreamStore;
-import io.mpreg.engine.queue.state.StreamFeeds.Retained;
+import io.mpreg.engine.queue.state.LoadedMessage;
 import io.mpreg.engine.topic.TopicName;
 import io.mpreg.engine.topic.TopicPattern;
 import java.time.Instant;
@@ -60,19 +60,19 @@ final class StreamReader {
     }
 
     /** Returns a message, unless the retention or damage has taken it. */
-    Optional<Retained> find(long offset) {
-        List<Retained> found = new ArrayList<>(1);
+    Optional<LoadedMessage> find(long offset) {
+        List<LoadedMessage> found = new ArrayList<>(1);
         read(offset, 1, found);
         return found.stream().filter(one -> one.offset() == offset).findAny();
     }
 
     /** Reads up to a number of messages, fewer if they are large, and returns the next offset. */
-    long read(long from, int count, List<Retained> into) {
+    long read(long from, int count, List<LoadedMessage> into) {
         return log.read(
                 from,
                 count,
                 READ_BYTES,
-                (offset, head, content) -> into.add(new Retained(offset, head, content)));
+                (offset, head, content) -> into.add(new LoadedMessage(offset, head, content)));
     }
 
     /** Reads a page; see {@link LiveStream#read}. */
@@ -83,7 +83,7 @@ final class StreamReader {
         StreamStart start = resolve(from);
         Page page = new Page(limit, pattern, maxBytes, start.offset());
         long end = log.next();
-        List<Retained> messages = new ArrayList<>();
+        List<LoadedMessage> messages = new ArrayList<>();
         boolean open = true;
         boolean adjusted = start.adjusted();
         while (open && page.next < end) {
@@ -126,7 +126,7 @@ final class StreamReader {
         }
 
         /** Takes or passes a message, if it fits; returns false at the end of the page. */
-        boolean offer(Retained message) {
+        boolean offer(LoadedMessage message) {
             MessageContent content = message.content();
             int size = content.size();
             if (matches(content)) {

@@ -31,7 +31,6 @@ import io.mpreg.engine.queue.spi.client.ConsumerEnd;
 import io.mpreg.engine.queue.spi.hold.HoldId;
 import io.mpreg.engine.queue.spi.hold.HoldOutcome;
 import io.mpreg.engine.queue.state.ConsumerState.Seat;
-import io.mpreg.engine.queue.state.MessageIntake.PendingAddressees;
 import io.mpreg.engine.selector.MessageSelector;
 import io.mpreg.engine.time.Deadlines;
 import java.lang.reflect.Proxy;
