@@ -21,16 +21,13 @@ class SubpackageRules {
     /** The subpackages of each system. Each one may use only those after it. */
     private static final Map<String, String> LAYERS =
             Map.ofEntries(
-                    Map.entry(
-                            "admin",
-                            "resource message backup definitions access application node traffic inquiry spi"),
+                    Map.entry("admin", "resource backup inquiry spi"),
                     Map.entry(
                             "cache",
                             "member cluster cluster.protocol operation region store structure spi"),
                     Map.entry("cluster", "catalog link spi"),
                     Map.entry("consensus", "raft microraft log spi"),
                     Map.entry("definitions", "spi"),
-                    Map.entry("transaction", "deposit"),
                     Map.entry(
                             "federation",
                             "carrier durable relay link rule graph core protocol spi"),
@@ -40,8 +37,10 @@ class SubpackageRules {
                             "cluster cluster.protocol publish persistent durable deliver buffer event backlog store spi"),
                     Map.entry(
                             "queue",
-                            "repair backup consumer cluster cluster.move cluster.consume cluster.send cluster.directory cluster.protocol hold host replica definition live binding pin record stream state inspect timeout dispatch counters cursor retry dedupe capacity store spi.message spi.client spi spi.hold spi.subscription"),
-                    Map.entry("registry", "member voter copy state spi"),
+                            "repair backup cluster cluster.move cluster.consume cluster.send"
+                                    + " cluster.directory host replica definition live stream state"
+                                    + " capacity store spi.client spi"),
+                    Map.entry("registry", "member voter local state spi"),
                     Map.entry(
                             "rpc",
                             "cluster trigger durable workflow history collect run await provider graph spi"),

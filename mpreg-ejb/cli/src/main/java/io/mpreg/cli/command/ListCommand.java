@@ -1,6 +1,5 @@
 package io.mpreg.cli.command;
 
-import io.mpreg.cli.cluster.DrainCommand;
 import io.mpreg.cli.connection.Connector;
 import io.mpreg.cli.terminal.Formats;
 import io.mpreg.cli.terminal.Table;

@@ -1,7 +1,6 @@
 package io.mpreg.cli.command;
 
 import io.mpreg.api.ErrorCode;
-import io.mpreg.cli.application.ReceiverCommands;
 import io.mpreg.cli.connection.Connector;
 import io.mpreg.cli.connection.RestClient;
 import io.mpreg.cli.terminal.CommandFailure;

@@ -4,7 +4,6 @@ import static io.mpreg.cli.connection.RestClient.path;
 
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregRequestException;
-import io.mpreg.cli.cluster.Patience;
 import io.mpreg.cli.connection.Connector;
 import io.mpreg.cli.terminal.CommandFailure;
 import io.mpreg.cli.terminal.Formats;

@@ -5,7 +5,6 @@ import io.mpreg.cli.terminal.CommandFailure;
 import io.mpreg.cli.terminal.Formats;
 import io.mpreg.cli.terminal.Row;
 import io.mpreg.cli.terminal.Table;
-import io.mpreg.cli.traffic.TrafficView;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -28,7 +28,7 @@ import io.mpreg.engine.journal.spi.SyncLevel;
 import io.mpreg.engine.pubsub.durable.DurableNames;
 import io.mpreg.engine.pubsub.store.ReleasedNames;
 import io.mpreg.engine.pubsub.store.ReleasedRecords;
-import io.mpreg.engine.queue.spi.subscription.QueueSubscription;
+import io.mpreg.engine.queue.spi.QueueSubscription;
 import io.mpreg.engine.route.MessageKind;
 import io.mpreg.engine.route.Provenance;
 import io.mpreg.engine.route.UnifiedMessage;

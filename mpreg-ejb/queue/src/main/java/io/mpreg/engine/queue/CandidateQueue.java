@@ -1,6 +1,6 @@
 package io.mpreg.engine.queue;
 
-import io.mpreg.engine.queue.binding.BindingInterest;
+import io.mpreg.engine.queue.live.BindingInterest;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

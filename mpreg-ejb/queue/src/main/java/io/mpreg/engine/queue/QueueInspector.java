@@ -1,10 +1,9 @@
 package io.mpreg.engine.queue;
 
 import io.mpreg.api.queue.QueueInfo;
-import io.mpreg.engine.queue.inspect.Diagnosis;
-import io.mpreg.engine.queue.inspect.FlowReading;
 import io.mpreg.engine.queue.live.LiveQueue;
-import io.mpreg.engine.queue.spi.message.Standstill;
+import io.mpreg.engine.queue.spi.client.Standstill;
+import io.mpreg.engine.queue.state.FlowReading;
 import io.mpreg.engine.queue.state.QueueReadings;
 import java.time.Instant;
 import java.util.List;

@@ -12,7 +12,6 @@ import io.mpreg.engine.cluster.spi.MemberQuestion;
 import io.mpreg.engine.gate.Action;
 import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.transaction.PreparedTransaction.State;
-import io.mpreg.engine.transaction.deposit.Deposit;
 import io.mpreg.wire.transaction.BranchForms;
 import java.time.Duration;
 import java.time.Instant;

@@ -4,8 +4,6 @@ import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.Ulid;
 import io.mpreg.engine.queue.DeferredSends;
-import io.mpreg.engine.transaction.deposit.Deposit;
-import io.mpreg.engine.transaction.deposit.Deposits;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;

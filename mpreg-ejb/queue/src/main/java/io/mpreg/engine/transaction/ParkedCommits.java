@@ -6,8 +6,6 @@ import io.mpreg.api.transaction.DeferredOperation;
 import io.mpreg.api.transaction.TransactionWork;
 import io.mpreg.engine.queue.DeferredSends;
 import io.mpreg.engine.topic.QueueKind;
-import io.mpreg.engine.transaction.deposit.Deposit;
-import io.mpreg.engine.transaction.deposit.Deposits;
 import io.mpreg.wire.text.LogText;
 import java.lang.System.Logger;
 import java.util.ArrayList;

@@ -2,7 +2,7 @@ package io.mpreg.engine.transaction;
 
 import io.mpreg.api.Ulid;
 import io.mpreg.api.queue.Durability;
-import io.mpreg.engine.queue.spi.hold.HoldPart;
+import io.mpreg.engine.queue.spi.client.HoldPart;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

@@ -8,8 +8,6 @@ import io.mpreg.api.transaction.BranchState;
 import io.mpreg.engine.cluster.Cluster;
 import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.queue.spi.StoredNote;
-import io.mpreg.engine.transaction.deposit.Deposit;
-import io.mpreg.engine.transaction.deposit.Deposits;
 import java.lang.System.Logger;
 import java.nio.ByteBuffer;
 import java.time.Duration;

@@ -12,7 +12,6 @@ import io.mpreg.engine.queue.QueueEngine;
 import io.mpreg.engine.registry.spi.Registry;
 import io.mpreg.engine.time.Clock;
 import io.mpreg.engine.time.Platform;
-import io.mpreg.engine.transaction.deposit.Deposits;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

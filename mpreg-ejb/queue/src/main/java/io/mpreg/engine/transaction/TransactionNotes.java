@@ -7,7 +7,7 @@ import io.mpreg.api.transaction.Acknowledgement;
 import io.mpreg.api.transaction.DeferredOperation;
 import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.queue.spi.StoredNote;
-import io.mpreg.engine.queue.spi.hold.HoldPart;
+import io.mpreg.engine.queue.spi.client.HoldPart;
 import io.mpreg.wire.Fields;
 import io.mpreg.wire.json.Json;
 import java.io.ByteArrayOutputStream;

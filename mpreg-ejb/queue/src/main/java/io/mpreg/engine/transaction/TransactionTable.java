@@ -8,7 +8,7 @@ import io.mpreg.api.transaction.DeferredOperation;
 import io.mpreg.engine.cluster.spi.ErrorCodec;
 import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.memory.RecentMap;
-import io.mpreg.engine.queue.spi.hold.HoldOutcome;
+import io.mpreg.engine.queue.spi.client.HoldOutcome;
 import io.mpreg.engine.time.Platform;
 import io.mpreg.engine.transaction.PreparedTransaction.State;
 import io.mpreg.wire.transaction.BranchForms;

@@ -19,7 +19,7 @@ import io.mpreg.api.queue.RedriveSpec;
 import io.mpreg.api.queue.Refusal;
 import io.mpreg.api.queue.WaitingMessage;
 import io.mpreg.engine.queue.spi.QueueEngineSettings;
-import io.mpreg.engine.queue.spi.message.MessageState;
+import io.mpreg.engine.queue.spi.client.MessageState;
 import io.mpreg.engine.queue.state.QueueValidator;
 import java.time.Duration;
 import java.util.ArrayList;

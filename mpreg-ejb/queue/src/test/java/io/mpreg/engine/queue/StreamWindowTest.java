@@ -11,7 +11,7 @@ import io.mpreg.api.queue.QueueMessage;
 import io.mpreg.api.queue.Refusal;
 import io.mpreg.api.stream.StreamInfo;
 import io.mpreg.engine.queue.QueueFixture.Inbox;
-import io.mpreg.engine.queue.cursor.GroupFeed;
+import io.mpreg.engine.queue.state.GroupFeed;
 import java.time.Duration;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;

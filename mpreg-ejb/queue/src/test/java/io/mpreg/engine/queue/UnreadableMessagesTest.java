@@ -16,7 +16,7 @@ import io.mpreg.api.queue.Refusal;
 import io.mpreg.engine.journal.SimJournal;
 import io.mpreg.engine.memory.MemoryBudget;
 import io.mpreg.engine.queue.QueueFixture.Inbox;
-import io.mpreg.engine.queue.spi.message.Standstill;
+import io.mpreg.engine.queue.spi.client.Standstill;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,8 +1,8 @@
 package io.mpreg.engine.queue.cluster;
 
 import static io.mpreg.engine.queue.cluster.OwnerSteps.fails;
-import static io.mpreg.engine.queue.spi.hold.HoldOutcome.COMMIT;
-import static io.mpreg.engine.queue.spi.hold.HoldOutcome.ROLLBACK;
+import static io.mpreg.engine.queue.spi.client.HoldOutcome.COMMIT;
+import static io.mpreg.engine.queue.spi.client.HoldOutcome.ROLLBACK;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.mpreg.api.ErrorCode;
@@ -14,10 +14,10 @@ import io.mpreg.api.queue.QueueMessage;
 import io.mpreg.api.queue.QueueSpec;
 import io.mpreg.api.transaction.Acknowledgement;
 import io.mpreg.engine.gate.Caller;
-import io.mpreg.engine.queue.spi.hold.HoldId;
-import io.mpreg.engine.queue.spi.hold.HoldOutcome;
-import io.mpreg.engine.queue.spi.hold.HoldPart;
-import io.mpreg.engine.queue.spi.hold.QueueHolds;
+import io.mpreg.engine.queue.spi.HoldId;
+import io.mpreg.engine.queue.spi.client.HoldOutcome;
+import io.mpreg.engine.queue.spi.client.HoldPart;
+import io.mpreg.engine.queue.spi.client.QueueHolds;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -17,7 +17,7 @@ import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.node.LocalNode;
 import io.mpreg.engine.queue.MessageAdministration;
 import io.mpreg.engine.queue.replica.ReplicaSteps;
-import io.mpreg.engine.queue.spi.message.MessageState;
+import io.mpreg.engine.queue.spi.client.MessageState;
 import io.mpreg.engine.session.PayloadCodec;
 import java.time.Duration;
 import java.util.ArrayList;

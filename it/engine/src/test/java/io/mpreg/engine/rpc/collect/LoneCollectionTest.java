@@ -16,7 +16,7 @@ import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.node.LocalNode;
 import io.mpreg.engine.queue.cluster.HeapQueueDisk;
-import io.mpreg.engine.queue.spi.subscription.QueueSubscription;
+import io.mpreg.engine.queue.spi.QueueSubscription;
 import io.mpreg.engine.route.MessageKind;
 import io.mpreg.engine.rpc.spi.AwaitedTopics;
 import io.mpreg.engine.system.NodeIdentity;

@@ -6,7 +6,7 @@ import io.mpreg.engine.cluster.Cluster;
 import io.mpreg.engine.cluster.spi.Member;
 import io.mpreg.engine.cluster.spi.MemberQuestion;
 import io.mpreg.engine.consensus.VotingGroups;
-import io.mpreg.engine.registry.copy.RegistryCopy;
+import io.mpreg.engine.registry.local.RegistryCopy;
 import io.mpreg.engine.registry.spi.Definition;
 import io.mpreg.engine.registry.spi.RegistrySettings;
 import io.mpreg.engine.registry.state.Lineage;

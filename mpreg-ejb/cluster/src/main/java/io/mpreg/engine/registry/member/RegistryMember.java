@@ -5,7 +5,7 @@ import io.mpreg.api.MpregException;
 import io.mpreg.concurrent.Futures;
 import io.mpreg.engine.cluster.spi.Discovery;
 import io.mpreg.engine.cluster.spi.Member;
-import io.mpreg.engine.registry.copy.ImportStep;
+import io.mpreg.engine.registry.local.ImportStep;
 import io.mpreg.engine.registry.spi.Registry;
 import io.mpreg.engine.registry.state.DefinitionKey;
 import io.mpreg.engine.registry.state.Lineage;

@@ -1,7 +1,7 @@
 package io.mpreg.engine.federation.durable;
 
 import io.mpreg.engine.federation.protocol.FederationCodec;
-import io.mpreg.engine.queue.spi.message.TransitNames;
+import io.mpreg.engine.queue.spi.TransitNames;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.stream.Stream;

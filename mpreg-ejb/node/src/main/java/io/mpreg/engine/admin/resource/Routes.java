@@ -1,20 +1,12 @@
 package io.mpreg.engine.admin.resource;
 
-import io.mpreg.engine.admin.access.AccessResource;
-import io.mpreg.engine.admin.application.ApplicationResource;
 import io.mpreg.engine.admin.backup.BackupResource;
-import io.mpreg.engine.admin.definitions.DefinitionsResource;
 import io.mpreg.engine.admin.inquiry.Inquiry;
 import io.mpreg.engine.admin.inquiry.MemberSteps;
 import io.mpreg.engine.admin.inquiry.MetricHistory;
 import io.mpreg.engine.admin.inquiry.RouteTable;
 import io.mpreg.engine.admin.inquiry.Row;
-import io.mpreg.engine.admin.message.MessageSearch;
-import io.mpreg.engine.admin.message.RepairResource;
-import io.mpreg.engine.admin.node.DrainResource;
-import io.mpreg.engine.admin.node.JvmResource;
 import io.mpreg.engine.admin.spi.EffectiveSetting;
-import io.mpreg.engine.admin.traffic.TrafficResource;
 import io.mpreg.engine.node.LocalNode;
 import io.mpreg.engine.time.Platform;
 import io.mpreg.wire.federation.FederationForms.BreakerAction;

@@ -3,8 +3,8 @@ package io.mpreg.engine.pubsub.persistent;
 import io.mpreg.engine.pubsub.deliver.ExchangeContext;
 import io.mpreg.engine.pubsub.spi.Moment;
 import io.mpreg.engine.pubsub.spi.TopicCollector;
+import io.mpreg.engine.queue.spi.QueueSubscription;
 import io.mpreg.engine.queue.spi.client.SubscriptionQueues;
-import io.mpreg.engine.queue.spi.subscription.QueueSubscription;
 import java.util.Comparator;
 
 /**

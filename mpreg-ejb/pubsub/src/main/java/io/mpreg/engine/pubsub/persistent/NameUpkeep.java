@@ -2,8 +2,8 @@ package io.mpreg.engine.pubsub.persistent;
 
 import io.mpreg.api.MpregException;
 import io.mpreg.engine.pubsub.deliver.ExchangeContext;
+import io.mpreg.engine.queue.spi.SubscriptionLimits;
 import io.mpreg.engine.queue.spi.client.SubscriptionQueues;
-import io.mpreg.engine.queue.spi.subscription.SubscriptionLimits;
 import io.mpreg.engine.time.Deadlines;
 import io.mpreg.engine.time.Scheduler;
 import io.mpreg.engine.topic.QueueKind;

@@ -1,6 +1,6 @@
 package io.mpreg.engine.pubsub.persistent;
 
-import io.mpreg.engine.queue.spi.subscription.QueueSubscription;
+import io.mpreg.engine.queue.spi.QueueSubscription;
 import io.mpreg.wire.Sha256;
 import io.mpreg.wire.name.SegmentEscape;
 import java.nio.charset.StandardCharsets;

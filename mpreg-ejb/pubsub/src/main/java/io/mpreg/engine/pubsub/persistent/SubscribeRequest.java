@@ -4,7 +4,7 @@ import io.mpreg.api.topic.SubscriptionSpec;
 import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.pubsub.deliver.ListenerAdapter;
 import io.mpreg.engine.pubsub.spi.SubscriptionTerms;
-import io.mpreg.engine.queue.spi.subscription.Tenancy;
+import io.mpreg.engine.queue.spi.Tenancy;
 
 /** A checked request to subscribe. */
 public record SubscribeRequest(

@@ -1,7 +1,7 @@
 package io.mpreg.engine.queue.backup;
 
-import io.mpreg.engine.queue.cursor.GroupCursor;
 import io.mpreg.engine.queue.spi.StoredQueue;
+import io.mpreg.engine.queue.state.GroupCursor;
 import io.mpreg.engine.queue.store.RecordFormats;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;

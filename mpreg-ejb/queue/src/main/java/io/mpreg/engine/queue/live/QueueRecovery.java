@@ -2,7 +2,6 @@ package io.mpreg.engine.queue.live;
 
 import io.mpreg.api.Guarantee;
 import io.mpreg.api.queue.QueueBinding;
-import io.mpreg.engine.queue.dedupe.Deduplication;
 import io.mpreg.engine.queue.spi.ContentFingerprint;
 import io.mpreg.engine.queue.spi.DedupeKey;
 import io.mpreg.engine.queue.spi.QueueStore;
@@ -11,6 +10,7 @@ import io.mpreg.engine.queue.spi.StoredHead;
 import io.mpreg.engine.queue.spi.StoredMark;
 import io.mpreg.engine.queue.spi.StoredNote;
 import io.mpreg.engine.queue.spi.StoredQueue;
+import io.mpreg.engine.queue.state.Deduplication;
 import io.mpreg.engine.time.Deadlines;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -9,7 +9,7 @@ import io.mpreg.concurrent.RateLimit;
 import io.mpreg.engine.queue.spi.DeadLetterCause;
 import io.mpreg.engine.queue.spi.MessageContent;
 import io.mpreg.engine.queue.spi.QueueStore;
-import io.mpreg.engine.queue.spi.hold.HoldOutcome;
+import io.mpreg.engine.queue.spi.client.HoldOutcome;
 import io.mpreg.engine.queue.state.Deliveries;
 import io.mpreg.engine.queue.state.DeliveryState;
 import io.mpreg.engine.queue.state.HeldCopies.Settlement;

@@ -2,12 +2,12 @@ package io.mpreg.engine.queue.repair;
 
 import io.mpreg.api.MpregException;
 import io.mpreg.api.Ulid;
-import io.mpreg.engine.queue.inspect.CopyChunk;
 import io.mpreg.engine.queue.live.LiveQueue;
 import io.mpreg.engine.queue.spi.BrowsePosition;
 import io.mpreg.engine.queue.spi.MessageContent;
-import io.mpreg.engine.queue.spi.message.MessageState;
+import io.mpreg.engine.queue.spi.client.MessageState;
 import io.mpreg.engine.queue.state.Copy;
+import io.mpreg.engine.queue.state.CopyChunk;
 import io.mpreg.engine.queue.state.QueueReadings;
 import io.mpreg.engine.queue.state.QueueReadings.Listed;
 import java.util.Collections;

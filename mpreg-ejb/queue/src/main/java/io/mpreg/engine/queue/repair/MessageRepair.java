@@ -10,7 +10,7 @@ import io.mpreg.engine.queue.live.WriteResult;
 import io.mpreg.engine.queue.spi.BrowsePosition;
 import io.mpreg.engine.queue.spi.MessageContent;
 import io.mpreg.engine.queue.spi.MessageEdit;
-import io.mpreg.engine.queue.spi.message.MessageState;
+import io.mpreg.engine.queue.spi.client.MessageState;
 import io.mpreg.engine.queue.state.Copy;
 import io.mpreg.engine.queue.state.DeadLetters;
 import io.mpreg.engine.queue.state.Repairs;

@@ -6,7 +6,7 @@ import io.mpreg.api.MpregRequestException;
 import io.mpreg.engine.cluster.spi.ErrorCodec;
 import io.mpreg.engine.queue.live.LiveQueue;
 import io.mpreg.engine.queue.live.QueueContext;
-import io.mpreg.engine.queue.spi.message.MessageJob;
+import io.mpreg.engine.queue.spi.client.MessageJob;
 import io.mpreg.engine.time.Scheduler;
 import java.time.Duration;
 import java.util.LinkedHashMap;

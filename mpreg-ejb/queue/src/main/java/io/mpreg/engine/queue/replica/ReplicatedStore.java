@@ -21,7 +21,7 @@ import io.mpreg.engine.queue.spi.StoredMark;
 import io.mpreg.engine.queue.spi.StoredMessage;
 import io.mpreg.engine.queue.spi.StoredQueue;
 import io.mpreg.engine.queue.spi.StreamStore;
-import io.mpreg.engine.queue.spi.message.EditedContents;
+import io.mpreg.engine.queue.store.EditedContents;
 import io.mpreg.engine.queue.store.RecordFormats;
 import java.util.ArrayList;
 import java.util.Arrays;

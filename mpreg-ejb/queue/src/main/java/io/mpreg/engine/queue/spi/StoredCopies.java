@@ -1,6 +1,5 @@
 package io.mpreg.engine.queue.spi;
 
-import io.mpreg.engine.queue.spi.hold.StoredHold;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

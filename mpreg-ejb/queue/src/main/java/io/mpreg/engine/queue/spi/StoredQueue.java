@@ -2,7 +2,6 @@ package io.mpreg.engine.queue.spi;
 
 import io.mpreg.api.queue.QueueBinding;
 import io.mpreg.api.queue.QueueSettings;
-import io.mpreg.engine.queue.spi.subscription.QueueSubscription;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;

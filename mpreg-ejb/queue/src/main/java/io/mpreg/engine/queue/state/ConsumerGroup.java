@@ -1,6 +1,5 @@
 package io.mpreg.engine.queue.state;
 
-import io.mpreg.engine.queue.cursor.GroupFeed;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;

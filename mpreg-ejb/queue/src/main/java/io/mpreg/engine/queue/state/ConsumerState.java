@@ -1,14 +1,11 @@
 package io.mpreg.engine.queue.state;
 
-import io.mpreg.engine.queue.counters.QueueCounters.EventRate;
-import io.mpreg.engine.queue.dispatch.Choice;
-import io.mpreg.engine.queue.dispatch.DispatchOptions;
-import io.mpreg.engine.queue.dispatch.OneShotCredit;
 import io.mpreg.engine.queue.spi.ConsumerGauges;
 import io.mpreg.engine.queue.spi.ConsumerIdKind;
 import io.mpreg.engine.queue.spi.ConsumerName;
 import io.mpreg.engine.queue.spi.StoredMessage;
-import io.mpreg.engine.queue.spi.subscription.Tenancy;
+import io.mpreg.engine.queue.spi.Tenancy;
+import io.mpreg.engine.queue.state.QueueCounters.EventRate;
 import java.util.ArrayDeque;
 import java.util.HashSet;
 import java.util.LinkedHashSet;

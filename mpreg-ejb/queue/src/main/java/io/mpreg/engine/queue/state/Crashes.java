@@ -1,6 +1,5 @@
 package io.mpreg.engine.queue.state;
 
-import io.mpreg.engine.queue.retry.SuspectTurns;
 import io.mpreg.engine.queue.state.DeliveryState.Watch;
 import io.mpreg.engine.topic.QueueKind;
 import java.util.Comparator;

@@ -2,13 +2,10 @@ package io.mpreg.engine.queue.state;
 
 import io.mpreg.api.queue.QueueSettings;
 import io.mpreg.engine.queue.capacity.QueueMemory;
-import io.mpreg.engine.queue.counters.QueueCounters;
-import io.mpreg.engine.queue.retry.RedeliveryPolicy;
 import io.mpreg.engine.queue.spi.DeadLetterCause;
+import io.mpreg.engine.queue.spi.DroppedMessage;
 import io.mpreg.engine.queue.spi.StoredMessage;
-import io.mpreg.engine.queue.spi.subscription.DroppedMessage;
 import io.mpreg.engine.queue.state.Copy.Event;
-import io.mpreg.engine.queue.timeout.AckTimeouts;
 import io.mpreg.engine.time.Deadlines;
 import io.mpreg.wire.queue.UnreadablePayload;
 import java.time.Duration;

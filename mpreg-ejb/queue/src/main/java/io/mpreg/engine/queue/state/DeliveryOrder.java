@@ -1,9 +1,5 @@
 package io.mpreg.engine.queue.state;
 
-import io.mpreg.engine.queue.dispatch.Candidate;
-import io.mpreg.engine.queue.dispatch.CopyLine;
-import io.mpreg.engine.queue.dispatch.CopyPosition;
-import io.mpreg.engine.queue.dispatch.OrderedRing;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

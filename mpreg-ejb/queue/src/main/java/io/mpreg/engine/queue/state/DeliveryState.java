@@ -1,6 +1,5 @@
 package io.mpreg.engine.queue.state;
 
-import io.mpreg.engine.queue.timeout.TimedDelivery;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 

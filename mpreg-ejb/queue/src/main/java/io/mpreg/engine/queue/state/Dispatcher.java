@@ -1,15 +1,7 @@
 package io.mpreg.engine.queue.state;
 
-import io.mpreg.engine.queue.counters.QueueCounters;
-import io.mpreg.engine.queue.cursor.GroupFeed;
-import io.mpreg.engine.queue.dispatch.Candidate;
-import io.mpreg.engine.queue.dispatch.Candidate.Verdict;
-import io.mpreg.engine.queue.dispatch.Choice;
-import io.mpreg.engine.queue.dispatch.Choice.Source;
-import io.mpreg.engine.queue.dispatch.CopyLine;
-import io.mpreg.engine.queue.dispatch.CopyPosition;
-import io.mpreg.engine.queue.dispatch.Line;
-import io.mpreg.engine.queue.dispatch.OneShotCredit;
+import io.mpreg.engine.queue.state.Candidate.Verdict;
+import io.mpreg.engine.queue.state.Choice.Source;
 import io.mpreg.engine.queue.state.Copy.Event;
 import java.util.ArrayList;
 import java.util.EnumMap;

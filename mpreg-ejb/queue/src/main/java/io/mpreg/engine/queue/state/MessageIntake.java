@@ -1,8 +1,6 @@
 package io.mpreg.engine.queue.state;
 
 import io.mpreg.engine.queue.capacity.QueueCapacity;
-import io.mpreg.engine.queue.counters.QueueCounters;
-import io.mpreg.engine.queue.cursor.GroupFeed;
 import io.mpreg.engine.queue.spi.DeadLetterCause;
 import io.mpreg.engine.queue.spi.Failures;
 import io.mpreg.engine.queue.spi.MessageContent;

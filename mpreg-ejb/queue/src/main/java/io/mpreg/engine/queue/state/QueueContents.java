@@ -1,7 +1,6 @@
 package io.mpreg.engine.queue.state;
 
 import io.mpreg.api.Ulid;
-import io.mpreg.engine.queue.dedupe.Deduplication;
 import io.mpreg.engine.queue.spi.Addressee;
 import io.mpreg.engine.queue.spi.ConsumerName;
 import io.mpreg.engine.queue.spi.DeadLetterCause;

@@ -1,8 +1,5 @@
 package io.mpreg.engine.queue.state;
 
-import io.mpreg.engine.queue.dispatch.CopyLine;
-import io.mpreg.engine.queue.dispatch.CopyPosition;
-import io.mpreg.engine.queue.dispatch.RestingKeys;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;

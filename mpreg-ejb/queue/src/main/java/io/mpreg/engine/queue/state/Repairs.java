@@ -1,7 +1,6 @@
 package io.mpreg.engine.queue.state;
 
 import io.mpreg.api.Ulid;
-import io.mpreg.engine.queue.dispatch.CopyPosition;
 import io.mpreg.engine.queue.spi.Failures;
 import io.mpreg.engine.queue.state.Copy.Event;
 import io.mpreg.engine.queue.state.Copy.State;

@@ -1,7 +1,5 @@
 package io.mpreg.engine.queue.state;
 
-import io.mpreg.engine.queue.counters.QueueCounters;
-import io.mpreg.engine.queue.cursor.GroupFeed;
 import io.mpreg.engine.queue.spi.StoredMessage;
 import io.mpreg.engine.queue.spi.StreamStore;
 import io.mpreg.engine.queue.state.Copy.Event;

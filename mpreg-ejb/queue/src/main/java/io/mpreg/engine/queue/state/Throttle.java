@@ -1,7 +1,6 @@
 package io.mpreg.engine.queue.state;
 
 import io.mpreg.api.queue.QueueSettings;
-import io.mpreg.engine.queue.dispatch.Choice;
 import io.mpreg.engine.queue.spi.QueueGauges;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;

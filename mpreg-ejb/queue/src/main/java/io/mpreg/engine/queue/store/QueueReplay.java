@@ -15,7 +15,6 @@ import io.mpreg.engine.queue.spi.StoredHead;
 import io.mpreg.engine.queue.spi.StoredMark;
 import io.mpreg.engine.queue.spi.StoredNote;
 import io.mpreg.engine.queue.spi.StoredQueue;
-import io.mpreg.engine.queue.spi.message.EditedContents;
 import java.lang.System.Logger;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;

@@ -2,8 +2,6 @@ package io.mpreg.engine.queue.state;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.mpreg.engine.queue.dispatch.CopyPosition;
-import io.mpreg.engine.queue.dispatch.Line;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.NavigableSet;

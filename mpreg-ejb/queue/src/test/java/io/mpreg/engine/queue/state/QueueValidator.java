@@ -2,15 +2,12 @@ package io.mpreg.engine.queue.state;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.mpreg.engine.queue.cursor.GroupFeed;
-import io.mpreg.engine.queue.dispatch.CopyPosition;
-import io.mpreg.engine.queue.inspect.CopyChunk;
-import io.mpreg.engine.queue.inspect.Diagnosis;
+import io.mpreg.engine.queue.Diagnosis;
 import io.mpreg.engine.queue.live.LiveQueue;
 import io.mpreg.engine.queue.spi.BrowsePosition;
 import io.mpreg.engine.queue.spi.ConsumerName;
 import io.mpreg.engine.queue.spi.QueueEngineSettings;
-import io.mpreg.engine.queue.spi.message.Standstill;
+import io.mpreg.engine.queue.spi.client.Standstill;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;

@@ -1,8 +1,8 @@
 package io.mpreg.engine.queue.cluster.directory;
 
-import io.mpreg.engine.queue.binding.BindingInterest;
 import io.mpreg.engine.queue.definition.KnownQueue;
 import io.mpreg.engine.queue.definition.QueueDefinition;
+import io.mpreg.engine.queue.live.BindingInterest;
 import io.mpreg.engine.queue.live.LiveQueue;
 import io.mpreg.engine.route.Reach;
 import io.mpreg.engine.route.Router;

@@ -1,7 +1,6 @@
 package io.mpreg.engine.queue.cluster.move;
 
 import io.mpreg.engine.queue.cluster.directory.OwnerContext;
-import io.mpreg.engine.queue.cursor.GroupCursor;
 import io.mpreg.engine.queue.host.HeldQueue;
 import io.mpreg.engine.queue.live.WriteResult;
 import io.mpreg.engine.queue.spi.ConsumerName;
@@ -9,6 +8,7 @@ import io.mpreg.engine.queue.spi.StoredCopies;
 import io.mpreg.engine.queue.spi.StoredHead;
 import io.mpreg.engine.queue.spi.StoredMessage;
 import io.mpreg.engine.queue.spi.StreamStore;
+import io.mpreg.engine.queue.state.GroupCursor;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

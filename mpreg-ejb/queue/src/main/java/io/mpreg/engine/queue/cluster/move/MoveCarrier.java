@@ -4,8 +4,8 @@ import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.engine.cluster.spi.Member;
 import io.mpreg.engine.cluster.spi.MemberQuestion;
+import io.mpreg.engine.queue.cluster.directory.OwnerCodec;
 import io.mpreg.engine.queue.cluster.directory.OwnerContext;
-import io.mpreg.engine.queue.cluster.protocol.OwnerCodec;
 import java.util.concurrent.CompletableFuture;
 
 /** The way to the receiver of a move, which is this node if it leads the queue's replicas. */

@@ -1,7 +1,7 @@
 package io.mpreg.engine.queue.cluster.move;
 
 import io.mpreg.api.Ulid;
-import io.mpreg.engine.queue.cluster.protocol.OwnerCodec;
+import io.mpreg.engine.queue.cluster.directory.OwnerCodec;
 import io.mpreg.engine.queue.spi.StoredCopies;
 import io.mpreg.engine.queue.spi.StoredMark;
 import io.mpreg.engine.queue.spi.StoredMessage;

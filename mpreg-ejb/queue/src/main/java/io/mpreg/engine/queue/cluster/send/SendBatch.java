@@ -1,6 +1,6 @@
 package io.mpreg.engine.queue.cluster.send;
 
-import io.mpreg.engine.queue.cluster.protocol.OwnerCodec;
+import io.mpreg.engine.queue.cluster.directory.OwnerCodec;
 import io.mpreg.engine.queue.live.QueueSend;
 import io.mpreg.engine.queue.spi.StoredHead;
 import io.mpreg.engine.queue.spi.StoredMessage;

@@ -1,0 +1,197 @@
+package io.mpreg.cli.command;
+
+import static io.mpreg.cli.connection.RestClient.path;
+
+import io.mpreg.api.workflow.WorkflowState;
+import io.mpreg.cli.connection.Connector;
+import io.mpreg.cli.terminal.CommandFailure;
+import io.mpreg.cli.terminal.PositionText;
+import io.mpreg.cli.terminal.Row;
+import io.mpreg.wire.json.Json;
+import io.mpreg.wire.json.RawJson;
+import io.mpreg.wire.rpc.ResultForm;
+import java.time.Clock;
+import java.time.Instant;
+import java.time.ZoneId;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** The verbs of {@code workflow}. */
+@Command(name = "workflow", description = "Submitted requests, which outlive their node.")
+public final class WorkflowCommands extends BaseCommand {
+
+    public WorkflowCommands(Connector connector) {
+        super(connector);
+    }
+
+    @Command(aliases = "list", description = "Lists workflows, newest first.")
+    void ls(
+            @Option(names = "--state", description = "One of ${COMPLETION-CANDIDATES}.")
+                    @Nullable WorkflowState state,
+            @Option(names = "--stuck", description = "Only those that need an operator.")
+                    @Nullable Boolean stuck,
+            @Option(names = "--kind", description = "Only those of this kind.")
+                    @Nullable String kind,
+            @Option(
+                            names = "--from",
+                            paramLabel = "TIME",
+                            description =
+                                    "Only those submitted since an age such as 15m, or a time.")
+                    @Nullable String from,
+            @Option(
+                            names = "--until",
+                            paramLabel = "TIME",
+                            description = "Only those submitted before an age or a time.")
+                    @Nullable String until,
+            @Option(
+                            names = "--limit",
+                            defaultValue = "100",
+                            description = "The greatest number of rows. Default: 100.")
+                    int limit) {
+        positive("--limit", limit);
+        Row page =
+                rest().list(
+                                "workflows",
+                                Row.of(
+                                        "state",
+                                        state,
+                                        "stuck",
+                                        stuck,
+                                        "kind",
+                                        kind,
+                                        "from",
+                                        time(from),
+                                        "until",
+                                        time(until)),
+                                limit);
+        terminal.table(page, WorkflowText.LIST);
+        if (!terminal.isJson()) {
+            terminal.note(WorkflowText.counts(page));
+        }
+    }
+
+    @Command(aliases = "show", description = "Shows a workflow with its graph and its errors.")
+    void info(@Parameters(paramLabel = "ID") String id) {
+        Row workflow = rest().get(path("workflows", id));
+        terminal.result(workflow, WorkflowText.status(workflow, terminal.width()));
+    }
+
+    @Command(description = "Prints the outcome and the value of each step of an ended workflow.")
+    void result(@Parameters(paramLabel = "ID") String id) {
+        Row result = rest().get(path("workflows", id, "result"), ResultForm.VALUES);
+        terminal.result(result, WorkflowText.result(result, terminal.width()));
+    }
+
+    @Command(description = "Submits a request, and prints its id.")
+    void submit(
+            @Parameters(
+                            arity = "0..1",
+                            paramLabel = "REQUEST",
+                            description =
+                                    "The fields of rpc.submit as JSON, or - for the standard input.")
+                    @Nullable String request,
+            @Option(names = "--id", description = "Its id, under which it runs only once.")
+                    @Nullable String id,
+            @Mixin PayloadSource source) {
+        if (!(source.jsonIfGiven(terminal, request).orElse(null) instanceof RawJson json)
+                || json.utf8()[0] != '{') {
+            throw CommandFailure.wrongUse(
+                    "give the request as a JSON object with \"commands\", as - or with --file");
+        }
+        Row body = new Row(Json.fields(json));
+        Row reply =
+                rest().send("POST", "workflows", id == null ? body : body.with("requestId", id));
+        terminal.result(reply, reply.text("requestId"));
+    }
+
+    @Command(
+            description =
+                    "Ends one wait for a signal, or keeps the signal until the workflow exists.")
+    void signal(
+            @Parameters(index = "0", paramLabel = "ID") String id,
+            @Parameters(index = "1", paramLabel = "SIGNAL") String signal,
+            @Parameters(
+                            index = "2",
+                            arity = "0..1",
+                            paramLabel = "PAYLOAD",
+                            description = "JSON, or - for the standard input.")
+                    @Nullable String payload,
+            @Mixin PayloadSource source) {
+        Row reply =
+                post(
+                        id,
+                        "signal",
+                        Row.of(
+                                "signal",
+                                signal,
+                                "payload",
+                                source.jsonIfGiven(terminal, payload).orElse(null)));
+        terminal.result(
+                reply,
+                reply.text("delivered").equals("true")
+                        ? "Sent " + signal + " to " + id + "."
+                        : "Kept "
+                                + signal
+                                + " for "
+                                + id
+                                + ", which does not exist yet or cannot take it now.");
+    }
+
+    @Command(description = "Runs pending retries now.")
+    void retry(@Parameters(paramLabel = "ID") String id) {
+        terminal.result(post(id, "retry", Row.of()), "Retrying " + id + ".");
+    }
+
+    @Command(description = "Goes on without a step that waits, or gives up its compensation.")
+    void skip(
+            @Parameters(index = "0", paramLabel = "ID") String id,
+            @Parameters(index = "1", paramLabel = "STEP") String step,
+            @Mixin Confirmation confirmation) {
+        boolean compensating =
+                rest().get(path("workflows", id))
+                        .text("state")
+                        .equals(WorkflowState.COMPENSATING.name());
+        confirmation.requireName(
+                terminal,
+                compensating
+                        ? "This gives up undoing "
+                                + step
+                                + ": whatever it has done stays, and the workflow ends as failed."
+                        : "This goes on without "
+                                + step
+                                + ": it counts as succeeded with the value null, and is never undone.",
+                step);
+        terminal.result(
+                post(id, "skip", Row.of("command", step, "compensating", compensating)),
+                "Skipped " + (compensating ? "the compensation of " : "") + step + ".");
+    }
+
+    @Command(description = "Starts no further step, and runs the compensations that are due.")
+    void cancel(@Parameters(paramLabel = "ID") String id, @Mixin Confirmation confirmation) {
+        confirmation.require(
+                terminal,
+                "No further step of "
+                        + id
+                        + " will start. Steps that have succeeded are undone if they have a compensation.");
+        terminal.result(post(id, "cancel", Row.of()), "Cancelled " + id + ".");
+    }
+
+    private static @Nullable Instant time(@Nullable String text) {
+        return text == null
+                ? null
+                : PositionText.instant(text, Clock.system(ZoneId.systemDefault()))
+                        .orElseThrow(
+                                () ->
+                                        CommandFailure.wrongUse(
+                                                "'"
+                                                        + text
+                                                        + "' is neither an age such as 15m nor a time such as 2026-01-31T14:00"));
+    }
+
+    private Row post(String id, String verb, Row body) {
+        return rest().send("POST", path("workflows", id, verb), body);
+    }
+}

@@ -1,8 +1,0 @@
-/**
- * A node's copy of the registry, with its provisional definitions and its journal. Every node has
- * one. Start at {@link io.mpreg.engine.registry.copy.RegistryCopy}.
- */
-@NullMarked
-package io.mpreg.engine.registry.copy;
-
-import org.jspecify.annotations.NullMarked;

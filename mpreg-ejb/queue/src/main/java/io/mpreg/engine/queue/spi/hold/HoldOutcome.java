@@ -1,9 +1,0 @@
-package io.mpreg.engine.queue.spi.hold;
-
-/** The ways in which a hold ends. */
-public enum HoldOutcome {
-    /** The messages are acknowledged. */
-    COMMIT,
-    /** The deliveries have failed, and the next ones may follow at once. */
-    ROLLBACK
-}

@@ -1,0 +1,169 @@
+package io.mpreg.engine.queue.state;
+
+import io.mpreg.api.queue.QueueStats;
+import io.mpreg.engine.queue.spi.QueueGauges;
+import io.mpreg.engine.time.DurationHistogram;
+import java.util.Arrays;
+import org.HdrHistogram.Histogram;
+
+/**
+ * The statistics of a queue since its node started. {@code now} is in monotonic milliseconds.
+ * Guarded by the queue's lock.
+ */
+public final class QueueCounters {
+
+    private static final int DIGITS = 2;
+    private static final long NANOS_PER_MICRO = 1_000;
+    private static final double MICROS_PER_MILLI = 1_000;
+
+    public long sent;
+    public long delivered;
+    public long acknowledged;
+    public long failed;
+    public long expired;
+    public long requeued;
+    public long deadLettered;
+
+    /** The number of times that a stream's group began to wait for room in its window. */
+    public long fullWindows;
+
+    // See QueueGauges.Counts.
+    public long examined;
+    public long rescans;
+    public long forgottenKeys;
+    public long unreadable;
+
+    private final EventRate sending;
+    private final EventRate delivering;
+    private final EventRate acknowledging;
+    public final DurationHistogram work = new DurationHistogram();
+
+    /** The processing times of acknowledged deliveries in microseconds; grows as needed. */
+    private final Histogram processing = new Histogram(DIGITS);
+
+    public QueueCounters(long now) {
+        sending = new EventRate(now);
+        delivering = new EventRate(now);
+        acknowledging = new EventRate(now);
+    }
+
+    public void sent(long now) {
+        sent++;
+        sending.count(now);
+    }
+
+    public void delivered(long now) {
+        delivered++;
+        delivering.count(now);
+    }
+
+    /**
+     * Counts an acknowledgement. {@code handedAt} is negative if the listener never got the
+     * delivery.
+     */
+    public void acknowledged(long now, long nanos, long handedAt) {
+        acknowledged++;
+        acknowledging.count(now);
+        if (handedAt >= 0) {
+            work.recordExclusively(nanos - handedAt);
+            processing.recordValue(Math.max(0, nanos - handedAt) / NANOS_PER_MICRO);
+        }
+    }
+
+    public QueueStats stats(long now, int depth, int inFlight, long oldestAge, int held) {
+        return new QueueStats(
+                sent,
+                delivered,
+                acknowledged,
+                failed,
+                expired,
+                requeued,
+                deadLettered,
+                depth,
+                inFlight,
+                oldestAge,
+                successRate(),
+                sending.perSecond(now),
+                delivering.perSecond(now),
+                acknowledging.perSecond(now),
+                processingMs(50),
+                processingMs(95),
+                processingMs(99),
+                held);
+    }
+
+    private double processingMs(double percentile) {
+        return processing.getValueAtPercentile(percentile) / MICROS_PER_MILLI;
+    }
+
+    private double successRate() {
+        long ended = acknowledged + deadLettered;
+        return ended == 0 ? 1 : acknowledged / (double) ended;
+    }
+
+    public QueueGauges.Counts counts(long now) {
+        return new QueueGauges.Counts(
+                sent,
+                acknowledged,
+                requeued,
+                deadLettered,
+                expired,
+                examined,
+                rescans,
+                forgottenKeys,
+                unreadable,
+                sending.perSecond(now),
+                acknowledging.perSecond(now));
+    }
+
+    /**
+     * The rate of an event over the last ten full seconds. Times are monotonic milliseconds.
+     * Guarded by the queue's lock.
+     */
+    public static final class EventRate {
+
+        private static final int SECONDS = 10;
+        private static final int SLOTS = SECONDS + 1;
+        private static final long MILLIS = 1_000;
+
+        private final int[] counts = new int[SLOTS];
+        private long second = Long.MIN_VALUE;
+        private int slot;
+        private final long began;
+
+        public EventRate(long now) {
+            began = now;
+        }
+
+        public void count(long now) {
+            if (Math.floorDiv(now, MILLIS) != second) {
+                turn(Math.floorDiv(now, MILLIS));
+            }
+            counts[slot]++;
+        }
+
+        /** Returns the rate; during the first ten seconds, the rate since the start. */
+        public double perSecond(long now) {
+            turn(Math.floorDiv(now, MILLIS));
+            long sum = -counts[slot];
+            for (int count : counts) {
+                sum += count;
+            }
+            long passed =
+                    Math.min(SECONDS, Math.floorDiv(now, MILLIS) - Math.floorDiv(began, MILLIS));
+            return passed < 1 ? counts[slot] : sum / (double) passed;
+        }
+
+        private void turn(long now) {
+            if (second == Long.MIN_VALUE || now - second >= SLOTS) {
+                Arrays.fill(counts, 0);
+            } else {
+                for (long next = second + 1; next <= now; next++) {
+                    counts[(int) Math.floorMod(next, (long) SLOTS)] = 0;
+                }
+            }
+            second = now;
+            slot = (int) Math.floorMod(now, (long) SLOTS);
+        }
+    }
+}

@@ -1,0 +1,55 @@
+package io.mpreg.engine.queue.state;
+
+import io.mpreg.api.queue.QueueSettings;
+import io.mpreg.api.spi.Backoff;
+import io.mpreg.engine.time.Deadlines;
+import java.time.Duration;
+
+/** The time for an attempt, the limit of attempts and the backoff between them. Immutable. */
+public final class RedeliveryPolicy {
+
+    private static final double JITTER = 0.2;
+
+    public final long ackTimeoutMs;
+
+    private final long maxBackoff;
+    private final QueueSettings settings;
+
+    public RedeliveryPolicy(QueueSettings settings, Duration maxBackoff) {
+        this.settings = settings;
+        this.maxBackoff = Deadlines.millis(maxBackoff);
+        this.ackTimeoutMs = Deadlines.millis(settings.ackTimeout());
+    }
+
+    public Duration ackTimeout() {
+        return settings.ackTimeout();
+    }
+
+    /** Returns whether this number of failures uses up the attempts. */
+    public boolean isExhausted(int failed) {
+        return failed > settings.maxRetries();
+    }
+
+    /**
+     * Returns the pause in milliseconds. It doubles with each failure, and jitter from the delivery
+     * number separates copies that failed together.
+     */
+    public long pause(int failed, long delivery) {
+        long first = settings.backoff().toMillis();
+        if (first <= 0) {
+            return 0;
+        }
+        long pause = new Backoff(first, Math.max(first, maxBackoff)).millis(failed - 1L);
+        return (long) (pause * (1 + JITTER * fraction(delivery)));
+    }
+
+    /** Returns the dead-letter reason for a copy whose last attempt has failed. */
+    public String exhausted(String error) {
+        return "not processed in " + (settings.maxRetries() + 1L) + " deliveries: " + error;
+    }
+
+    /* Spreads consecutive numbers evenly over [0, 1) by Fibonacci hashing. */
+    private static double fraction(long number) {
+        return ((number * 0x9E3779B97F4A7C15L) >>> 11) * 0x1.0p-53;
+    }
+}

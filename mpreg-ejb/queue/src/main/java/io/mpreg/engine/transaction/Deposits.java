@@ -1,0 +1,225 @@
+package io.mpreg.engine.transaction;
+
+import io.mpreg.api.Ulid;
+import io.mpreg.concurrent.RateLimit;
+import io.mpreg.engine.cluster.Cluster;
+import io.mpreg.engine.cluster.Questions;
+import io.mpreg.engine.cluster.spi.MemberQuestion;
+import io.mpreg.engine.memory.MemoryAccount;
+import io.mpreg.engine.memory.MemoryBudget;
+import io.mpreg.engine.registry.spi.Definition;
+import io.mpreg.engine.registry.spi.LeaderQuestions;
+import io.mpreg.engine.registry.spi.LeaderService;
+import io.mpreg.engine.registry.spi.Registry;
+import io.mpreg.engine.time.Platform;
+import io.mpreg.wire.bin.BinaryReader;
+import io.mpreg.wire.bin.BinaryWriter;
+import java.io.ByteArrayOutputStream;
+import java.lang.System.Logger;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.function.BiConsumer;
+import java.util.function.Supplier;
+
+/**
+ * One node's access to the deposits. Every node has them on its heap, so together they may take an
+ * eighth of its memory.
+ *
+ * <p><b>Threads.</b> Thread-safe. The methods that return a {@link Deposit} from the leader block.
+ */
+public final class Deposits implements AutoCloseable {
+    private static final Logger LOG = System.getLogger(Deposits.class.getName());
+
+    /** The catalog entry of a member whose release knows deposits. */
+    private static final String KNOWN = "deposits";
+
+    private static final Duration PATIENCE = Duration.ofSeconds(8);
+    private static final int PART_BYTES = 128 << 10;
+    private static final int MEMORY_PART = 8;
+
+    private final Cluster cluster;
+    private final Registry registry;
+    private final LeaderQuestions leader;
+    private final MemoryAccount account;
+    private final long maxBytes;
+    private final boolean startedEmpty;
+    private final RateLimit warnings;
+    private final Set<String> ids = ConcurrentHashMap.newKeySet();
+    private final Map<String, Integer> sizes = new ConcurrentHashMap<>();
+    private final AtomicLong bytes = new AtomicLong();
+    private final LongAdder withoutRoom = new LongAdder();
+
+    /** Follows the registry, before the cluster starts. */
+    public Deposits(Cluster cluster, Registry registry, Platform platform, MemoryBudget memory) {
+        this.cluster = cluster;
+        this.registry = registry;
+        this.startedEmpty = registry.isFresh();
+        this.account = memory.account("deposits");
+        this.maxBytes = memory.limit() / MEMORY_PART;
+        this.warnings = new RateLimit(Duration.ofMinutes(1), platform.clock()::nanos);
+        Questions questions = cluster.questions();
+        this.leader = new LeaderQuestions(registry, questions, platform, PATIENCE);
+        LeaderService<DepositKeeper> keeper =
+                new LeaderService<>(
+                        registry,
+                        tenure -> new DepositKeeper(tenure, platform, questions),
+                        DepositKeeper::close);
+        questions.answerLater(
+                DepositKeeper.STORE, (from, part) -> keeper.forQuestion().store(part));
+        questions.answerLater(
+                DepositKeeper.CLAIM, (from, claim) -> keeper.forQuestion().claim(claim));
+        questions.answerLater(
+                DepositKeeper.RELEASE, (from, release) -> keeper.forQuestion().release(release));
+        registry.watch(DepositKeeper.KIND, this::changed);
+        registry.watch(DepositKeeper.PART, this::partChanged);
+        cluster.catalog().names(KNOWN).accept("", true);
+    }
+
+    private void changed(String id) {
+        if (registry.find(DepositKeeper.KIND, id).isPresent()) {
+            ids.add(id);
+        } else {
+            ids.remove(id);
+        }
+    }
+
+    private void partChanged(String key) {
+        int size =
+                registry.find(DepositKeeper.PART, key).map(part -> part.value().length).orElse(0);
+        int before =
+                Objects.requireNonNullElse(size == 0 ? sizes.remove(key) : sizes.put(key, size), 0);
+        account.release(before);
+        account.add(size);
+        bytes.addAndGet((long) size - before);
+    }
+
+    /**
+     * Returns whether the registry has a leader now, and no member is of a release without
+     * deposits.
+     */
+    public boolean isAvailable() {
+        return hasLeader()
+                && cluster.members().stream()
+                        .noneMatch(member -> cluster.catalog().entries(member, KNOWN).isEmpty());
+    }
+
+    public boolean hasStartedEmpty() {
+        return startedEmpty;
+    }
+
+    public boolean isLeader() {
+        return registry.decider().equals(Optional.of(cluster.self()));
+    }
+
+    public boolean hasLeader() {
+        return registry.decider().isPresent();
+    }
+
+    /** Deposits the notes of a transaction. Returns empty if there is no room for them. */
+    public Optional<Deposit> store(Ulid id, List<byte[]> notes) {
+        if (bytes.get() + notes.stream().mapToLong(note -> note.length).sum() > maxBytes) {
+            withoutRoom.increment();
+            if (warnings.allows()) {
+                LOG.log(
+                        Logger.Level.WARNING,
+                        "transaction {0} is on this node''s disk only, because the open transactions of the cluster would exceed {1} bytes; make them smaller, or raise mpreg.node.memory",
+                        id,
+                        maxBytes);
+            }
+            return Optional.empty();
+        }
+        byte[] all = BinaryWriter.record(out -> out.list(notes, (note, to) -> to.sized(note)));
+        int parts = (all.length + PART_BYTES - 1) / PART_BYTES;
+        Optional<Deposit> deposit = Optional.empty();
+        for (int i = 0; i < parts; i++) {
+            byte[] part =
+                    Arrays.copyOfRange(
+                            all, i * PART_BYTES, Math.min(all.length, (i + 1) * PART_BYTES));
+            deposit =
+                    ask(
+                            DepositKeeper.STORE,
+                            new DepositKeeper.Part(id.toString(), self(), i, parts, part));
+        }
+        return deposit;
+    }
+
+    /** Decides a transaction and becomes its holder, unless it is decided already. */
+    public Optional<Deposit> claim(Ulid id, Deposit.Decision decision) {
+        return ask(
+                DepositKeeper.CLAIM,
+                new DepositKeeper.Claim(id.toString(), self(), decision, Optional.empty()));
+    }
+
+    /** Becomes the holder, if that is still a node which is lost for good. */
+    public Optional<Deposit> succeed(Ulid id, String lost) {
+        return ask(
+                DepositKeeper.CLAIM,
+                new DepositKeeper.Claim(
+                        id.toString(), self(), Deposit.Decision.NONE, Optional.of(lost)));
+    }
+
+    /** Returns a deposit as the leader has it. */
+    public Optional<Deposit> read(Ulid id) {
+        return claim(id, Deposit.Decision.NONE);
+    }
+
+    /** Ends a node's part in a deposit. The holder's release removes the notes. */
+    public CompletableFuture<?> release(Ulid id, String node) {
+        return leader.ask(DepositKeeper.RELEASE, new DepositKeeper.Release(id.toString(), node));
+    }
+
+    private <Q> Optional<Deposit> ask(MemberQuestion<Q, DepositKeeper.Answer> question, Q request) {
+        return cluster.questions().await(leader.ask(question, request)).deposit();
+    }
+
+    private String self() {
+        return cluster.self().node();
+    }
+
+    /** Returns the deposits in this node's copy of the registry, which lags behind the leader. */
+    public Map<Ulid, Deposit> known() {
+        Map<Ulid, Deposit> all = new TreeMap<>();
+        for (String id : ids) {
+            registry.find(DepositKeeper.KIND, id)
+                    .ifPresent(
+                            found ->
+                                    all.put(Ulid.parse(id), Deposit.FORM.fromBytes(found.value())));
+        }
+        return all;
+    }
+
+    /** Returns the notes of a whole deposit; empty while this node's copy lacks a part. */
+    public Optional<List<byte[]>> notes(Ulid id, Deposit deposit) {
+        ByteArrayOutputStream all = new ByteArrayOutputStream();
+        for (int i = 0; i < deposit.parts(); i++) {
+            Optional<Definition> part =
+                    registry.find(DepositKeeper.PART, DepositKeeper.key(id.toString(), i));
+            if (part.isEmpty()) {
+                return Optional.empty();
+            }
+            all.writeBytes(part.get().value());
+        }
+        return Optional.of(BinaryReader.record(all.toByteArray()).list(BinaryReader::sized));
+    }
+
+    /** Passes each metric to a registry. */
+    public void gauges(BiConsumer<String, Supplier<Long>> metrics) {
+        metrics.accept("transactions.deposits", () -> (long) ids.size());
+        metrics.accept("transactions.notDeposited", withoutRoom::sum);
+    }
+
+    @Override
+    public void close() {
+        leader.close();
+    }
+}
