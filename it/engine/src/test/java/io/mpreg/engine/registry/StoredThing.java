@@ -456,7 +456,7 @@ enum StoredThing {
                     case NODE -> null;
                     // It ends with its client.
                     case TEMPORARY -> null;
-                    // They need a second cluster: see HeldArrivalsTest and NodeLossSimulationTest.
+                    // They need a second cluster: see ArrivalLinesTest and NodeLossSimulationTest.
                     case HELD, ARRIVED_IDS -> null;
                 });
     }

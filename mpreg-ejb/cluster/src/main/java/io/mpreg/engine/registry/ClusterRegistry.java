@@ -13,9 +13,9 @@ import io.mpreg.engine.consensus.spi.StoreCondition;
 import io.mpreg.engine.journal.spi.JournalStatus;
 import io.mpreg.engine.memory.MemoryAccount;
 import io.mpreg.engine.memory.MemoryBudget;
-import io.mpreg.engine.registry.local.RegistryCopy;
+import io.mpreg.engine.registry.local.LocalRegistry;
 import io.mpreg.engine.registry.local.RegistryDisk;
-import io.mpreg.engine.registry.member.Currency;
+import io.mpreg.engine.registry.member.FreshnessCheck;
 import io.mpreg.engine.registry.member.RegistryContext;
 import io.mpreg.engine.registry.member.RegistryMember;
 import io.mpreg.engine.registry.member.RegistryRepair;
@@ -63,10 +63,10 @@ public final class ClusterRegistry implements SharedRegistry, AutoCloseable {
     private final Cluster cluster;
     private final RegistryDisk disk;
     private volatile long queuesAtOpen = -1;
-    private final RegistryCopy copy;
+    private final LocalRegistry copy;
     private final RegistryContext context;
     private final RegistryMember member;
-    private final Currency currency;
+    private final FreshnessCheck currency;
     private final Departures departures;
     private final Retirement retirement;
     private final RegistryRepair repair;
@@ -92,7 +92,7 @@ public final class ClusterRegistry implements SharedRegistry, AutoCloseable {
         try {
             copy =
                     StoreHealing.open(
-                            disk, () -> new RegistryCopy(node, Optional.of(disk), true, memory));
+                            disk, () -> new LocalRegistry(node, Optional.of(disk), true, memory));
         } catch (RuntimeException e) {
             disk.close();
             throw e;

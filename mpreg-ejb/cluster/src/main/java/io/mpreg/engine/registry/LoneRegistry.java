@@ -5,7 +5,7 @@ import io.mpreg.concurrent.Futures;
 import io.mpreg.engine.cluster.spi.Member;
 import io.mpreg.engine.consensus.spi.ReplicaDisk;
 import io.mpreg.engine.memory.MemoryBudget;
-import io.mpreg.engine.registry.local.RegistryCopy;
+import io.mpreg.engine.registry.local.LocalRegistry;
 import io.mpreg.engine.registry.local.RegistryDisk;
 import io.mpreg.engine.registry.spi.Definition;
 import io.mpreg.engine.registry.spi.DefinitionKind;
@@ -29,7 +29,7 @@ import java.util.function.Function;
  */
 public final class LoneRegistry implements Registry, AutoCloseable {
     private final Optional<RegistryDisk> disk;
-    private final RegistryCopy copy;
+    private final LocalRegistry copy;
     private final UlidSource ulids;
     private final Member self;
     private final List<Runnable> ends = new CopyOnWriteArrayList<>();
@@ -46,7 +46,7 @@ public final class LoneRegistry implements Registry, AutoCloseable {
         this.ulids = ulids;
         this.self = new Member(node.node(), 0);
         try {
-            copy = new RegistryCopy(node, disk, false, memory.account("registry"));
+            copy = new LocalRegistry(node, disk, false, memory.account("registry"));
             copy.detach();
         } catch (RuntimeException e) {
             close();

@@ -21,8 +21,8 @@ import io.mpreg.engine.federation.carrier.TimelineCarrier;
 import io.mpreg.engine.federation.carrier.TopicArrivals;
 import io.mpreg.engine.federation.carrier.TopicCarrier;
 import io.mpreg.engine.federation.core.FederationHost;
+import io.mpreg.engine.federation.durable.ArrivalLines;
 import io.mpreg.engine.federation.durable.FederationQueues;
-import io.mpreg.engine.federation.durable.HeldArrivals;
 import io.mpreg.engine.federation.durable.LinkQueues;
 import io.mpreg.engine.federation.durable.RemoteQueueNames;
 import io.mpreg.engine.federation.protocol.RemoteCluster;
@@ -92,7 +92,7 @@ public final class FederationEngine implements FederationPort, AutoCloseable {
     private final Relay relay;
     private final GatewayDesk desk;
     private final LinkQueues queues;
-    private final HeldArrivals held;
+    private final ArrivalLines held;
     private final ExportExplainer explainer;
     private final Announcer announcer;
 
@@ -102,7 +102,7 @@ public final class FederationEngine implements FederationPort, AutoCloseable {
         rules = new ClusterRules(host, directory);
         relay = new Relay(host, directory);
         FederationQueues stores = new FederationQueues(host, systems.queues);
-        held = new HeldArrivals(host, directory, relay, stores);
+        held = new ArrivalLines(host, directory, relay, stores);
         desk = new GatewayDesk(host, relay, held::ofLink);
         queues = new LinkQueues(host, directory, relay, stores);
         RemoteQueueNames.keep(host, directory);

@@ -18,8 +18,8 @@ import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.gate.UserLimits;
 import io.mpreg.engine.memory.IdIndex;
 import io.mpreg.engine.pubsub.publish.GuaranteedPublisher;
-import io.mpreg.engine.pubsub.publish.HeldPublications;
 import io.mpreg.engine.pubsub.publish.Publisher;
+import io.mpreg.engine.pubsub.publish.WaitingPublications;
 import io.mpreg.engine.pubsub.spi.LocalSubscription;
 import io.mpreg.engine.pubsub.spi.OrderedPublisher;
 import io.mpreg.engine.pubsub.spi.SubscriptionTerms;
@@ -47,7 +47,7 @@ final class ExchangeClient implements TopicClient, OrderedPublisher {
     private final Publisher publisher;
     private final GuaranteedPublisher guaranteed;
     private final ClientContext context;
-    private final HeldPublications order;
+    private final WaitingPublications order;
     private final IdIndex<LocalSubscription> subscriptions = new IdIndex<>(LocalSubscription::id);
     private volatile Optional<QueueClient> queues = Optional.empty();
 

@@ -17,11 +17,11 @@ import io.mpreg.engine.queue.live.LiveQueue;
 import io.mpreg.engine.queue.live.LocalConsumer;
 import io.mpreg.engine.queue.live.QueueContext;
 import io.mpreg.engine.queue.live.QueueSend;
+import io.mpreg.engine.queue.spi.ConsumerSharing;
 import io.mpreg.engine.queue.spi.QueueSubscription;
 import io.mpreg.engine.queue.spi.SendOrigin;
 import io.mpreg.engine.queue.spi.StoredMessage;
 import io.mpreg.engine.queue.spi.SubscriptionGauges;
-import io.mpreg.engine.queue.spi.Tenancy;
 import io.mpreg.engine.queue.spi.client.DeliverySink;
 import io.mpreg.engine.queue.spi.client.NodeConsumer;
 import io.mpreg.engine.queue.spi.client.NodeDelivery;
@@ -153,14 +153,14 @@ final class NodeSubscriptionQueues implements SubscriptionQueues {
 
     @Override
     public NodeConsumer attach(
-            String queue, String id, Tenancy tenancy, DeliverySink<NodeDelivery> sink) {
+            String queue, String id, ConsumerSharing sharing, DeliverySink<NodeDelivery> sink) {
         LocalConsumer.Client seated =
                 new LocalConsumer.Client(
                                 context, new Completions(context.callbacks(), shared.batches))
-                        .at(new Seat("", 0, 0, tenancy));
+                        .at(new Seat("", 0, 0, sharing));
         // While the queue has no owner, only an exclusive consumer fails to attach. A subscriber
         // that does not share its name needs an owner's decision, so it attaches as exclusive.
-        ConsumerSpec spec = ConsumerSpec.of(queue).exclusive(tenancy != Tenancy.SHARED);
+        ConsumerSpec spec = ConsumerSpec.of(queue).exclusive(sharing != ConsumerSharing.SHARED);
         return placement
                 .newConsumerScope()
                 .attach(new ConsumerRequest(spec, id, seated, Payload.class, sink));

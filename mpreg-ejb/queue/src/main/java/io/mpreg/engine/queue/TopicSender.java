@@ -75,7 +75,7 @@ final class TopicSender {
             MessageContent content,
             Ulid id,
             int priority,
-            CopySender sender) {
+            BoundQueueSender sender) {
         return attempt(new Routed(topic, strategy, content, id, priority, sender, false), 0);
     }
 
@@ -90,7 +90,7 @@ final class TopicSender {
         CompletableFuture<SendReceipt> unsent =
                 CompletableFuture.completedFuture(
                         new SendReceipt(id, "", false, Durability.MEMORY));
-        CopySender check =
+        BoundQueueSender check =
                 (queue, guarantee) -> {
                     sender.authorizeUnlessDenied(Action.SEND, queue);
                     return unsent;
@@ -375,7 +375,7 @@ final class TopicSender {
     }
 
     /** The sender of one copy, which gets the guarantee of the queue's binding. */
-    interface CopySender {
+    interface BoundQueueSender {
         CompletableFuture<SendReceipt> send(String queue, Optional<Guarantee> guarantee);
     }
 
@@ -386,7 +386,7 @@ final class TopicSender {
             MessageContent content,
             Ulid id,
             int priority,
-            CopySender sender,
+            BoundQueueSender sender,
             boolean dryRun) {
 
         RoutedReceipt receipt(List<String> queues, List<String> patterns) {

@@ -38,7 +38,7 @@ public final class RegistryDisk implements ReplicaDisk {
         if (journal.exists()) {
             journal.open(
                     record -> {
-                        if (record.type() == CopyLog.TYPE) {
+                        if (record.type() == RegistryLog.TYPE) {
                             copy.record(record);
                         } else {
                             votersRecords.add(

@@ -6,7 +6,7 @@ import io.mpreg.engine.cluster.Cluster;
 import io.mpreg.engine.cluster.spi.Member;
 import io.mpreg.engine.cluster.spi.MemberQuestion;
 import io.mpreg.engine.consensus.VotingGroups;
-import io.mpreg.engine.registry.local.RegistryCopy;
+import io.mpreg.engine.registry.local.LocalRegistry;
 import io.mpreg.engine.registry.spi.Definition;
 import io.mpreg.engine.registry.spi.RegistrySettings;
 import io.mpreg.engine.registry.state.Lineage;
@@ -26,7 +26,7 @@ public final class RegistryContext {
     public final Cluster cluster;
     public final Scheduler workers;
     public final RegistrySettings settings;
-    public final RegistryCopy copy;
+    public final LocalRegistry copy;
     public final VotingGroups groups;
     private final Platform platform;
     private final UlidSource ulids;
@@ -42,7 +42,7 @@ public final class RegistryContext {
             Platform platform,
             UlidSource ulids,
             RegistrySettings settings,
-            RegistryCopy copy,
+            LocalRegistry copy,
             VotingGroups groups,
             Runnable step) {
         this.cluster = cluster;

@@ -50,7 +50,7 @@ public final class RegistryMember {
     final RegistryContext context;
     final Founding founding;
     final LeaderFollower follower;
-    final Currency currency;
+    final FreshnessCheck currency;
     private final AtomicBoolean outdated = new AtomicBoolean(true);
     private volatile Neighbours neighbours = new Neighbours(List.of(), Map.of());
     private volatile boolean started;
@@ -66,7 +66,7 @@ public final class RegistryMember {
         context = contexts.apply(this::step);
         founding = new Founding(context);
         follower = new LeaderFollower(context, founding);
-        currency = new Currency(context, follower, founding);
+        currency = new FreshnessCheck(context, follower, founding);
     }
 
     public RegistryContext context() {
@@ -260,7 +260,7 @@ public final class RegistryMember {
         founding.expectAllNodes();
     }
 
-    public Currency currency() {
+    public FreshnessCheck currency() {
         return currency;
     }
 

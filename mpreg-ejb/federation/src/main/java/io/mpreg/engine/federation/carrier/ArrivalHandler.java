@@ -5,8 +5,8 @@ import io.mpreg.api.Ulid;
 import io.mpreg.api.federation.FederationKind;
 import io.mpreg.engine.federation.core.DropCause;
 import io.mpreg.engine.federation.core.FederationHost;
+import io.mpreg.engine.federation.durable.ArrivalLines;
 import io.mpreg.engine.federation.durable.FederationQueues;
-import io.mpreg.engine.federation.durable.HeldArrivals;
 import io.mpreg.engine.federation.durable.ReliableReceiver;
 import io.mpreg.engine.federation.protocol.Envelope;
 import io.mpreg.engine.federation.relay.Relay;
@@ -62,7 +62,7 @@ public final class ArrivalHandler {
             FederationHost host,
             Relay relay,
             FederationQueues queues,
-            HeldArrivals held,
+            ArrivalLines held,
             TopicArrivals topics,
             Map<FederationKind, Function<Envelope, CompletionStage<?>>> carriers) {
         ArrivalHandler handler = new ArrivalHandler(host, relay, topics, carriers);

@@ -12,7 +12,7 @@ import io.mpreg.api.queue.QueueMessage;
 import io.mpreg.api.queue.SendReceipt;
 import io.mpreg.api.queue.SendStrategy;
 import io.mpreg.engine.federation.core.FederationHost;
-import io.mpreg.engine.federation.durable.HeldArrivals;
+import io.mpreg.engine.federation.durable.ArrivalLines;
 import io.mpreg.engine.federation.durable.LinkQueues;
 import io.mpreg.engine.federation.protocol.Envelope;
 import io.mpreg.engine.federation.protocol.FederationCodec;
@@ -62,13 +62,13 @@ public final class QueueCarrier implements QueueExport {
     private final FederationHost host;
     private final ClusterDirectory directory;
     private final LinkQueues queues;
-    private final HeldArrivals held;
+    private final ArrivalLines held;
     private final Random random;
     private final ForeignIdentity<QueueClient> clients;
     private final AtomicIntegerArray turns = new AtomicIntegerArray(ROTATIONS);
 
     public QueueCarrier(
-            FederationHost host, ClusterDirectory directory, LinkQueues queues, HeldArrivals held) {
+            FederationHost host, ClusterDirectory directory, LinkQueues queues, ArrivalLines held) {
         this.held = held;
         this.host = host;
         this.directory = directory;

@@ -61,7 +61,7 @@ public final class LinkQueues {
     private final Relay relay;
     private final FederationQueues queues;
     private final Quorums quorums;
-    private final HeldAtTargets held;
+    private final TargetBacklogs held;
     private final ReplicatedLinks replicated;
     private final Map<String, Link> links = new ConcurrentHashMap<>();
 
@@ -73,7 +73,7 @@ public final class LinkQueues {
         this.relay = relay;
         this.queues = queues;
         quorums = new Quorums(host);
-        held = new HeldAtTargets(host);
+        held = new TargetBacklogs(host);
         replicated = new ReplicatedLinks(host, directory, relay, queues, quorums);
         List<String> targets =
                 queues.client.list().stream()

@@ -36,7 +36,7 @@ public final class ReliableReceiver {
     private final Relay relay;
     private final Function<Envelope, CompletionStage<?>> handler;
     private final ArrivedIds arrived;
-    private final HeldArrivals held;
+    private final ArrivalLines held;
     private final Map<String, Sender> senders = new HashMap<>();
     private final AtomicLong waitingBytes = new AtomicLong();
 
@@ -48,7 +48,7 @@ public final class ReliableReceiver {
             FederationHost host,
             Relay relay,
             FederationQueues queues,
-            HeldArrivals held,
+            ArrivalLines held,
             Function<Envelope, CompletionStage<?>> handler) {
         this.host = host;
         this.relay = relay;
@@ -221,7 +221,7 @@ public final class ReliableReceiver {
                                     relay.send(
                                             last.answer(
                                                     Envelope.Type.ACK,
-                                                    HeldAtTargets.report(
+                                                    TargetBacklogs.report(
                                                             held.ofSource(last.source()))));
                                 }
                                 storing = false;

@@ -9,9 +9,9 @@ import io.mpreg.engine.pubsub.deliver.ExchangeContext;
 import io.mpreg.engine.pubsub.spi.Moment;
 import io.mpreg.engine.pubsub.spi.PatternSet;
 import io.mpreg.engine.pubsub.spi.TopicCollector;
+import io.mpreg.engine.queue.spi.ConsumerSharing;
 import io.mpreg.engine.queue.spi.QueueSubscription;
 import io.mpreg.engine.queue.spi.SubscriptionLimits;
-import io.mpreg.engine.queue.spi.Tenancy;
 import io.mpreg.engine.queue.spi.client.ConsumerEnd;
 import io.mpreg.engine.queue.spi.client.DeliverySink;
 import io.mpreg.engine.queue.spi.client.NodeConsumer;
@@ -135,7 +135,9 @@ final class InternalName implements TopicCollector {
             // For a queue that exists, this waits until all nodes have the definition that this one
             // has.
             queues.create(
-                    queue, definition(wanted, NameSeats.internalLimits(shared.settings)), replicas);
+                    queue,
+                    definition(wanted, NameAttachments.internalLimits(shared.settings)),
+                    replicas);
         }
         queues.change(queue, present -> changed(present, wanted, unwanted));
         attach();
@@ -204,7 +206,7 @@ final class InternalName implements TopicCollector {
             return;
         }
         Feed feed = new Feed();
-        NodeConsumer attached = queues.attach(queue, name.name(), Tenancy.SOLE, feed);
+        NodeConsumer attached = queues.attach(queue, name.name(), ConsumerSharing.SOLE, feed);
         consumer = attached;
         feed.from.complete(attached);
         attached.ended().whenComplete((none, failure) -> ended(attached, failure));

@@ -4,9 +4,9 @@ import io.mpreg.engine.pubsub.deliver.ExchangeContext;
 import io.mpreg.engine.pubsub.deliver.ListenerAdapter;
 import io.mpreg.engine.pubsub.deliver.Subscriptions;
 import io.mpreg.engine.pubsub.spi.SubscriptionTerms;
+import io.mpreg.engine.queue.spi.ConsumerSharing;
 import io.mpreg.engine.queue.spi.DroppedMessage;
 import io.mpreg.engine.queue.spi.QueueSubscription;
-import io.mpreg.engine.queue.spi.Tenancy;
 import io.mpreg.engine.queue.spi.client.SubscriptionQueues;
 import io.mpreg.engine.time.Scheduler;
 import io.mpreg.engine.time.Timers;
@@ -110,7 +110,7 @@ final class NameDirectory implements SubscriptionQueues.Watcher {
      * terms.
      */
     boolean isOutdated(NameFeed feed, SubscriptionTerms terms) {
-        return feed.tenancy == Tenancy.SHARED
+        return feed.tenancy == ConsumerSharing.SHARED
                 && find(feed.queue())
                         .filter(queue -> !coverAlike(queue.terms(), terms))
                         .isPresent();
@@ -123,7 +123,7 @@ final class NameDirectory implements SubscriptionQueues.Watcher {
 
     /** Ends a sharer if it is outdated, and lets it go on otherwise. */
     void reviewLater(NameFeed feed) {
-        if (feed.tenancy == Tenancy.SHARED) {
+        if (feed.tenancy == ConsumerSharing.SHARED) {
             workers.execute(feed::review);
         }
     }
@@ -143,12 +143,12 @@ final class NameDirectory implements SubscriptionQueues.Watcher {
     /* The subscriber that has changed a name displaces nobody if it fails, or leaves during a cut. */
     private void check(NameReceiver receiver, QueueSubscription changed) {
         for (NameFeed feed : feeds(receiver.queue())) {
-            if (feed.tenancy == Tenancy.SHARED || !changed.equals(receiver.definition())) {
+            if (feed.tenancy == ConsumerSharing.SHARED || !changed.equals(receiver.definition())) {
                 continue;
             }
             if (!includes(receiver.terms(), feed.terms())) {
                 feed.end(NameErrors.taken(feed.name));
-            } else if (feed.tenancy == Tenancy.IN_PROCESS) {
+            } else if (feed.tenancy == ConsumerSharing.IN_PROCESS) {
                 reclaim(receiver.queue(), changed);
             }
         }
@@ -235,9 +235,9 @@ final class NameDirectory implements SubscriptionQueues.Watcher {
     }
 
     /** Returns the queue that a subscriber on this node tries first; it may have to be created. */
-    String choose(PersistentName name, Tenancy tenancy) {
+    String choose(PersistentName name, ConsumerSharing tenancy) {
         List<NameReceiver> all = of(name);
-        if (tenancy != Tenancy.IN_PROCESS || all.size() < 2) {
+        if (tenancy != ConsumerSharing.IN_PROCESS || all.size() < 2) {
             return all.isEmpty() ? name.queue() : all.get(0).queue();
         }
         return ofThisNode(name)

@@ -9,8 +9,8 @@ import io.mpreg.engine.pubsub.deliver.ListenerAdapter;
 import io.mpreg.engine.pubsub.deliver.SubscriberLock;
 import io.mpreg.engine.pubsub.event.DeliveryRecorder;
 import io.mpreg.engine.pubsub.spi.SubscriptionTerms;
+import io.mpreg.engine.queue.spi.ConsumerSharing;
 import io.mpreg.engine.queue.spi.MessageContent;
-import io.mpreg.engine.queue.spi.Tenancy;
 import io.mpreg.engine.queue.spi.client.ConsumerEnd;
 import io.mpreg.engine.queue.spi.client.NodeConsumer;
 import io.mpreg.engine.queue.spi.client.NodeDelivery;
@@ -43,7 +43,7 @@ final class NameFeed implements CooperativeTask {
     private static final Duration LINGER = Duration.ofSeconds(5);
 
     final PersistentName name;
-    final Tenancy tenancy;
+    final ConsumerSharing tenancy;
 
     private final ExchangeContext shared;
     private final SubscriptionQueues queues;

@@ -101,8 +101,8 @@ final class NameUpkeep {
         }
         SubscriptionLimits limits =
                 internal
-                        ? NameSeats.internalLimits(shared.settings)
-                        : NameSeats.limits(shared.settings);
+                        ? NameAttachments.internalLimits(shared.settings)
+                        : NameAttachments.limits(shared.settings);
         queues.change(receiver.queue(), present -> present.with(limits));
         return allowed - idle;
     }

@@ -12,9 +12,9 @@ import io.mpreg.engine.pubsub.spi.LocalSubscription;
 import io.mpreg.engine.pubsub.spi.SubscriptionTerms;
 import io.mpreg.engine.pubsub.spi.SubscriptionView;
 import io.mpreg.engine.pubsub.spi.TopicCollector;
+import io.mpreg.engine.queue.spi.ConsumerSharing;
 import io.mpreg.engine.queue.spi.QueueSubscription;
 import io.mpreg.engine.queue.spi.SubscriptionGauges;
-import io.mpreg.engine.queue.spi.Tenancy;
 import io.mpreg.engine.queue.spi.client.SubscriptionQueues;
 import io.mpreg.engine.route.UnifiedMessage;
 import io.mpreg.engine.time.HybridClock;
@@ -47,7 +47,7 @@ public final class PersistentNames implements AutoCloseable {
     private final ExchangeContext shared;
     private final SubscriptionQueues queues;
     private final NameDirectory directory;
-    private final NameSeats seats;
+    private final NameAttachments seats;
     private final InternalNames internal;
 
     /**
@@ -73,7 +73,7 @@ public final class PersistentNames implements AutoCloseable {
                                         cluster.map(clock -> HybridClock.millis(clock.next()))
                                                 .orElseGet(shared.platform.clock()::millis)));
         this.internal = new InternalNames(shared, queues, directory, cluster.isEmpty());
-        this.seats = new NameSeats(shared, subscriptions, queues, directory);
+        this.seats = new NameAttachments(shared, subscriptions, queues, directory);
         queues.watch(directory);
         new NameUpkeep(shared, queues, directory).round();
     }
@@ -110,10 +110,10 @@ public final class PersistentNames implements AutoCloseable {
         boolean redefined =
                 directory.of(request.name()).stream()
                         .anyMatch(one -> !NameDirectory.coverAlike(one.terms(), request.terms()));
-        if (request.tenancy() == Tenancy.SHARED) {
+        if (request.tenancy() == ConsumerSharing.SHARED) {
             collectFromInstances(request);
         }
-        NameSeats.Seated seated =
+        NameAttachments.Seated seated =
                 kept(request, before).orElseGet(() -> seats.take(request, before));
         NameFeed feed = seated.feed();
         boolean removable = seated.created();
@@ -153,7 +153,7 @@ public final class PersistentNames implements AutoCloseable {
     }
 
     /* A replacement under the same name keeps the consumer, so nothing is repeated. Only a new consumer gets the messages that the former one could not decode. */
-    private Optional<NameSeats.Seated> kept(
+    private Optional<NameAttachments.Seated> kept(
             SubscribeRequest request, @Nullable LocalSubscription before) {
         if (!(before instanceof NameHandle handle)
                 || handle.isOver()
@@ -164,7 +164,7 @@ public final class PersistentNames implements AutoCloseable {
         }
         return handle.feed.replace(
                         handle.listener, request, () -> seats.define(handle.feed.queue(), request))
-                ? Optional.of(new NameSeats.Seated(handle.feed, false))
+                ? Optional.of(new NameAttachments.Seated(handle.feed, false))
                 : Optional.empty();
     }
 
@@ -187,7 +187,7 @@ public final class PersistentNames implements AutoCloseable {
                 message, shared.node.node(), terms.coalesceBy(), PAST, copying);
     }
 
-    private NameStart start(NameSeats.Seated seated, List<UnifiedMessage> past) {
+    private NameStart start(NameAttachments.Seated seated, List<UnifiedMessage> past) {
         if (seated.created() && past.isEmpty()) {
             return NameStart.EMPTY;
         }
@@ -196,7 +196,9 @@ public final class PersistentNames implements AutoCloseable {
         long depth = queues.depth(feed.queue());
         // A subscriber in reserve gets its first message much later.
         long until =
-                feed.tenancy == Tenancy.SHARED ? shared.platform.clock().millis() : Long.MAX_VALUE;
+                feed.tenancy == ConsumerSharing.SHARED
+                        ? shared.platform.clock().millis()
+                        : Long.MAX_VALUE;
         return new NameStart(
                 depth,
                 seated.created() ? past.size() : depth,
@@ -238,14 +240,14 @@ public final class PersistentNames implements AutoCloseable {
 
     /* The shared queue has got these messages when the sharing began, or has collected them itself. */
     private void dropOwnQueueIfShared(NameFeed feed, @Nullable LocalSubscription before) {
-        if (feed.tenancy == Tenancy.SHARED) {
+        if (feed.tenancy == ConsumerSharing.SHARED) {
             directory
                     .ofThisNode(feed.name)
                     .map(NameReceiver::queue)
                     .filter(own -> !own.equals(feed.queue()))
                     .ifPresent(
                             own -> {
-                                NameSeats.vacate(own, before);
+                                NameAttachments.vacate(own, before);
                                 queues.delete(own);
                             });
         }

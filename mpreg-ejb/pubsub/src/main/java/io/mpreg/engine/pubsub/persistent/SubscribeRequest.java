@@ -4,7 +4,7 @@ import io.mpreg.api.topic.SubscriptionSpec;
 import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.pubsub.deliver.ListenerAdapter;
 import io.mpreg.engine.pubsub.spi.SubscriptionTerms;
-import io.mpreg.engine.queue.spi.Tenancy;
+import io.mpreg.engine.queue.spi.ConsumerSharing;
 
 /** A checked request to subscribe. */
 public record SubscribeRequest(
@@ -14,10 +14,10 @@ public record SubscribeRequest(
         return new PersistentName(caller.owner(), spec.durable().orElseThrow());
     }
 
-    Tenancy tenancy() {
+    ConsumerSharing tenancy() {
         if (spec.shared()) {
-            return Tenancy.SHARED;
+            return ConsumerSharing.SHARED;
         }
-        return listener.isInProcess() ? Tenancy.IN_PROCESS : Tenancy.SOLE;
+        return listener.isInProcess() ? ConsumerSharing.IN_PROCESS : ConsumerSharing.SOLE;
     }
 }

@@ -60,8 +60,8 @@ public final class GuaranteedPublisher {
     }
 
     /** Creates the order of one client's publications. */
-    public HeldPublications order() {
-        return new HeldPublications(shared, publisher);
+    public WaitingPublications order() {
+        return new WaitingPublications(shared, publisher);
     }
 
     /**
@@ -71,7 +71,7 @@ public final class GuaranteedPublisher {
             ClientContext context,
             Optional<QueueClient> queues,
             Publication given,
-            HeldPublications order) {
+            WaitingPublications order) {
         UnifiedMessage message = publisher.message(context, given);
         DefinitionGate gate = cluster;
         return gate == null || (!order.holds() && gate.isOpen())
@@ -91,13 +91,13 @@ public final class GuaranteedPublisher {
             ClientContext context,
             Optional<QueueClient> queues,
             Publication given,
-            HeldPublications order) {
+            WaitingPublications order) {
         UnifiedMessage message = publisher.message(context, given);
         awaitReceivers(message, order);
         return route(context, queues, given, message, true);
     }
 
-    private void awaitReceivers(UnifiedMessage message, HeldPublications order) {
+    private void awaitReceivers(UnifiedMessage message, WaitingPublications order) {
         DefinitionGate gate = cluster;
         if (gate != null && (order.delays() || !gate.isOpen())) {
             publisher.result(
@@ -106,7 +106,7 @@ public final class GuaranteedPublisher {
         }
     }
 
-    private static HeldPublications.Wait passage(DefinitionGate gate, UnifiedMessage message) {
+    private static WaitingPublications.Wait passage(DefinitionGate gate, UnifiedMessage message) {
         int size = message.payload().size();
         return (gone, turn) ->
                 gate.pass(

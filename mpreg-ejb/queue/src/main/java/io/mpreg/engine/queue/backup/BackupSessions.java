@@ -158,7 +158,8 @@ final class BackupSessions {
                                             RestoreWriter.way(
                                                             queue,
                                                             QueueHead.of(step.block().body()),
-                                                            RestoreMark.in(queue, step.series()),
+                                                            RestoreProgress.in(
+                                                                    queue, step.series()),
                                                             step.merge())
                                                     .name())));
             case BEGIN -> begin(from, queue, step).thenApply(begun -> BackupStep.NONE);

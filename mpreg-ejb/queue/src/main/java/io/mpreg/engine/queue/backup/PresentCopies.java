@@ -39,12 +39,14 @@ final class PresentCopies {
     PresentCopies(LiveQueue queue, long retainedFrom) {
         LongStream.Builder all = LongStream.builder();
         QueueContents.Snapshot messages = queue.call(state -> new QueueContents.Snapshot(state, 0));
-        for (QueueContents.Held held = messages.next(); held != null; held = messages.next()) {
-            for (long rest = groups(held.head()); rest != 0; rest &= rest - 1) {
+        for (QueueContents.Message listed = messages.next();
+                listed != null;
+                listed = messages.next()) {
+            for (long rest = groups(listed.head()); rest != 0; rest &= rest - 1) {
                 int group = Long.numberOfTrailingZeros(rest);
-                long key = key(held.head().id(), group);
+                long key = key(listed.head().id(), group);
                 all.add(key);
-                if (hasProgress(held.head(), held.copies(), group)) {
+                if (hasProgress(listed.head(), listed.copies(), group)) {
                     progressed.add(key);
                 }
             }

@@ -40,7 +40,7 @@ final class RestoreWriter {
     final LiveQueue queue;
     private final QueueHead head;
     private final Executor workers;
-    private final RestoreMark mark;
+    private final RestoreProgress progress;
     private final Map<Integer, Integer> groups = new HashMap<>();
     private final PresentCopies present;
     private final boolean merge;
@@ -53,13 +53,13 @@ final class RestoreWriter {
         this.queue = queue;
         this.head = head;
         this.workers = workers;
-        RestoreMark before = RestoreMark.in(queue, series);
+        RestoreProgress before = RestoreProgress.in(queue, series);
         QueueBackups.Way way = way(queue, head, before, merge);
         boolean appends =
                 queue.stream().isPresent()
                         && (way == QueueBackups.Way.MERGE
                                 || (way == QueueBackups.Way.CONTINUE && before.appends()));
-        this.mark =
+        this.progress =
                 before.begun(
                         before.done() ? queue.definition().paused() : before.staysPaused(),
                         appends);
@@ -72,16 +72,17 @@ final class RestoreWriter {
     }
 
     /** Decides how a queue takes its backup, or refuses that. It changes nothing. */
-    static QueueBackups.Way way(LiveQueue queue, QueueHead head, RestoreMark mark, boolean merge) {
+    static QueueBackups.Way way(
+            LiveQueue queue, QueueHead head, RestoreProgress progress, boolean merge) {
         if (queue.settings().isStream() != head.definition().settings().isStream()) {
             throw conflict(
                     queue,
                     "only one of it and its backup is a stream; delete it, or rename the backup's queue");
         }
         Optional<StreamStore> log = queue.stream().map(LiveStream::store);
-        if (!mark.done()
+        if (!progress.done()
                 && queue.definition().paused()
-                && (mark.appends() || log.filter(one -> !continues(one, head)).isEmpty())) {
+                && (progress.appends() || log.filter(one -> !continues(one, head)).isEmpty())) {
             return QueueBackups.Way.CONTINUE;
         }
         boolean empty =
@@ -121,7 +122,7 @@ final class RestoreWriter {
     CompletableFuture<?> begin() {
         // Store the progress record before pausing the queue. It notes whether the queue was paused
         // already, which a repeated restore could no longer tell.
-        return store(new RestoredBatch(), List.of(mark.stored()))
+        return store(new RestoredBatch(), List.of(progress.stored()))
                 .thenComposeAsync(
                         marked -> {
                             queue.pause(true);
@@ -134,7 +135,7 @@ final class RestoreWriter {
                                             .map(LiveStream::store)
                                             .filter(
                                                     one ->
-                                                            !mark.appends()
+                                                            !progress.appends()
                                                                     && one.next() < head.first());
                             if (log.isEmpty()) {
                                 return CompletableFuture.completedFuture(0L);
@@ -240,7 +241,7 @@ final class RestoreWriter {
     }
 
     private boolean append(SavedMessage one, List<CompletableFuture<?>> writes) {
-        if (mark.appends()
+        if (progress.appends()
                 ? present.match(one.message().head().id(), PresentCopies.RETAINED)
                 : one.offset() < next) {
             return false;
@@ -255,7 +256,7 @@ final class RestoreWriter {
      * gets a placeholder that has already expired, so later messages keep their offsets.
      */
     private void fillUpTo(long offset, long sentAt, List<CompletableFuture<?>> writes) {
-        if (mark.appends()) {
+        if (progress.appends()) {
             return;
         }
         if (offset - next > MAX_GAP) {
@@ -305,7 +306,7 @@ final class RestoreWriter {
         long expected = next++;
         return result.thenAccept(
                 offset -> {
-                    if (!mark.appends() && offset != expected) {
+                    if (!progress.appends() && offset != expected) {
                         throw conflict(
                                 queue,
                                 "a message was sent to it meanwhile, and has taken an offset of the backup; stop its senders, delete it, and restore again");
@@ -316,7 +317,7 @@ final class RestoreWriter {
     /** Places the groups of a stream, after the last block. */
     CompletableFuture<?> end() {
         List<CompletableFuture<?>> writes = new ArrayList<>();
-        if (queue.stream().isEmpty() || mark.appends()) {
+        if (queue.stream().isEmpty() || progress.appends()) {
             return CompletableFuture.completedFuture(true);
         }
         fillUpTo(head.next(), head.millis(), writes);
@@ -329,17 +330,17 @@ final class RestoreWriter {
     /** Ends the restore of a queue, and lets it deliver unless it was paused. Blocks. */
     static CompletableFuture<?> resume(
             LiveQueue queue, QueueHead head, long series, Executor workers) {
-        RestoreMark mark = RestoreMark.in(queue, series);
-        if (mark.done()) {
+        RestoreProgress progress = RestoreProgress.in(queue, series);
+        if (progress.done()) {
             return CompletableFuture.completedFuture(true);
         }
         // The progress record needs no force of its own: saving the definition afterwards forces
         // all earlier writes.
         return new RestoredBatch()
-                .storeIn(queue, head.definition(), List.of(mark.ended().stored()), workers)
+                .storeIn(queue, head.definition(), List.of(progress.ended().stored()), workers)
                 .thenRunAsync(
                         () -> {
-                            queue.pause(mark.staysPaused() || head.definition().paused());
+                            queue.pause(progress.staysPaused() || head.definition().paused());
                             queue.stream().ifPresent(LiveStream::watch);
                         },
                         workers);

@@ -147,7 +147,7 @@ final class SnapshotReader implements AutoCloseable {
         if (offset < moment.head.next()) {
             return retained();
         }
-        List<QueueContents.Held> run = run();
+        List<QueueContents.Message> run = run();
         if (!run.isEmpty()) {
             return messages(run);
         }
@@ -197,22 +197,22 @@ final class SnapshotReader implements AutoCloseable {
         return new BackupBlock(BackupBlock.Kind.MESSAGES, count[0], body.toBytes());
     }
 
-    private List<QueueContents.Held> run() {
-        List<QueueContents.Held> run = new ArrayList<>();
+    private List<QueueContents.Message> run() {
+        List<QueueContents.Message> run = new ArrayList<>();
         for (long bytes = 0; bytes < BLOCK_BYTES && run.size() < BLOCK_ITEMS; ) {
-            QueueContents.Held held = moment.messages.next();
-            if (held == null) {
+            QueueContents.Message listed = moment.messages.next();
+            if (listed == null) {
                 break;
             }
-            run.add(held);
-            bytes += held.size();
+            run.add(listed);
+            bytes += listed.size();
         }
         return run;
     }
 
-    private BackupBlock messages(List<QueueContents.Held> run) {
+    private BackupBlock messages(List<QueueContents.Message> run) {
         List<MessageContent> contents =
-                kept.read(run.stream().mapToLong(QueueContents.Held::ref).toArray());
+                kept.read(run.stream().mapToLong(QueueContents.Message::ref).toArray());
         for (int i = 0; i < run.size(); i++) {
             new SavedMessage(
                             SavedMessage.NO_OFFSET,

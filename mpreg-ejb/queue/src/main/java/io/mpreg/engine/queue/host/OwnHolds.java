@@ -111,7 +111,7 @@ public record OwnHolds(ServedQueues served, HoldWriter writer) implements QueueH
     private List<LiveQueue> parts(String queue) {
         return Stream.concat(
                         Stream.ofNullable(served.own().find(queue)),
-                        served.replication().held(queue).values().stream())
+                        served.replication().hosted(queue).values().stream())
                 .toList();
     }
 

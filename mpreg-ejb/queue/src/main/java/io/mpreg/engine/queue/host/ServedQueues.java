@@ -117,7 +117,7 @@ public record ServedQueues(QueueContext shared, OwnQueues own, QueueReplication 
     }
 
     /** Puts a queue in the place of the closed one that it was rebuilt from. */
-    public void reopen(HeldQueue rebuilt) {
+    public void reopen(HostedQueue rebuilt) {
         if (rebuilt.home().replicated()) {
             replication.reopen(rebuilt.home().id(), rebuilt.queue());
         } else {
@@ -129,13 +129,13 @@ public record ServedQueues(QueueContext shared, OwnQueues own, QueueReplication 
      * Removes a queue: an open one with its messages and consumers, a closed one after its messages
      * have left.
      */
-    public void remove(HeldQueue held) {
-        if (held.home().replicated()) {
-            replication.remove(held.home().id(), held.queue());
-        } else if (held.queue().isClosed()) {
-            own.remove(held.queue());
+    public void remove(HostedQueue hosted) {
+        if (hosted.home().replicated()) {
+            replication.remove(hosted.home().id(), hosted.queue());
+        } else if (hosted.queue().isClosed()) {
+            own.remove(hosted.queue());
         } else {
-            own.delete(held.queue());
+            own.delete(hosted.queue());
         }
     }
 }

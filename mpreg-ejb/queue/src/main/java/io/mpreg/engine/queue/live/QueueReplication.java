@@ -57,7 +57,7 @@ public interface QueueReplication {
      * Returns the queues of a name in the groups that this node leads, by group, whatever the
      * registry says of them.
      */
-    default Map<String, LiveQueue> held(String name) {
+    default Map<String, LiveQueue> hosted(String name) {
         return Map.of();
     }
 

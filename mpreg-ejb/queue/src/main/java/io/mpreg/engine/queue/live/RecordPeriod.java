@@ -195,7 +195,7 @@ final class RecordPeriod implements RecordQueue {
     }
 
     @Override
-    public Optional<Hold> hold(long since) {
+    public Optional<Quarantine> hold(long since) {
         return table.holds.apply(since);
     }
 }

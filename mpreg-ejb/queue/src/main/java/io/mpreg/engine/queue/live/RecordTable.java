@@ -32,7 +32,7 @@ public final class RecordTable {
     final long capacity;
     final long journalBytes;
     private final boolean movable;
-    volatile LongFunction<Optional<RecordQueue.Hold>> holds = since -> Optional.empty();
+    volatile LongFunction<Optional<RecordQueue.Quarantine>> holds = since -> Optional.empty();
 
     // Guarded by this.
     private RecordRefs refs = new RecordRefs();
@@ -65,7 +65,7 @@ public final class RecordTable {
     }
 
     /** Sets the source of {@link RecordQueue#hold}. */
-    public void holdBy(LongFunction<Optional<RecordQueue.Hold>> source) {
+    public void holdBy(LongFunction<Optional<RecordQueue.Quarantine>> source) {
         holds = source;
     }
 
@@ -109,7 +109,7 @@ public final class RecordTable {
     }
 
     /** Returns the records of a closed queue as messages to move. It reads the store. */
-    public List<QueueContents.Held> contents() {
+    public List<QueueContents.Message> contents() {
         long[] all;
         synchronized (this) {
             all = refs.toArray();
@@ -117,9 +117,9 @@ public final class RecordTable {
         return Arrays.stream(all).mapToObj(this::held).toList();
     }
 
-    private QueueContents.Held held(long ref) {
+    private QueueContents.Message held(long ref) {
         StoredMessage message = store.readWhole(ref);
-        return new QueueContents.Held(
+        return new QueueContents.Message(
                 ref, message.head(), message.content().size(), StoredCopies.FRESH);
     }
 

@@ -391,7 +391,7 @@ public final class BacklogMove extends PacedJob {
     /** The selected messages of a queue, one after the other. */
     private static final class Selected implements Supplier<Optional<Copy>> {
         private final LiveQueue queue;
-        private final CopyCursor cursor;
+        private final CopyIterator cursor;
         private final ContentFilter filter;
 
         /** The last messages, since one may have a place for each group. */
@@ -401,11 +401,11 @@ public final class BacklogMove extends PacedJob {
             this.queue = queue;
             this.filter = ContentFilter.of(spec);
             this.cursor =
-                    new CopyCursor(
+                    new CopyIterator(
                             queue,
                             state,
                             BrowsePosition.START,
-                            CopyCursor.among(Set.copyOf(spec.messageIds())));
+                            CopyIterator.among(Set.copyOf(spec.messageIds())));
         }
 
         @Override
@@ -414,7 +414,7 @@ public final class BacklogMove extends PacedJob {
                 Copy copy = found.getValue().copy();
                 if (recent.put(copy.ref(), true) == null
                         && (filter.takesAll()
-                                || CopyCursor.content(queue, copy)
+                                || CopyIterator.content(queue, copy)
                                         .filter(filter::takes)
                                         .isPresent())) {
                     return Optional.of(copy);

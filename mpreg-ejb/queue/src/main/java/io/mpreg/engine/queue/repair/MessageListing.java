@@ -84,12 +84,12 @@ public final class MessageListing {
 
     /** Lists the copies in a state, and returns whether all have fitted. */
     private boolean copies(MessageState state, boolean readsLog) {
-        CopyCursor cursor =
-                new CopyCursor(
+        CopyIterator cursor =
+                new CopyIterator(
                         queue,
                         state,
                         last,
-                        CopyCursor.among(ids).and(copy -> !(readsLog && copy.isStreamed())));
+                        CopyIterator.among(ids).and(copy -> !(readsLog && copy.isStreamed())));
         for (var found = cursor.next(); found != null; found = cursor.next()) {
             Copy copy = found.getValue().copy();
             // A waiting message has a copy for each group but is listed once. Deliveries in flight
@@ -98,7 +98,7 @@ public final class MessageListing {
                 if (left == 0) {
                     return false;
                 }
-                Optional<MessageContent> content = CopyCursor.content(queue, copy);
+                Optional<MessageContent> content = CopyIterator.content(queue, copy);
                 if (content.isPresent()
                         && !sink.test(new ListedMessage(found.getValue().view(), content.get()))) {
                     return false;

@@ -95,8 +95,8 @@ public final class MessageRepair {
                 });
     }
 
-    private CopyCursor find(MessageState state, Set<Ulid> ids) {
-        return new CopyCursor(queue, state, BrowsePosition.START, CopyCursor.among(ids));
+    private CopyIterator find(MessageState state, Set<Ulid> ids) {
+        return new CopyIterator(queue, state, BrowsePosition.START, CopyIterator.among(ids));
     }
 
     /**

@@ -267,7 +267,7 @@ public final class ReplicatedQueues implements QueueReplication {
     }
 
     @Override
-    public Map<String, LiveQueue> held(String name) {
+    public Map<String, LiveQueue> hosted(String name) {
         Map<String, LiveQueue> held = new TreeMap<>();
         led.forEach(
                 (group, queues) ->

@@ -35,7 +35,7 @@ final class StreamFiles implements MachineFiles, StreamStates.Changes {
     final String group;
     private final AttachmentSource attachments;
     private final Executor background;
-    private final Map<Integer, StreamCopier> copiers = new TreeMap<>();
+    private final Map<Integer, StreamAppender> copiers = new TreeMap<>();
 
     /** The dropped streams, whose empty logs stay as long as the stored snapshot has them. */
     private final Set<Integer> obsolete = new TreeSet<>();
@@ -92,19 +92,19 @@ final class StreamFiles implements MachineFiles, StreamStates.Changes {
         }
     }
 
-    private StreamCopier open(int queue, long next) {
+    private StreamAppender open(int queue, long next) {
         StreamLog log = logs.open(queue);
-        if (StreamCopier.fault(log).isPresent()) {
+        if (StreamAppender.fault(log).isPresent()) {
             logs.close(queue);
             log = logs.open(queue);
         }
-        StreamCopier copier = new StreamCopier(queue, log, next, attachments, background);
+        StreamAppender copier = new StreamAppender(queue, log, next, attachments, background);
         copiers.put(queue, copier);
         return copier;
     }
 
-    private StreamCopier copier(int queue) {
-        StreamCopier copier = copiers.get(queue);
+    private StreamAppender copier(int queue) {
+        StreamAppender copier = copiers.get(queue);
         return copier != null ? copier : open(queue, 0);
     }
 
@@ -118,11 +118,11 @@ final class StreamFiles implements MachineFiles, StreamStates.Changes {
 
     /** Returns the messages that a snapshot must keep. */
     List<StreamAttachment> unforced() {
-        return copiers.values().stream().flatMap(StreamCopier::unforced).toList();
+        return copiers.values().stream().flatMap(StreamAppender::unforced).toList();
     }
 
     int unforcedCount() {
-        return copiers.values().stream().mapToInt(StreamCopier::release).sum();
+        return copiers.values().stream().mapToInt(StreamAppender::release).sum();
     }
 
     @Override
@@ -132,7 +132,7 @@ final class StreamFiles implements MachineFiles, StreamStates.Changes {
 
     @Override
     public void appended(StreamAttachment message) {
-        StreamCopier copier = copier(message.queue());
+        StreamAppender copier = copier(message.queue());
         copier.add(message);
         copier.write(leads);
         if (!copier.log.hasRoom()) {
@@ -142,7 +142,7 @@ final class StreamFiles implements MachineFiles, StreamStates.Changes {
 
     @Override
     public void trimmed(int queue, long first) {
-        StreamCopier copier = copier(queue);
+        StreamAppender copier = copier(queue);
         copier.log.trim(first);
         copier.forceLater();
     }
@@ -161,7 +161,7 @@ final class StreamFiles implements MachineFiles, StreamStates.Changes {
     }
 
     private void empty(int queue) {
-        StreamCopier copier = copier(queue);
+        StreamAppender copier = copier(queue);
         trimmed(queue, Math.max(copier.next(), copier.log.next()));
     }
 
@@ -178,7 +178,7 @@ final class StreamFiles implements MachineFiles, StreamStates.Changes {
     @Override
     public void tick() {
         boolean forces = ++ticks % TICKS_PER_FORCE == 0;
-        for (StreamCopier copier : copiers.values()) {
+        for (StreamAppender copier : copiers.values()) {
             copier.check();
             copier.release();
             if (forces) {
@@ -207,12 +207,12 @@ final class StreamFiles implements MachineFiles, StreamStates.Changes {
     private Condition examine() {
         Optional<String> lackOfSpace = Optional.empty();
         Map<String, List<String>> damaged = new TreeMap<>();
-        for (Map.Entry<Integer, StreamCopier> stream : copiers.entrySet()) {
+        for (Map.Entry<Integer, StreamAppender> stream : copiers.entrySet()) {
             StreamLog log = stream.getValue().log;
             if (lackOfSpace.isEmpty()) {
                 lackOfSpace =
                         log.problem()
-                                .filter(StreamCopier::isLackOfSpace)
+                                .filter(StreamAppender::isLackOfSpace)
                                 .map(Throwable::getMessage);
             }
             List<String> files = log.damaged();
@@ -228,7 +228,7 @@ final class StreamFiles implements MachineFiles, StreamStates.Changes {
     private void review() {
         boolean allComplete = true;
         boolean anyFull = false;
-        for (StreamCopier copier : copiers.values()) {
+        for (StreamAppender copier : copiers.values()) {
             copier.write(leads);
             allComplete &= copier.isComplete();
             anyFull |= !copier.log.hasRoom();
@@ -292,7 +292,7 @@ final class StreamFiles implements MachineFiles, StreamStates.Changes {
 
     @Override
     public boolean force() {
-        return copiers.values().stream().allMatch(StreamCopier::force);
+        return copiers.values().stream().allMatch(StreamAppender::force);
     }
 
     @Override
@@ -300,13 +300,13 @@ final class StreamFiles implements MachineFiles, StreamStates.Changes {
         if (restored().isDropped(file)) {
             return () -> Block.empty(Long.MAX_VALUE, Long.MAX_VALUE);
         }
-        StreamCopier copier = copiers.get(file);
+        StreamAppender copier = copiers.get(file);
         return copier == null ? () -> Block.UNKNOWN : copier.export(from);
     }
 
     @Override
     public long accept(Range asked, Block block) {
-        StreamCopier copier = copiers.get(asked.file());
+        StreamAppender copier = copiers.get(asked.file());
         if (copier == null) {
             return asked.to();
         }
@@ -349,7 +349,7 @@ final class StreamFiles implements MachineFiles, StreamStates.Changes {
         }
     }
 
-    private void rewind(int queue, StreamCopier copier) {
+    private void rewind(int queue, StreamAppender copier) {
         if (copier.log.first() > copier.next()) {
             logs.delete(queue);
             StreamLog empty = logs.open(queue);

@@ -3,8 +3,8 @@ package io.mpreg.engine.queue.state;
 import io.mpreg.engine.queue.spi.ConsumerGauges;
 import io.mpreg.engine.queue.spi.ConsumerIdKind;
 import io.mpreg.engine.queue.spi.ConsumerName;
+import io.mpreg.engine.queue.spi.ConsumerSharing;
 import io.mpreg.engine.queue.spi.StoredMessage;
-import io.mpreg.engine.queue.spi.Tenancy;
 import io.mpreg.engine.queue.state.QueueCounters.EventRate;
 import java.util.ArrayDeque;
 import java.util.HashSet;
@@ -39,13 +39,13 @@ public abstract class ConsumerState {
      * @param rank its seniority at the last owner, the lowest first; 0 if none has accepted it yet
      * @param heldMillis the time since an owner first accepted it
      */
-    public record Seat(String key, long rank, long heldMillis, Tenancy tenancy) {
+    public record Seat(String key, long rank, long heldMillis, ConsumerSharing sharing) {
         /** The seat of a consumer that cannot follow its queue. */
         public static final Seat NONE = new Seat("", 0, 0);
 
         /** Creates a seat at an ordinary queue. */
         public Seat(String key, long rank, long heldMillis) {
-            this(key, rank, heldMillis, Tenancy.ORDINARY);
+            this(key, rank, heldMillis, ConsumerSharing.ORDINARY);
         }
     }
 
@@ -100,7 +100,7 @@ public abstract class ConsumerState {
 
     // Set when the consumer attaches; see Seat.
     String key = "";
-    Tenancy tenancy = Tenancy.ORDINARY;
+    ConsumerSharing sharing = ConsumerSharing.ORDINARY;
     long rank;
 
     /** The monotonic time since which the consumer is attached, here or at earlier owners. */
@@ -157,8 +157,8 @@ public abstract class ConsumerState {
 
     final void take(Seat seat) {
         key = seat.key();
-        tenancy = seat.tenancy();
-        if (tenancy != Tenancy.ORDINARY) {
+        sharing = seat.sharing();
+        if (sharing != ConsumerSharing.ORDINARY) {
             limit = 0;
             bytesLeft = Math.min(bytesLeft, MAX_SUBSCRIBER_BYTES);
         }
@@ -171,7 +171,7 @@ public abstract class ConsumerState {
 
     /** Keeps the acknowledgement of a subscriber's delivery from renewing its credit. */
     final void useCredit() {
-        if (tenancy != Tenancy.ORDINARY) {
+        if (sharing != ConsumerSharing.ORDINARY) {
             limit--;
         }
     }

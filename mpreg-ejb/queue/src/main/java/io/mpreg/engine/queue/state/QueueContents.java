@@ -35,9 +35,9 @@ import org.jspecify.annotations.Nullable;
  * @param messages the unfinished messages and the dead letters, in the order of delivery
  * @param marks the deduplication keys whose window is open, apart from those of the messages
  */
-public record QueueContents(List<Held> messages, List<StoredMark> marks) {
+public record QueueContents(List<Message> messages, List<StoredMark> marks) {
     /** A message as recovery would find it. */
-    public record Held(long ref, StoredHead head, int size, StoredCopies copies) {}
+    public record Message(long ref, StoredHead head, int size, StoredCopies copies) {}
 
     /**
      * Takes back all deliveries of a closed queue, and returns its contents, with held copies as
@@ -49,7 +49,7 @@ public record QueueContents(List<Held> messages, List<StoredMark> marks) {
     }
 
     /** Returns the messages of some copies in the order of delivery, and changes nothing. */
-    public static List<Held> list(QueueState state, int queue, Predicate<Copy> wanted) {
+    public static List<Message> list(QueueState state, int queue, Predicate<Copy> wanted) {
         Map<Copy, DeadLetterCause> causes = new HashMap<>();
         state.deadLetters().all().forEach(dead -> causes.put(dead.copy(), dead.cause()));
 
@@ -78,7 +78,7 @@ public record QueueContents(List<Held> messages, List<StoredMark> marks) {
                 .toList();
     }
 
-    private static Held describe(
+    private static Message describe(
             QueueState state, int queue, List<Copy> copies, Map<Copy, DeadLetterCause> causes) {
         Copy first = copies.get(0);
         long groups = first.terms.isDirected() ? state.groups.mask() : 0;
@@ -110,7 +110,7 @@ public record QueueContents(List<Held> messages, List<StoredMark> marks) {
             // to the first group, so record it as finished there.
             progress = progress.finished(state.groups.all().get(0).bit);
         }
-        return new Held(
+        return new Message(
                 first.ref,
                 new StoredHead(queue, first.id(), first.sentAt, first.terms, groups, addressees),
                 first.size,
@@ -135,7 +135,7 @@ public record QueueContents(List<Held> messages, List<StoredMark> marks) {
     }
 
     /** Returns the given ids that are in the queue, each with its reference. */
-    public static Map<Ulid, Long> held(QueueState state, Set<Ulid> ids) {
+    public static Map<Ulid, Long> refs(QueueState state, Set<Ulid> ids) {
         return all(state)
                 .filter(copy -> ids.contains(copy.id()))
                 .collect(Collectors.toMap(Copy::id, Copy::ref, Math::min));
@@ -152,7 +152,7 @@ public record QueueContents(List<Held> messages, List<StoredMark> marks) {
      * Joins a group, and returns the unfinished messages since a time of which it has no copy, each
      * addressed to it alone.
      */
-    public static List<Held> lacking(QueueState state, int queue, String group, long millis) {
+    public static List<Message> lacking(QueueState state, int queue, String group, long millis) {
         ConsumerGroup heir = state.groups.join(group);
         Set<Ulid> has =
                 all(state)
@@ -170,7 +170,7 @@ public record QueueContents(List<Held> messages, List<StoredMark> marks) {
                 .sorted(Comparator.comparingLong(copy -> copy.order))
                 .map(
                         copy ->
-                                new Held(
+                                new Message(
                                         copy.ref,
                                         new StoredHead(
                                                 queue,
@@ -253,7 +253,7 @@ public record QueueContents(List<Held> messages, List<StoredMark> marks) {
         private final int queue;
         private final Map<Byte, ArrayDeque<long[]>> packed = new TreeMap<>();
         private final List<Copy> loose = new ArrayList<>();
-        private final Map<Long, Held> progressed = new HashMap<>();
+        private final Map<Long, Message> progressed = new HashMap<>();
         private final PriorityQueue<Run> runs =
                 new PriorityQueue<>(Comparator.comparing(Run::head, IN_ORDER));
         private long copies;
@@ -354,7 +354,7 @@ public record QueueContents(List<Held> messages, List<StoredMark> marks) {
         }
 
         /** Returns the next message in the order of delivery; null after the last. */
-        public @Nullable Held next() {
+        public @Nullable Message next() {
             if (!sorted) {
                 sorted = true;
                 loose.sort(IN_ORDER);
@@ -365,7 +365,7 @@ public record QueueContents(List<Held> messages, List<StoredMark> marks) {
                 return null;
             }
             Copy first = take();
-            Held known = progressed.isEmpty() ? null : progressed.remove(first.ref);
+            Message known = progressed.isEmpty() ? null : progressed.remove(first.ref);
             if (known != null) {
                 return known;
             }
@@ -373,7 +373,7 @@ public record QueueContents(List<Held> messages, List<StoredMark> marks) {
             while (!runs.isEmpty() && runs.element().head.ref == first.ref) {
                 groups |= 1L << take().group;
             }
-            return new Held(first.ref, head(first, groups), first.size, StoredCopies.FRESH);
+            return new Message(first.ref, head(first, groups), first.size, StoredCopies.FRESH);
         }
 
         private Copy take() {

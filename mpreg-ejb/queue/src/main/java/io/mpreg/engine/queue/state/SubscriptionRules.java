@@ -7,13 +7,13 @@ import io.mpreg.api.MpregLimitException;
 import io.mpreg.api.Ulid;
 import io.mpreg.api.topic.SlowConsumerPolicy;
 import io.mpreg.engine.queue.capacity.QueueCapacity;
+import io.mpreg.engine.queue.spi.ConsumerSharing;
 import io.mpreg.engine.queue.spi.DeliveryTerms;
 import io.mpreg.engine.queue.spi.DroppedMessage;
 import io.mpreg.engine.queue.spi.MessageContent;
 import io.mpreg.engine.queue.spi.QueueSubscription;
 import io.mpreg.engine.queue.spi.SubscriptionGauges;
 import io.mpreg.engine.queue.spi.SubscriptionLimits;
-import io.mpreg.engine.queue.spi.Tenancy;
 import io.mpreg.engine.topic.QueueKind;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -284,8 +284,8 @@ public final class SubscriptionRules {
                 consumers().stream()
                         .filter(
                                 other ->
-                                        consumer.tenancy != Tenancy.SHARED
-                                                || other.tenancy != Tenancy.SHARED)
+                                        consumer.sharing != ConsumerSharing.SHARED
+                                                || other.sharing != ConsumerSharing.SHARED)
                         .toList();
         for (ConsumerState rival : rivals) {
             boolean newer = returning && !(rival.provisional && rival.rank < consumer.rank);
@@ -305,8 +305,8 @@ public final class SubscriptionRules {
 
     /** Returns whether two consumers are an application's instances in the JVMs of two nodes. */
     private static boolean areInstances(ConsumerState one, ConsumerState other) {
-        return one.tenancy == Tenancy.IN_PROCESS
-                && other.tenancy == Tenancy.IN_PROCESS
+        return one.sharing == ConsumerSharing.IN_PROCESS
+                && other.sharing == ConsumerSharing.IN_PROCESS
                 && !one.node().equals(other.node());
     }
 

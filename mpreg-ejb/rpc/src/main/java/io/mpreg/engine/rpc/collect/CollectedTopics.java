@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The awaited topics of one store, on a {@link TopicCollector}. The collector gets their {@link
- * Covers}, and its messages are matched against the waiters here.
+ * CoveringPatterns}, and its messages are matched against the waiters here.
  *
  * <p><b>Threads.</b> Thread-safe. One loop calls what blocks in the collector. Waiters are called,
  * and futures complete, without the lock.
@@ -53,7 +53,7 @@ public final class CollectedTopics implements AwaitedTopics {
     private final @Nullable Long ownRun;
 
     // Guarded by this.
-    private final Covers covers = new Covers();
+    private final CoveringPatterns covers = new CoveringPatterns();
     private final WaiterIndex waiters = new WaiterIndex(covers);
     private final Set<TopicPattern> unwanted = new HashSet<>();
 
@@ -73,7 +73,7 @@ public final class CollectedTopics implements AwaitedTopics {
     private boolean failing;
 
     private record Change(
-            List<Covers.Cover> wanted,
+            List<CoveringPatterns.Cover> wanted,
             Set<TopicPattern> unwanted,
             boolean urgent,
             long interruptions,
@@ -111,7 +111,7 @@ public final class CollectedTopics implements AwaitedTopics {
             if (closed) {
                 return CompletableFuture.failedFuture(ended());
             }
-            Covers.Cover cover = waiters.add(waiter);
+            CoveringPatterns.Cover cover = waiters.add(waiter);
             if (cover.confirmed || (cover.inherited && !started)) {
                 return CompletableFuture.completedFuture(true);
             }

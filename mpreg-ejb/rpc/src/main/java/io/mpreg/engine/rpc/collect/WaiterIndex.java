@@ -26,26 +26,26 @@ final class WaiterIndex {
      */
     private static final class Entry {
         final String pattern;
-        final Covers.Cover cover;
+        final CoveringPatterns.Cover cover;
         Set<AwaitedTopics.Waiter> waiters;
 
-        Entry(AwaitedTopics.Waiter first, String pattern, Covers.Cover cover) {
+        Entry(AwaitedTopics.Waiter first, String pattern, CoveringPatterns.Cover cover) {
             this.pattern = pattern;
             this.cover = cover;
             this.waiters = Set.of(first);
         }
     }
 
-    private final Covers covers;
+    private final CoveringPatterns covers;
     private final Map<String, Entry> byPattern = new HashMap<>();
     private final TopicTable<Entry> wildcards = new TrieTable<>();
 
-    WaiterIndex(Covers covers) {
+    WaiterIndex(CoveringPatterns covers) {
         this.covers = covers;
     }
 
     /** Adds a waiter unless it is there, and returns its cover. */
-    Covers.Cover add(AwaitedTopics.Waiter waiter) {
+    CoveringPatterns.Cover add(AwaitedTopics.Waiter waiter) {
         Entry entry = byPattern.get(waiter.pattern());
         if (entry == null) {
             TopicPattern pattern = TopicPattern.of(waiter.pattern());

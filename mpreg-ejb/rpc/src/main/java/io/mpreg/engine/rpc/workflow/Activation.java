@@ -29,7 +29,7 @@ final class Activation implements SerialExecutor.Handler<Runnable> {
 
     private final Activations all;
     private final WorkflowStore store;
-    private final Resident resident;
+    private final WorkflowHandle resident;
 
     /** The number of tasks that are announced and have not begun. Guarded by the resident. */
     private int expected;
@@ -50,7 +50,10 @@ final class Activation implements SerialExecutor.Handler<Runnable> {
      * @param fresh the request, if its submission has just built it
      */
     Activation(
-            Activations all, WorkflowStore store, Resident resident, @Nullable LoadedCall fresh) {
+            Activations all,
+            WorkflowStore store,
+            WorkflowHandle resident,
+            @Nullable LoadedCall fresh) {
         this.all = all;
         this.store = store;
         this.resident = resident;

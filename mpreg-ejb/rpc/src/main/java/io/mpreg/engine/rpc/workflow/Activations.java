@@ -59,7 +59,7 @@ final class Activations {
      * @param ifEnded the answer for a request that has its result, or was refused
      */
     <T> CompletableFuture<T> ask(
-            Resident resident, Function<Workflow, CompletableFuture<T>> question, T ifEnded) {
+            WorkflowHandle resident, Function<Workflow, CompletableFuture<T>> question, T ifEnded) {
         CompletableFuture<T> answer = new CompletableFuture<>();
         PendingStore pending = resident.storing;
         if (pending == null) {
@@ -81,7 +81,7 @@ final class Activations {
      * Starts a request whose record has just been stored, behind the tasks that have waited for
      * that.
      */
-    void begin(Resident resident, long ref, @Nullable LoadedCall fresh) {
+    void begin(WorkflowHandle resident, long ref, @Nullable LoadedCall fresh) {
         PendingStore pending = Objects.requireNonNull(resident.storing);
         resident.ref = ref;
         pending.decide(true);
@@ -91,7 +91,7 @@ final class Activations {
     }
 
     private <T> void askStored(
-            Resident resident,
+            WorkflowHandle resident,
             Function<Workflow, CompletableFuture<T>> question,
             T ifEnded,
             CompletableFuture<T> answer) {
@@ -115,7 +115,8 @@ final class Activations {
                 });
     }
 
-    private void post(Resident resident, @Nullable LoadedCall fresh, Consumer<Activation> task) {
+    private void post(
+            WorkflowHandle resident, @Nullable LoadedCall fresh, Consumer<Activation> task) {
         Activation activation;
         synchronized (resident) {
             activation =
@@ -133,7 +134,7 @@ final class Activations {
      *
      * @param fresh the request, which spares its reading if a turn is free now
      */
-    void lineUp(Resident resident, @Nullable LoadedCall fresh) {
+    void lineUp(WorkflowHandle resident, @Nullable LoadedCall fresh) {
         synchronized (resident) {
             if (resident.inLine || store.isClosed()) {
                 return;
@@ -147,7 +148,7 @@ final class Activations {
         }
     }
 
-    private void grant(Resident resident, @Nullable LoadedCall fresh) {
+    private void grant(WorkflowHandle resident, @Nullable LoadedCall fresh) {
         synchronized (resident) {
             resident.inLine = false;
         }
@@ -158,7 +159,7 @@ final class Activations {
      * Takes a request over from a former owner. One that only waits gets its alarm, and needs no
      * activation. The future completes when its waits listen.
      */
-    CompletableFuture<?> recover(Resident resident) {
+    CompletableFuture<?> recover(WorkflowHandle resident) {
         resident.begun = resident.facts().length > 0;
         resident.uncertainUntil = store.now();
         resident.resumed = false;
@@ -178,7 +179,7 @@ final class Activations {
     }
 
     /** Lets the recovered requests go on, in the order of their submission. */
-    void start(List<Resident> recovered) {
+    void start(List<WorkflowHandle> recovered) {
         recovered.stream()
                 .filter(one -> one.wakeAt == Waits.NEVER)
                 .forEach(one -> lineUp(one, null));
@@ -186,7 +187,7 @@ final class Activations {
     }
 
     /** Begins the waits of a recovered request. */
-    CompletableFuture<?> resume(Resident resident, LoadedCall call, History history) {
+    CompletableFuture<?> resume(WorkflowHandle resident, LoadedCall call, History history) {
         resident.resumed = true;
         // The clock of the former owner may have been ahead.
         resident.uncertainUntil = Math.max(resident.uncertainUntil, history.latest());
@@ -195,7 +196,7 @@ final class Activations {
         return watches.begin(resident, watchesOf(resident, call, waits::isOpen));
     }
 
-    List<Watch> watchesOf(Resident resident, LoadedCall call, IntPredicate wanted) {
+    List<Watch> watchesOf(WorkflowHandle resident, LoadedCall call, IntPredicate wanted) {
         return call.graph().events().stream()
                 .filter(event -> !event.isSignal() && wanted.test(event.index()))
                 .flatMap(
@@ -215,7 +216,7 @@ final class Activations {
     }
 
     /* The offers need turns themselves, so no request waits for them while it has one. */
-    private void wake(Resident resident) {
+    private void wake(WorkflowHandle resident) {
         if (resident.watches.length == 0) {
             rouse(resident);
         } else {
@@ -224,14 +225,14 @@ final class Activations {
     }
 
     /** Ends the pause of a request that waits for another. */
-    void hurry(Resident resident) {
+    void hurry(WorkflowHandle resident) {
         resident.hurried = true;
         if (resident.storing == null) {
             rouse(resident);
         }
     }
 
-    private void rouse(Resident resident) {
+    private void rouse(WorkflowHandle resident) {
         if (resident.isActive()) {
             post(resident, null, activation -> {});
         } else {
@@ -240,11 +241,11 @@ final class Activations {
     }
 
     /** Ends the activations of a store that has closed. */
-    void close(Collection<Resident> residents) {
+    void close(Collection<WorkflowHandle> residents) {
         calls.clear();
         waking.clear();
         alarms.close();
-        for (Resident resident : residents) {
+        for (WorkflowHandle resident : residents) {
             if (resident.isActive()) {
                 post(resident, null, any -> {});
             }

@@ -28,7 +28,7 @@ final class Admission {
     private final WorkflowStore store;
     private final ResultIndex results;
     private final WorkflowServices services;
-    private final Map<String, Resident> open = new ConcurrentHashMap<>();
+    private final Map<String, WorkflowHandle> open = new ConcurrentHashMap<>();
     private final AtomicLong bytes = new AtomicLong();
     final KeptSignals signals = new KeptSignals();
 
@@ -38,11 +38,11 @@ final class Admission {
         this.services = store.services;
     }
 
-    @Nullable Resident find(String id) {
+    @Nullable WorkflowHandle find(String id) {
         return open.get(id);
     }
 
-    Collection<Resident> all() {
+    Collection<WorkflowHandle> all() {
         return open.values();
     }
 
@@ -75,7 +75,7 @@ final class Admission {
      *
      * @param extra the heap that it needs besides, and that others book
      */
-    void admit(Resident resident, long extra, UserLimits limits) {
+    void admit(WorkflowHandle resident, long extra, UserLimits limits) {
         check(resident.size);
         int maxSignals = Math.max(1, services.settings().maxCalls() / SIGNALS_PART);
         if (resident.signal != null && signals.count() >= maxSignals) {
@@ -98,7 +98,7 @@ final class Admission {
     }
 
     /** Adds a request that is stored already, whatever the limits. */
-    void add(Resident resident) {
+    void add(WorkflowHandle resident) {
         services.memory().add(resident.bytes());
         bytes.addAndGet(resident.size);
         if (resident.signal != null) {
@@ -107,7 +107,7 @@ final class Admission {
         open.put(resident.id, resident);
     }
 
-    void remove(Resident resident) {
+    void remove(WorkflowHandle resident) {
         if (open.remove(resident.id, resident)) {
             services.memory().release(resident.bytes());
             bytes.addAndGet(-resident.size);
@@ -123,8 +123,8 @@ final class Admission {
     }
 
     /** Returns a request for which this store answers. */
-    @Nullable Resident findOwn(String id) {
-        Resident resident = find(id);
+    @Nullable WorkflowHandle findOwn(String id) {
+        WorkflowHandle resident = find(id);
         return resident == null || resident.offered ? null : resident;
     }
 }

@@ -22,25 +22,25 @@ final class Alarms {
     private static final long MAX_SLEEP_MS = Duration.ofDays(1).toMillis();
 
     private final WorkflowStore store;
-    private final Consumer<Resident> wake;
+    private final Consumer<WorkflowHandle> wake;
 
     // Guarded by this.
-    private final TreeSet<Resident> sleeping =
+    private final TreeSet<WorkflowHandle> sleeping =
             new TreeSet<>(
-                    Comparator.<Resident>comparingLong(one -> one.wakeAt)
+                    Comparator.<WorkflowHandle>comparingLong(one -> one.wakeAt)
                             .thenComparing(one -> one.id)
                             .thenComparingLong(one -> one.since));
     private Timers.@Nullable Timer timer;
     private long timerAt = Waits.NEVER;
     private boolean running;
 
-    Alarms(WorkflowStore store, Consumer<Resident> wake) {
+    Alarms(WorkflowStore store, Consumer<WorkflowHandle> wake) {
         this.store = store;
         this.wake = wake;
     }
 
     /** Replaces the time of a request, given by its own clock; {@link Waits#NEVER} for none. */
-    void set(Resident resident, long ownTime) {
+    void set(WorkflowHandle resident, long ownTime) {
         long time =
                 ownTime >= Waits.NEVER - Math.abs(resident.shift)
                         ? ownTime
@@ -82,12 +82,12 @@ final class Alarms {
     }
 
     private void ring(long at) {
-        List<Resident> due = new ArrayList<>();
+        List<WorkflowHandle> due = new ArrayList<>();
         synchronized (this) {
             // The time of the timer has passed, even if the wall clock was set back meanwhile.
             long now = Math.max(at, store.now());
             while (!sleeping.isEmpty() && sleeping.first().wakeAt <= now) {
-                Resident first = sleeping.pollFirst();
+                WorkflowHandle first = sleeping.pollFirst();
                 first.wakeAt = Waits.NEVER;
                 due.add(first);
             }

@@ -21,7 +21,7 @@ import java.util.concurrent.CompletableFuture;
  * The {@link WorkflowFunctions} of one workflow. One that has to wait ends its try as a full
  * provider would.
  */
-record BuiltInSteps(Activations all, Resident resident, ClientContext author) {
+record BuiltInSteps(Activations all, WorkflowHandle resident, ClientContext author) {
 
     /** Makes one try. The future never fails. */
     CompletableFuture<CommandEnd> run(CommandPlan step, List<Payload> args) {

@@ -43,7 +43,7 @@ final class Calls {
 
     private final WorkflowStore store;
     private final WorkflowServices services;
-    private final Resident resident;
+    private final WorkflowHandle resident;
     private final LoadedCall call;
     private final History history;
     private final Waits waits;
@@ -68,7 +68,7 @@ final class Calls {
 
     Calls(
             WorkflowStore store,
-            Resident resident,
+            WorkflowHandle resident,
             LoadedCall call,
             History history,
             Waits waits,

@@ -26,7 +26,7 @@ import java.util.function.IntPredicate;
  * @param busy tells the calls that run, or whose end is being stored
  */
 record Decisions(
-        Resident resident,
+        WorkflowHandle resident,
         History history,
         Waits waits,
         FactWriter writer,

@@ -48,7 +48,7 @@ final class Endings {
 
     /** An end that is still to be announced. */
     private static final class Pending {
-        final Resident resident;
+        final WorkflowHandle resident;
         final Announcement announcement;
 
         /** Completes when the removal of the request's record is durable. */
@@ -60,7 +60,7 @@ final class Endings {
         long failingSince;
         String obstacle = "";
 
-        Pending(Resident resident, Announcement announcement) {
+        Pending(WorkflowHandle resident, Announcement announcement) {
             this.resident = resident;
             this.announcement = announcement;
         }
@@ -70,7 +70,7 @@ final class Endings {
     private final WorkflowServices services;
     private final ResultIndex results;
     private final Watches watches;
-    private final BiConsumer<Resident, CompletableFuture<?>> gone;
+    private final BiConsumer<WorkflowHandle, CompletableFuture<?>> gone;
     private final Turns turns = new Turns(PARALLEL);
     private final Map<String, Pending> pending = new ConcurrentHashMap<>();
 
@@ -84,7 +84,7 @@ final class Endings {
             WorkflowStore store,
             ResultIndex results,
             Watches watches,
-            BiConsumer<Resident, CompletableFuture<?>> gone) {
+            BiConsumer<WorkflowHandle, CompletableFuture<?>> gone) {
         this.store = store;
         this.services = store.services;
         this.results = results;
@@ -99,7 +99,7 @@ final class Endings {
 
     /** Takes a request whose result has just been stored. */
     void ended(
-            Resident resident,
+            WorkflowHandle resident,
             StoredCall call,
             ResultComposer.Composed result,
             long ref,
@@ -127,7 +127,7 @@ final class Endings {
     }
 
     /** Takes a request that a former owner has left beside its result. */
-    void recovered(Resident resident, Fact.End end) {
+    void recovered(WorkflowHandle resident, Fact.End end) {
         resident.state = end.state();
         resume(
                 new Pending(
@@ -208,7 +208,8 @@ final class Endings {
     }
 
     /** Publishes the value of a call that a topic has caused, until the call is too old. */
-    private CompletionStage<?> publishValue(Resident resident, StoredCall call, Payload result) {
+    private CompletionStage<?> publishValue(
+            WorkflowHandle resident, StoredCall call, Payload result) {
         Optional<Payload> value =
                 ResultComposer.decode(result, services.own().codec()).results().values().stream()
                         .map(Value::payload)
@@ -323,7 +324,7 @@ final class Endings {
     }
 
     private void remove(Pending end) {
-        Resident resident = end.resident;
+        WorkflowHandle resident = end.resident;
         pending.remove(resident.id, end);
         end.announcement.ticket().ifPresent(services.ends()::giveBack);
         gone.accept(resident, end.removed);

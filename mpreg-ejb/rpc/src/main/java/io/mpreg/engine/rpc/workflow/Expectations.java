@@ -14,15 +14,15 @@ import java.util.Set;
  * <p><b>Threads.</b> Thread-safe.
  */
 public final class Expectations {
-    private final Map<String, Map<Resident, Runnable>> byTarget = new HashMap<>();
-    private final Map<Resident, Set<String>> targets = new HashMap<>();
+    private final Map<String, Map<WorkflowHandle, Runnable>> byTarget = new HashMap<>();
+    private final Map<WorkflowHandle, Set<String>> targets = new HashMap<>();
 
-    synchronized void add(String target, Resident waiting, Runnable wake) {
+    synchronized void add(String target, WorkflowHandle waiting, Runnable wake) {
         byTarget.computeIfAbsent(target, any -> new LinkedHashMap<>(2)).put(waiting, wake);
         targets.computeIfAbsent(waiting, any -> new HashSet<>(2)).add(target);
     }
 
-    synchronized void forget(Resident ended) {
+    synchronized void forget(WorkflowHandle ended) {
         for (String target : Objects.requireNonNullElse(targets.remove(ended), Set.<String>of())) {
             byTarget.computeIfPresent(
                     target,
@@ -35,7 +35,7 @@ public final class Expectations {
 
     /** Wakes those that wait for a workflow. */
     public void announce(String target) {
-        Map<Resident, Runnable> waiting;
+        Map<WorkflowHandle, Runnable> waiting;
         synchronized (this) {
             waiting = byTarget.remove(target);
         }

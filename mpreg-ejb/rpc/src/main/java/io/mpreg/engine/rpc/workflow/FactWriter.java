@@ -24,7 +24,7 @@ import java.util.stream.Stream;
 final class FactWriter {
 
     private final WorkflowStore store;
-    private final Resident resident;
+    private final WorkflowHandle resident;
     private final History history;
     private final SerialExecutor<Runnable> serial;
     private final List<Fact> underWay = new ArrayList<>(2);
@@ -36,7 +36,7 @@ final class FactWriter {
 
     FactWriter(
             WorkflowStore store,
-            Resident resident,
+            WorkflowHandle resident,
             History history,
             SerialExecutor<Runnable> serial) {
         this.store = store;

@@ -18,19 +18,19 @@ import java.util.function.BiConsumer;
  * <p><b>Threads.</b> Thread-safe.
  */
 final class FunctionTurns {
-    private static final Comparator<Resident> URGENT_FIRST =
-            Comparator.<Resident, Priority>comparing(one -> one.priority)
+    private static final Comparator<WorkflowHandle> URGENT_FIRST =
+            Comparator.<WorkflowHandle, Priority>comparing(one -> one.priority)
                     .thenComparingLong(one -> one.since)
                     .thenComparing(one -> one.id);
 
     private static final class Line {
-        final TreeSet<Resident> waiting = new TreeSet<>(URGENT_FIRST);
+        final TreeSet<WorkflowHandle> waiting = new TreeSet<>(URGENT_FIRST);
         int taken;
     }
 
     private final int perFunction;
     private final MemoryAccount memory;
-    private final BiConsumer<Resident, String> grant;
+    private final BiConsumer<WorkflowHandle, String> grant;
 
     /** The functions of which a turn is taken. */
     private final Map<String, Line> lines = new HashMap<>();
@@ -40,14 +40,14 @@ final class FunctionTurns {
      *
      * @param grant hands a turn to a workflow that has waited; it must not block
      */
-    FunctionTurns(int perFunction, MemoryAccount memory, BiConsumer<Resident, String> grant) {
+    FunctionTurns(int perFunction, MemoryAccount memory, BiConsumer<WorkflowHandle, String> grant) {
         this.perFunction = perFunction;
         this.memory = memory;
         this.grant = grant;
     }
 
     /** Takes a turn, or else joins the line. */
-    boolean take(Resident resident, String function) {
+    boolean take(WorkflowHandle resident, String function) {
         int limit = limit(resident);
         synchronized (this) {
             Line line = lines.computeIfAbsent(function, any -> new Line());
@@ -61,7 +61,7 @@ final class FunctionTurns {
     }
 
     /* The number of functions has no bound, so each gets one turn while the memory is short. */
-    private int limit(Resident typical) {
+    private int limit(WorkflowHandle typical) {
         if (!memory.reserve(typical.size)) {
             return 1;
         }
@@ -69,9 +69,9 @@ final class FunctionTurns {
         return perFunction;
     }
 
-    void giveBack(Resident resident, String function) {
+    void giveBack(WorkflowHandle resident, String function) {
         int limit = limit(resident);
-        List<Resident> next = new ArrayList<>(1);
+        List<WorkflowHandle> next = new ArrayList<>(1);
         synchronized (this) {
             Line line = Objects.requireNonNull(lines.get(function));
             for (line.taken--;
@@ -87,7 +87,7 @@ final class FunctionTurns {
     }
 
     /** Takes a workflow that has ended or moved out of all lines. */
-    synchronized void leave(Resident resident) {
+    synchronized void leave(WorkflowHandle resident) {
         lines.values().forEach(line -> line.waiting.remove(resident));
     }
 

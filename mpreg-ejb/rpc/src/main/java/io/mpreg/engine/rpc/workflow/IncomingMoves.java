@@ -35,12 +35,12 @@ final class IncomingMoves {
 
     /** A request that collects its events, but is not stored yet. */
     private static final class Offer {
-        final Resident resident;
+        final WorkflowHandle resident;
         final MoveStep step;
         Timers.@Nullable Timer expiry;
         boolean adopting;
 
-        Offer(Resident resident, MoveStep step) {
+        Offer(WorkflowHandle resident, MoveStep step) {
             this.resident = resident;
             this.step = step;
         }
@@ -51,7 +51,7 @@ final class IncomingMoves {
     private final ResultIndex results;
     private final Activations activations;
     private final Object submissions;
-    private final BiConsumer<Resident, MpregException> forget;
+    private final BiConsumer<WorkflowHandle, MpregException> forget;
     private final Map<String, Offer> offers = new HashMap<>();
 
     IncomingMoves(
@@ -59,7 +59,7 @@ final class IncomingMoves {
             ResultIndex results,
             Activations activations,
             Object submissions,
-            BiConsumer<Resident, MpregException> forget) {
+            BiConsumer<WorkflowHandle, MpregException> forget) {
         this.store = activations.store;
         this.open = open;
         this.results = results;
@@ -118,7 +118,7 @@ final class IncomingMoves {
 
     private CompletableFuture<Answer> offer(MoveStep step, boolean welcome) {
         StoredCall call = StoredCall.read(step.record());
-        Resident resident = new Resident(call, store.origin(call.origin()));
+        WorkflowHandle resident = new WorkflowHandle(call, store.origin(call.origin()));
         List<Watch> waits =
                 activations.watchesOf(resident, LoadedCall.of(call, store.services), any -> true);
         resident.storing = new PendingStore();
@@ -185,7 +185,7 @@ final class IncomingMoves {
     }
 
     private CompletableFuture<Answer> adopt(Offer offer, String from, long lead) {
-        Resident resident = offer.resident;
+        WorkflowHandle resident = offer.resident;
         CompletableFuture<?> shifted =
                 lead == 0
                         ? CompletableFuture.completedFuture(true)

@@ -43,29 +43,29 @@ final class KeptSignals {
         }
     }
 
-    private final Map<Line, TreeMap<String, Resident>> lines = new HashMap<>();
+    private final Map<Line, TreeMap<String, WorkflowHandle>> lines = new HashMap<>();
     private int count;
 
     synchronized int count() {
         return count;
     }
 
-    synchronized void add(Line line, Resident carrier) {
+    synchronized void add(Line line, WorkflowHandle carrier) {
         if (lines.computeIfAbsent(line, any -> new TreeMap<>(AS_SENT)).put(carrier.id, carrier)
                 == null) {
             count++;
         }
     }
 
-    synchronized void remove(Line line, Resident carrier) {
-        TreeMap<String, Resident> kept = lines.get(line);
+    synchronized void remove(Line line, WorkflowHandle carrier) {
+        TreeMap<String, WorkflowHandle> kept = lines.get(line);
         if (kept != null && kept.remove(carrier.id, carrier)) {
             count--;
             lines.remove(line, Map.of());
         }
     }
 
-    synchronized Optional<Resident> first(Line line) {
+    synchronized Optional<WorkflowHandle> first(Line line) {
         return Optional.ofNullable(lines.get(line)).map(kept -> kept.firstEntry().getValue());
     }
 

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
  * collected since the application submitted it in a transaction. The workflow listens already, and
  * takes its own offers afterwards, so none is missed or reordered.
  */
-record ListenerTakeover(Activations activations, Resident listener) {
+record ListenerTakeover(Activations activations, WorkflowHandle listener) {
 
     /** Finds the listener of a request. */
     static Optional<ListenerTakeover> of(StoredCall call, Admission open, Activations activations) {
@@ -34,7 +34,7 @@ record ListenerTakeover(Activations activations, Resident listener) {
     }
 
     /** Stores copies of the listener's facts for a workflow whose own record follows. */
-    CompletableFuture<?> copyTo(Resident heir) {
+    CompletableFuture<?> copyTo(WorkflowHandle heir) {
         WorkflowStore store = activations.store;
         Stream.of(listener.watches).forEach(watch -> watch.heir = heir);
         return activations
@@ -57,7 +57,7 @@ record ListenerTakeover(Activations activations, Resident listener) {
                         });
     }
 
-    private CompletableFuture<Void> copy(FactRecord one, Resident heir) {
+    private CompletableFuture<Void> copy(FactRecord one, WorkflowHandle heir) {
         return one.fact() instanceof Fact.Arrival
                         || one.fact() instanceof Fact.WaitEnd
                         || one.fact() instanceof Fact.Shift

@@ -58,7 +58,7 @@ record LoadedCall(StoredCall stored, Graph graph, ClientContext caller) {
     }
 
     /** Reads the facts of the request. */
-    History history(Resident resident, WorkflowStore store) {
+    History history(WorkflowHandle resident, WorkflowStore store) {
         History history = new History(graph, stored.since(), ref -> store.fact(ref).value());
         long shift = 0;
         for (long ref : resident.facts()) {

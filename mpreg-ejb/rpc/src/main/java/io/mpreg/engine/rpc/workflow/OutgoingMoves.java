@@ -66,11 +66,11 @@ public final class OutgoingMoves {
     private final Admission open;
     private final ResultIndex results;
     private final Activations activations;
-    private final BiConsumer<Resident, CompletableFuture<?>> gone;
-    private final Set<Resident> moving = ConcurrentHashMap.newKeySet();
+    private final BiConsumer<WorkflowHandle, CompletableFuture<?>> gone;
+    private final Set<WorkflowHandle> moving = ConcurrentHashMap.newKeySet();
 
     /** The departures of the requests that their targets may have. */
-    private final Map<Resident, Departure> inDoubt = new ConcurrentHashMap<>();
+    private final Map<WorkflowHandle, Departure> inDoubt = new ConcurrentHashMap<>();
 
     /** The departures of removed requests. */
     private final Set<Departure> unreleased = ConcurrentHashMap.newKeySet();
@@ -87,7 +87,7 @@ public final class OutgoingMoves {
             Admission open,
             ResultIndex results,
             Activations activations,
-            BiConsumer<Resident, CompletableFuture<?>> gone) {
+            BiConsumer<WorkflowHandle, CompletableFuture<?>> gone) {
         this.store = activations.store;
         this.open = open;
         this.results = results;
@@ -97,7 +97,7 @@ public final class OutgoingMoves {
 
     /** Takes a departure that an earlier period has left. */
     void recover(long ref, FactRecord record) {
-        Resident resident = open.find(record.requestId());
+        WorkflowHandle resident = open.find(record.requestId());
         Departure departure =
                 new Departure(ref, record.requestId(), ((Fact.Departure) record.fact()).to());
         if (resident == null || resident.since != record.since()) {
@@ -120,7 +120,7 @@ public final class OutgoingMoves {
      * there.
      */
     boolean mayReturn(String id) {
-        Resident resident = open.find(id);
+        WorkflowHandle resident = open.find(id);
         left.remove(id);
         return (resident == null || !(moving.contains(resident) || inDoubt.containsKey(resident)))
                 && unreleased.stream().noneMatch(departure -> departure.id.equals(id));
@@ -169,7 +169,7 @@ public final class OutgoingMoves {
      * Lets a request go on here that a forgotten node may have taken; returns false for any other.
      */
     boolean takeBack(String id, Predicate<String> forgotten) {
-        Resident resident = open.find(id);
+        WorkflowHandle resident = open.find(id);
         Departure departure = resident == null ? null : inDoubt.get(resident);
         if (resident == null
                 || departure == null
@@ -269,7 +269,7 @@ public final class OutgoingMoves {
         return code == ErrorCode.UNAVAILABLE || code == ErrorCode.TIMED_OUT;
     }
 
-    private CompletableFuture<?> move(Resident resident, Stores stores, String to) {
+    private CompletableFuture<?> move(WorkflowHandle resident, Stores stores, String to) {
         return store.records.hold(resident.since + resident.shift).isEmpty()
                         && resident.storing == null
                         && moving.add(resident)
@@ -322,7 +322,7 @@ public final class OutgoingMoves {
                 store::onWorker);
     }
 
-    private void keepHalted(Resident resident, String to) {
+    private void keepHalted(WorkflowHandle resident, String to) {
         String reason =
                 to.equals(Stores.REPLICATED)
                         ? "it is moving to the replicated requests, and waits until a majority of their nodes runs"
@@ -344,13 +344,13 @@ public final class OutgoingMoves {
     /** One try to move an open request. */
     private final class Attempt {
 
-        private final Resident resident;
+        private final WorkflowHandle resident;
         private final Stores stores;
         private final String to;
         private final long number = store.services.host().ulids().next().low();
         private final CompletableFuture<Boolean> over = new CompletableFuture<>();
 
-        Attempt(Resident resident, Stores stores, String wanted) {
+        Attempt(WorkflowHandle resident, Stores stores, String wanted) {
             this.resident = resident;
             this.stores = stores;
             // Only the target of an earlier try knows how that has ended.

@@ -81,7 +81,7 @@ final class ResultIndex {
                         id,
                         ref,
                         size,
-                        Resident.shortDigest(end.digest()),
+                        WorkflowHandle.shortDigest(end.digest()),
                         store.origin(
                                 new Origin(end.owner(), end.functions(), end.kind().orElse(""))),
                         end.state(),

@@ -62,7 +62,7 @@ record SavedPages(WorkflowStore store, Admission open, ResultIndex results) {
     }
 
     private Optional<SavedRequest> read(String id, Permissions reader) throws Hidden {
-        for (Resident resident = open.findOwn(id);
+        for (WorkflowHandle resident = open.findOwn(id);
                 resident != null && resident.storing == null && !resident.moved;
                 resident = open.findOwn(id)) {
             long[] facts = resident.facts();

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class Stopping {
 
-    private final Resident resident;
+    private final WorkflowHandle resident;
 
     private final History history;
     private final Waits waits;
@@ -30,7 +30,8 @@ final class Stopping {
     /** The write of the stop; null unless this activation has begun it. */
     private @Nullable CompletableFuture<Boolean> write;
 
-    Stopping(Resident resident, History history, Waits waits, FactWriter writer, Calls calls) {
+    Stopping(
+            WorkflowHandle resident, History history, Waits waits, FactWriter writer, Calls calls) {
 
         this.resident = resident;
 

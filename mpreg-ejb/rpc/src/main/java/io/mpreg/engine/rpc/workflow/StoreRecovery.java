@@ -33,10 +33,10 @@ final class StoreRecovery {
 
     private final WorkflowStore store;
     private final ResultIndex results;
-    private final Map<String, Resident> requests = new LinkedHashMap<>();
+    private final Map<String, WorkflowHandle> requests = new LinkedHashMap<>();
 
     /** The later requests under an id that is taken. */
-    private final List<Resident> doubles = new ArrayList<>();
+    private final List<WorkflowHandle> doubles = new ArrayList<>();
 
     /** The records of moves that were under way, by their references. */
     final Map<Long, FactRecord> departures = new LinkedHashMap<>();
@@ -61,7 +61,7 @@ final class StoreRecovery {
      * Reads all records, and returns the requests in the order of their submission. After a failure
      * it goes on where it was.
      */
-    Collection<Resident> read() {
+    Collection<WorkflowHandle> read() {
         for (; next < refs.length; next++) {
             long ref = refs[next];
             Payload record = store.records.read(ref).payload();
@@ -78,8 +78,8 @@ final class StoreRecovery {
     }
 
     /** Returns the requests that {@link #read} has left out, because their ids are taken. */
-    List<Resident> doubles() {
-        for (Resident later : doubles) {
+    List<WorkflowHandle> doubles() {
+        for (WorkflowHandle later : doubles) {
             store.services
                     .counts()
                     .warn(
@@ -100,7 +100,7 @@ final class StoreRecovery {
                     LogText.of(e.getMessage()));
             return;
         }
-        Resident resident = new Resident(call, store.origin(call.origin()));
+        WorkflowHandle resident = new WorkflowHandle(call, store.origin(call.origin()));
         resident.ref = ref;
         Optional.ofNullable(ahead.remove(new Key(resident.id, resident.since)))
                 .ifPresent(facts -> facts.forEach(resident::addFact));
@@ -110,7 +110,7 @@ final class StoreRecovery {
     }
 
     /* A repeated submission that has done nothing goes. One that has may have something to undo. */
-    private boolean discardIfRepeated(Resident later) {
+    private boolean discardIfRepeated(WorkflowHandle later) {
         boolean repeated =
                 Objects.requireNonNull(requests.get(later.id)).digest == later.digest
                         && later.facts().length == 0;
@@ -120,7 +120,7 @@ final class StoreRecovery {
         return repeated;
     }
 
-    private Optional<Resident> requestOf(FactRecord record) {
+    private Optional<WorkflowHandle> requestOf(FactRecord record) {
         return Stream.concat(Stream.ofNullable(requests.get(record.requestId())), doubles.stream())
                 .filter(one -> one.since == record.since() && one.id.equals(record.requestId()))
                 .findFirst();
@@ -173,7 +173,7 @@ final class StoreRecovery {
                                                         Optional.empty()),
                                                 Optional.empty())));
         long at = released.timestamp().toEpochMilli();
-        Resident open = requests.get(id);
+        WorkflowHandle open = requests.get(id);
         long since = open == null ? at : open.since;
         Fact.End end =
                 new Fact.End(

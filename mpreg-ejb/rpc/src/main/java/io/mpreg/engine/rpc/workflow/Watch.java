@@ -28,7 +28,7 @@ final class Watch implements AwaitedTopics.Waiter {
     final int event;
 
     private final Activations activations;
-    private final Resident resident;
+    private final WorkflowHandle resident;
     private final String pattern;
 
     /** The parts of the request's moment, which save an object; the run is 0 without one. */
@@ -38,11 +38,11 @@ final class Watch implements AwaitedTopics.Waiter {
     private final @Nullable EventMatcher filter;
 
     /** The workflow that has taken the events of this listener over. */
-    volatile @Nullable Resident heir;
+    volatile @Nullable WorkflowHandle heir;
 
     Watch(
             Activations activations,
-            Resident resident,
+            WorkflowHandle resident,
             EventPlan plan,
             TopicPattern pattern,
             @Nullable Moment moment) {
@@ -80,7 +80,7 @@ final class Watch implements AwaitedTopics.Waiter {
         if (filter != null && !filter.matches(message)) {
             return null;
         }
-        Function<Resident, CompletableFuture<Boolean>> offer =
+        Function<WorkflowHandle, CompletableFuture<Boolean>> offer =
                 to -> activations.ask(to, workflow -> workflow.offer(event, message), false);
         return offer.apply(resident)
                 .thenCompose(

@@ -32,14 +32,14 @@ final class Watches {
     /**
      * Begins the waits of a request. The future completes when every later message reaches them.
      */
-    CompletableFuture<Void> begin(Resident resident, List<Watch> watches) {
+    CompletableFuture<Void> begin(WorkflowHandle resident, List<Watch> watches) {
         resident.watches = watches.toArray(Watch[]::new);
         watches.forEach(watch -> count(watch, 1));
         return Futures.forAll(watches, topics::add);
     }
 
     /** Ends the waits of a request, but for the events that pass a test. */
-    void retain(Resident resident, IntPredicate needed) {
+    void retain(WorkflowHandle resident, IntPredicate needed) {
         if (resident.watches.length == 0) {
             return;
         }

@@ -44,7 +44,7 @@ final class Workflow implements WorkflowView.Present {
     private final Activations all;
     private final Activation activation;
     private final WorkflowStore store;
-    private final Resident resident;
+    private final WorkflowHandle resident;
     private final LoadedCall call;
     private final Graph graph;
     private final History history;
@@ -64,7 +64,7 @@ final class Workflow implements WorkflowView.Present {
     Workflow(
             Activations all,
             Activation activation,
-            Resident resident,
+            WorkflowHandle resident,
             LoadedCall call,
             History history) {
         this.all = all;

@@ -47,7 +47,7 @@ public final class WorkflowCounts {
     }
 
     /** Records whether a request needs an operator, and logs the reason when it begins to. */
-    void mark(Resident resident, Optional<String> trouble) {
+    void mark(WorkflowHandle resident, Optional<String> trouble) {
         if (resident.stuck == trouble.isPresent()) {
             return;
         }

@@ -70,7 +70,7 @@ public final class WorkflowQueries {
 
     /** Yields the result of a request that the caller has submitted, when it has ended. */
     public CompletableFuture<RpcResult> awaitResult(String id, ClientContext caller) {
-        Resident resident = open.find(id);
+        WorkflowHandle resident = open.find(id);
         CompletableFuture<Payload> awaited = resident == null ? null : resident.awaitResult();
         if (awaited == null || store.isClosed()) {
             return CompletableFuture.supplyAsync(
@@ -86,12 +86,12 @@ public final class WorkflowQueries {
 
     /** Returns the latest failure of a request whose result is awaited; empty if there is none. */
     public String obstacle(String id) {
-        return Optional.ofNullable(open.findOwn(id)).map(Resident::obstacle).orElse("");
+        return Optional.ofNullable(open.findOwn(id)).map(WorkflowHandle::obstacle).orElse("");
     }
 
     /** Yields the state of a request and its commands; empty if the request is unknown. */
     public CompletableFuture<Optional<WorkflowStatus>> status(String id, Permissions reader) {
-        Resident resident = open.findOwn(id);
+        WorkflowHandle resident = open.findOwn(id);
         CompletableFuture<Optional<WorkflowStatus>> ofOpen =
                 CompletableFuture.completedFuture(Optional.empty());
         if (resident != null) {
@@ -174,7 +174,7 @@ public final class WorkflowQueries {
      * Returns the summary of a request without reading storage; empty if the request is unknown.
      */
     public Optional<WorkflowInfo> info(String id, Permissions reader) {
-        Resident resident = open.findOwn(id);
+        WorkflowHandle resident = open.findOwn(id);
         Optional<ResultIndex.Entry> result = results.find(id);
         store.requireOpen();
         result.map(ResultIndex.Entry::origin)
@@ -183,7 +183,7 @@ public final class WorkflowQueries {
         return result.map(this::info).or(() -> Optional.ofNullable(resident).map(this::info));
     }
 
-    private WorkflowInfo info(Resident resident) {
+    private WorkflowInfo info(WorkflowHandle resident) {
         return new WorkflowInfo(
                 resident.id,
                 resident.state,
@@ -210,14 +210,14 @@ public final class WorkflowQueries {
     }
 
     private boolean isStuck(String id) {
-        Resident resident = open.findOwn(id);
+        WorkflowHandle resident = open.findOwn(id);
         return resident != null && resident.stuck;
     }
 
     /** Lists a page of the requests that a caller may see. */
     public WorkflowPage list(WorkflowQuery query, Permissions reader) {
         WorkflowListing listing = new WorkflowListing(query, reader);
-        List<Resident> residents = open.all().stream().filter(one -> !one.offered).toList();
+        List<WorkflowHandle> residents = open.all().stream().filter(one -> !one.offered).toList();
         Set<String> ended = new HashSet<>();
         for (ResultIndex.Entry result : results.all()) {
             ended.add(result.id());
@@ -228,7 +228,7 @@ public final class WorkflowQueries {
                     isStuck(result.id()),
                     () -> info(result));
         }
-        for (Resident resident : residents) {
+        for (WorkflowHandle resident : residents) {
             if (resident.ref != 0 && !ended.contains(resident.id)) {
                 listing.add(
                         new WorkflowCursor(resident.since, resident.id),

@@ -39,7 +39,7 @@ final class WorkflowStore {
     // Guarded by itself.
     private final Map<Origin, Origin> origins = RecentMap.lastUsed(MAX_ORIGINS);
 
-    private final Set<Resident> postponed = ConcurrentHashMap.newKeySet();
+    private final Set<WorkflowHandle> postponed = ConcurrentHashMap.newKeySet();
     private volatile boolean closed;
 
     WorkflowStore(WorkflowServices services, RecordQueue records, LongSupplier clock) {
@@ -54,13 +54,13 @@ final class WorkflowStore {
     }
 
     /** Returns the time by the clock with which a request has begun. */
-    long now(Resident resident) {
+    long now(WorkflowHandle resident) {
         return now() - resident.shift;
     }
 
     /** Returns whether a request is held back, and then runs an action at the end of the hold. */
-    boolean postpones(Resident resident, Runnable afterwards) {
-        RecordQueue.Hold hold = records.hold(resident.since + resident.shift).orElse(null);
+    boolean postpones(WorkflowHandle resident, Runnable afterwards) {
+        RecordQueue.Quarantine hold = records.hold(resident.since + resident.shift).orElse(null);
         if (hold != null) {
             services.counts().mark(resident, hold.reason());
             if (postponed.add(resident)) {
@@ -90,7 +90,7 @@ final class WorkflowStore {
     }
 
     /** Stores a fact without a value, and tries only once. */
-    CompletableFuture<Long> append(Resident resident, Fact fact) {
+    CompletableFuture<Long> append(WorkflowHandle resident, Fact fact) {
         return append(new FactRecord(resident.id, resident.since, fact, Payload.NULL).encode());
     }
 

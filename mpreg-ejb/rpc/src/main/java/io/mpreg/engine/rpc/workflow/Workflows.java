@@ -61,7 +61,7 @@ public final class Workflows {
     private final Object submissions = new Object();
 
     /** The requests that wait for the end of another with their id, after a merge of clusters. */
-    private final Queue<Resident> doubles = new ConcurrentLinkedQueue<>();
+    private final Queue<WorkflowHandle> doubles = new ConcurrentLinkedQueue<>();
 
     private @Nullable StoreRecovery recovery;
 
@@ -117,10 +117,10 @@ public final class Workflows {
     public void open(ReleasedResults released) {
         StoreRecovery reading = recovery == null ? new StoreRecovery(store, results) : recovery;
         recovery = reading;
-        Collection<Resident> found = reading.read();
+        Collection<WorkflowHandle> found = reading.read();
         released.drainTo(reading::adopt);
-        Map<Resident, Fact.End> ended = new LinkedHashMap<>();
-        for (Resident resident : found) {
+        Map<WorkflowHandle, Fact.End> ended = new LinkedHashMap<>();
+        for (WorkflowHandle resident : found) {
             Optional<FactRecord> result =
                     results.find(resident.id)
                             .filter(entry -> entry.since() == resident.since)
@@ -134,7 +134,8 @@ public final class Workflows {
         found.forEach(open::add);
         reading.departures.forEach(outgoing::recover);
         reading.receipts.forEach(incoming::recover);
-        List<Resident> unfinished = found.stream().filter(one -> !ended.containsKey(one)).toList();
+        List<WorkflowHandle> unfinished =
+                found.stream().filter(one -> !ended.containsKey(one)).toList();
         CompletableFuture<Void> listening = Futures.forAll(unfinished, activations::recover);
         results.pinOnly(
                 ended.keySet().stream().map(resident -> resident.id).collect(Collectors.toSet()));
@@ -146,7 +147,7 @@ public final class Workflows {
         var unused = listening.whenComplete((all, failure) -> activations.start(unfinished));
     }
 
-    private void gone(Resident ended, CompletableFuture<?> removed) {
+    private void gone(WorkflowHandle ended, CompletableFuture<?> removed) {
         open.remove(ended);
         activations.calls.leave(ended);
         KeptSignals.Line line = ended.signal;
@@ -161,7 +162,7 @@ public final class Workflows {
     }
 
     private void resumeDouble(String id) {
-        Resident next;
+        WorkflowHandle next;
         synchronized (submissions) {
             next = doubles.stream().filter(one -> one.id.equals(id)).findFirst().orElse(null);
             if (next == null || store.isClosed() || open.find(id) != null) {
@@ -185,7 +186,7 @@ public final class Workflows {
         Optional<ListenerTakeover> takeover = ListenerTakeover.of(given, open, activations);
         StoredCall call = takeover.map(one -> one.backdate(given)).orElse(given);
         LoadedCall loaded = LoadedCall.of(call, services);
-        Resident resident = new Resident(call, store.origin(call.origin()));
+        WorkflowHandle resident = new WorkflowHandle(call, store.origin(call.origin()));
         List<Watch> waiting = activations.watchesOf(resident, loaded, any -> true);
         resident.storing = new PendingStore();
         CompletableFuture<Void> stored = resident.stored();
@@ -232,13 +233,13 @@ public final class Workflows {
      */
     public Optional<CompletableFuture<Void>> first(String id, String digest, Permissions by) {
         // A request leaves the open ones only after its result has entered the index.
-        Resident resident = open.find(id);
+        WorkflowHandle resident = open.find(id);
         Optional<ResultIndex.Entry> result = results.find(id);
         store.requireOpen();
         if (resident == null && result.isEmpty()) {
             return Optional.empty();
         }
-        if (Resident.shortDigest(digest)
+        if (WorkflowHandle.shortDigest(digest)
                 != (resident != null ? resident.digest : result.get().digest())) {
             throw MpregException.of(
                     ErrorCode.CONFLICT,
@@ -296,7 +297,7 @@ public final class Workflows {
             BooleanSupplier endsMove,
             Function<Decisions, CompletableFuture<Boolean>> decision,
             Function<String, CompletableFuture<Boolean>> ifEnded) {
-        Resident resident = open.findOwn(id);
+        WorkflowHandle resident = open.findOwn(id);
         store.requireOpen();
         if (resident == null) {
             return CompletableFuture.completedFuture(false);
@@ -327,7 +328,7 @@ public final class Workflows {
 
     /** Yields true once a wait has a signal, and false if it comes too early. */
     public CompletableFuture<Boolean> signal(SentSignal signal, Permissions by) {
-        Resident resident = open.findOwn(signal.requestId());
+        WorkflowHandle resident = open.findOwn(signal.requestId());
         if (signal.payload().size() > store.records.maxBytes() - Verdicts.FACT_BYTES) {
             throw MpregException.of(
                     ErrorCode.PAYLOAD_TOO_LARGE,
@@ -346,7 +347,7 @@ public final class Workflows {
         return open.signals.hasEarlier(signal, by);
     }
 
-    Collection<Resident> residents() {
+    Collection<WorkflowHandle> residents() {
         return open.all();
     }
 
@@ -361,7 +362,7 @@ public final class Workflows {
         services.counts().stores.remove(this);
         watches.close();
         endings.close();
-        List<Resident> residents;
+        List<WorkflowHandle> residents;
         synchronized (submissions) {
             residents = List.copyOf(open.all());
         }
@@ -370,14 +371,14 @@ public final class Workflows {
         results.close();
     }
 
-    private void refuse(Resident unstored, MpregException reason) {
+    private void refuse(WorkflowHandle unstored, MpregException reason) {
         PendingStore pending = Objects.requireNonNull(unstored.storing);
         forget(unstored, reason);
         pending.decide(false);
         pending.stored.completeExceptionally(reason);
     }
 
-    private void forget(Resident resident, MpregException reason) {
+    private void forget(WorkflowHandle resident, MpregException reason) {
         watches.retain(resident, event -> false);
         open.remove(resident);
         resident.takeAwaited().ifPresent(result -> result.completeExceptionally(reason));

@@ -12,7 +12,7 @@ import io.mpreg.engine.queue.cluster.directory.OwnerContext;
 import io.mpreg.engine.queue.cluster.directory.QueueLocation;
 import io.mpreg.engine.queue.live.LiveQueue;
 import io.mpreg.engine.queue.live.QueueArguments;
-import io.mpreg.engine.queue.spi.Tenancy;
+import io.mpreg.engine.queue.spi.ConsumerSharing;
 import io.mpreg.engine.queue.spi.client.ConsumerEnd;
 import io.mpreg.engine.queue.spi.client.NodeConsumer;
 import io.mpreg.engine.queue.spi.client.NodeDelivery;
@@ -77,7 +77,9 @@ public final class RoamingConsumer implements NodeConsumer {
         this.all = all;
         this.context = context;
         this.request =
-                request.client().seat().tenancy() == Tenancy.ORDINARY ? request : spending(request);
+                request.client().seat().sharing() == ConsumerSharing.ORDINARY
+                        ? request
+                        : spending(request);
         this.loop = context.workers().loop().step(this::step);
         this.since = context.now();
         this.existedAt = since;
@@ -305,7 +307,7 @@ public final class RoamingConsumer implements NodeConsumer {
         if (rank == 0) {
             seatedAt = context.now();
         }
-        return new Seat(key, rank, context.now() - seatedAt, request.client().seat().tenancy());
+        return new Seat(key, rank, context.now() - seatedAt, request.client().seat().sharing());
     }
 
     private synchronized void note(OwnerAttachment at) {

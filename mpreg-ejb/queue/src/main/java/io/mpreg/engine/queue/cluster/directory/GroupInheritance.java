@@ -34,11 +34,11 @@ record GroupInheritance(OwnerContext context, LiveQueue queue) {
                                 stream.reserve(
                                         group,
                                         new StreamPosition(StreamPosition.Kind.TIME, since)));
-        List<QueueContents.Held> lacking =
+        List<QueueContents.Message> lacking =
                 queue.call(state -> QueueContents.lacking(state, queue.number(), group, since));
-        Map<QueueContents.Held, WriteResult> batch = new LinkedHashMap<>();
+        Map<QueueContents.Message, WriteResult> batch = new LinkedHashMap<>();
         long bytes = 0;
-        for (QueueContents.Held message : lacking) {
+        for (QueueContents.Message message : lacking) {
             content(message)
                     .ifPresent(
                             content -> {
@@ -60,11 +60,11 @@ record GroupInheritance(OwnerContext context, LiveQueue queue) {
         accept(batch);
     }
 
-    private Optional<MessageContent> content(QueueContents.Held message) {
+    private Optional<MessageContent> content(QueueContents.Message message) {
         try {
             return Optional.of(queue.read(message.ref()));
         } catch (MpregException e) {
-            if (queue.call(state -> QueueContents.held(state, Set.of(message.head().id())))
+            if (queue.call(state -> QueueContents.refs(state, Set.of(message.head().id())))
                     .isEmpty()) {
                 // The read failed because the other groups have just finished the message. The new
                 // group inherits only waiting messages, so skip it.
@@ -74,7 +74,7 @@ record GroupInheritance(OwnerContext context, LiveQueue queue) {
         }
     }
 
-    private void accept(Map<QueueContents.Held, WriteResult> batch) {
+    private void accept(Map<QueueContents.Message, WriteResult> batch) {
         queue.shared().store.drive();
         QueueRecovery recovery = QueueRecovery.into(queue);
         batch.forEach(

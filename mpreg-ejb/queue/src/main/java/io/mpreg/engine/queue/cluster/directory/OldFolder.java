@@ -3,7 +3,7 @@ package io.mpreg.engine.queue.cluster.directory;
 import io.mpreg.api.MpregException;
 import io.mpreg.engine.cluster.spi.Member;
 import io.mpreg.engine.queue.definition.KnownQueue;
-import io.mpreg.engine.queue.host.HeldQueue;
+import io.mpreg.engine.queue.host.HostedQueue;
 import io.mpreg.engine.queue.live.LiveQueue;
 import io.mpreg.engine.queue.spi.NoteLog;
 import io.mpreg.engine.queue.spi.client.RecordQueue;
@@ -219,20 +219,20 @@ public final class OldFolder {
      * The key includes the queue's id, so that it does not match a later queue with the same name.
      */
     private String key(LiveQueue queue) {
-        return key(new HeldQueue(context.here(), queue).id(), queue.name());
+        return key(new HostedQueue(context.here(), queue).id(), queue.name());
     }
 
     private static String key(long id, String name) {
         return id + " " + name;
     }
 
-    private Optional<RecordQueue.Hold> holdOf(LiveQueue queue, long since) {
+    private Optional<RecordQueue.Quarantine> holdOf(LiveQueue queue, long since) {
         CompletableFuture<Void> end = released;
         if (!checked.isDone() && since < startedAt) {
-            return Optional.of(new RecordQueue.Hold(Optional.empty(), checked));
+            return Optional.of(new RecordQueue.Quarantine(Optional.empty(), checked));
         }
         return since < until && held.contains(queue)
-                ? Optional.of(new RecordQueue.Hold(Optional.of("it is " + reason()), end))
+                ? Optional.of(new RecordQueue.Quarantine(Optional.of("it is " + reason()), end))
                 : Optional.empty();
     }
 
@@ -244,7 +244,7 @@ public final class OldFolder {
         LiveQueue queue = held.isEmpty() ? null : context.host().own().find(name);
         return queue != null
                 && held.contains(queue)
-                && !context.registry().isDeleted(new HeldQueue(context.here(), queue).id());
+                && !context.registry().isDeleted(new HostedQueue(context.here(), queue).id());
     }
 
     /** Waits until the members have judged the folder, or none has answered in time. */

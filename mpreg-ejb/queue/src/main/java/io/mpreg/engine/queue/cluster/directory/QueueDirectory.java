@@ -6,7 +6,7 @@ import io.mpreg.engine.cluster.spi.Member;
 import io.mpreg.engine.queue.definition.KnownQueue;
 import io.mpreg.engine.queue.definition.QueueDefinitions;
 import io.mpreg.engine.queue.definition.QueueHome;
-import io.mpreg.engine.queue.host.HeldQueue;
+import io.mpreg.engine.queue.host.HostedQueue;
 import io.mpreg.engine.queue.host.ServedQueues;
 import io.mpreg.engine.queue.live.LiveQueue;
 import io.mpreg.engine.registry.spi.SharedRegistry;
@@ -211,15 +211,15 @@ public final class QueueDirectory {
      * Returns the queues of a shared name in this node's stores, whatever the registry says of
      * them.
      */
-    public List<HeldQueue> held(String name) {
-        List<HeldQueue> all = new ArrayList<>(1);
+    public List<HostedQueue> hosted(String name) {
+        List<HostedQueue> all = new ArrayList<>(1);
         LiveQueue own = !QueueKind.of(name).isShared() ? null : host.own().find(name);
         if (own != null && !oldFolder.holds(name)) {
-            all.add(new HeldQueue(context.here(), own));
+            all.add(new HostedQueue(context.here(), own));
         }
         host.replication()
-                .held(name)
-                .forEach((group, queue) -> all.add(new HeldQueue(QueueHome.group(group), queue)));
+                .hosted(name)
+                .forEach((group, queue) -> all.add(new HostedQueue(QueueHome.group(group), queue)));
         return all;
     }
 
@@ -333,9 +333,9 @@ public final class QueueDirectory {
                 owner != null ? QueueLocation.State.SERVED : withoutOwner(known);
         String node = owner != null ? owner.node() : home.replicated() ? "" : home.id();
         LiveQueue queue =
-                held(known.name()).stream()
+                hosted(known.name()).stream()
                         .filter(one -> one.home().equals(home) && known.ids().contains(one.id()))
-                        .map(HeldQueue::queue)
+                        .map(HostedQueue::queue)
                         .filter(one -> !one.definition().isInTransit())
                         .findFirst()
                         .orElse(null);

@@ -5,7 +5,7 @@ import io.mpreg.engine.cluster.spi.Member;
 import io.mpreg.engine.queue.definition.KnownQueue;
 import io.mpreg.engine.queue.definition.QueueDefinition;
 import io.mpreg.engine.queue.definition.QueueDefinitions;
-import io.mpreg.engine.queue.host.HeldQueue;
+import io.mpreg.engine.queue.host.HostedQueue;
 import io.mpreg.engine.queue.live.LiveQueue;
 import io.mpreg.engine.queue.spi.StoredQueue;
 import io.mpreg.engine.queue.state.QueueContents;
@@ -86,7 +86,7 @@ public final class QueueKeeper {
      * @param id the id of that queue
      * @param since the time before which the messages are deleted instead
      */
-    public record Merge(HeldQueue source, Member target, long id, long since) {}
+    public record Merge(HostedQueue source, Member target, long id, long since) {}
 
     public QueueKeeper(OwnerContext context, QueueDirectory directory) {
         this.context = context;
@@ -103,7 +103,7 @@ public final class QueueKeeper {
                 context.here(),
                 context.host().own().all().stream()
                         .filter(queue -> QueueKind.of(queue.name()).isShared())
-                        .filter(queue -> fresh || !isKnown(new HeldQueue(context.here(), queue)))
+                        .filter(queue -> fresh || !isKnown(new HostedQueue(context.here(), queue)))
                         .map(LiveQueue::definition)
                         .filter(queue -> !queue.isInTransit())
                         .toList());
@@ -179,7 +179,7 @@ public final class QueueKeeper {
         KnownQueue known = definitions.find(name);
         boolean concerned =
                 (known != null && isHere(known))
-                        || !directory.held(name).isEmpty()
+                        || !directory.hosted(name).isEmpty()
                         || salvaging.contains(name);
         if (concerned && due.add(name)) {
             looking.incrementAndGet();
@@ -193,9 +193,9 @@ public final class QueueKeeper {
                 : known.home().equals(context.here());
     }
 
-    private boolean isKnown(HeldQueue held) {
-        KnownQueue known = definitions.find(held.queue().name());
-        return known != null && known.ids().contains(held.id());
+    private boolean isKnown(HostedQueue hosted) {
+        KnownQueue known = definitions.find(hosted.queue().name());
+        return known != null && known.ids().contains(hosted.id());
     }
 
     private void look(String name) {
@@ -214,11 +214,11 @@ public final class QueueKeeper {
 
     private void keep(String name) {
         boolean salvages = false;
-        for (HeldQueue held : directory.held(name)) {
-            if (registry.isDeleted(held.id())) {
-                salvages |= !held.isOpen() || !remove(held);
-            } else if (held.isOpen()) {
-                keepOpen(held, definitions.find(name));
+        for (HostedQueue hosted : directory.hosted(name)) {
+            if (registry.isDeleted(hosted.id())) {
+                salvages |= !hosted.isOpen() || !remove(hosted);
+            } else if (hosted.isOpen()) {
+                keepOpen(hosted, definitions.find(name));
             }
         }
         if (salvages) {
@@ -231,23 +231,23 @@ public final class QueueKeeper {
         if (known != null
                 && isHere(known)
                 && (known.home().replicated() || !directory.oldFolder().holds(name))
-                && directory.held(name).stream()
-                        .noneMatch(held -> held.home().equals(known.home()))) {
+                && directory.hosted(name).stream()
+                        .noneMatch(hosted -> hosted.home().equals(known.home()))) {
             create(known);
         }
         merge(name).ifPresent(any -> merger.accept(name));
     }
 
-    private void keepOpen(HeldQueue held, @Nullable KnownQueue known) {
-        String name = held.queue().name();
-        if (known == null || !known.ids().contains(held.id())) {
-            definitions.introduce(held.home(), List.of(held.queue().definition()));
-        } else if (held.home().equals(known.home())) {
-            conform(held.queue(), known);
+    private void keepOpen(HostedQueue hosted, @Nullable KnownQueue known) {
+        String name = hosted.queue().name();
+        if (known == null || !known.ids().contains(hosted.id())) {
+            definitions.introduce(hosted.home(), List.of(hosted.queue().definition()));
+        } else if (hosted.home().equals(known.home())) {
+            conform(hosted.queue(), known);
         } else if (!arriving.contains(name)) {
             report(
                     known,
-                    present -> present.withGroups(held.queue().definition().groupNames(), true));
+                    present -> present.withGroups(hosted.queue().definition().groupNames(), true));
             postponed.add(name);
         }
     }
@@ -256,7 +256,7 @@ public final class QueueKeeper {
      * Removes a deleted queue; returns false if it has confirmed messages for the queue that has
      * its name now.
      */
-    private boolean remove(HeldQueue held) {
+    private boolean remove(HostedQueue hosted) {
         // While other nodes still import their definitions, a queue that replaces this one may yet
         // appear. Its absence decides nothing until they have finished.
         boolean undecided = registry.othersImport();
@@ -264,16 +264,16 @@ public final class QueueKeeper {
         // behind it.
         boolean replaced =
                 definitions
-                        .homeInRegistry(held.queue().name())
-                        .filter(home -> !home.equals(held.home()))
+                        .homeInRegistry(hosted.queue().name())
+                        .filter(home -> !home.equals(hosted.home()))
                         .isPresent();
         OptionalLong lapse = registry.lapsedAt();
         if ((replaced || undecided)
                 && lapse.isPresent()
-                && hasSince(held.queue(), lapse.getAsLong())) {
+                && hasSince(hosted.queue(), lapse.getAsLong())) {
             return false;
         }
-        context.host().remove(held);
+        context.host().remove(hosted);
         return true;
     }
 
@@ -406,20 +406,20 @@ public final class QueueKeeper {
         if (known == null || target == null || arriving.contains(name) || !registry.isWritable()) {
             return Optional.empty();
         }
-        for (HeldQueue held : directory.held(name)) {
-            if (held.isOpen() && !held.home().equals(known.home())) {
+        for (HostedQueue hosted : directory.hosted(name)) {
+            if (hosted.isOpen() && !hosted.home().equals(known.home())) {
                 QueueDefinition definition = known.definition();
-                if (known.ids().contains(held.id())
+                if (known.ids().contains(hosted.id())
                         && definition
-                                .withGroups(held.queue().definition().groupNames(), true)
+                                .withGroups(hosted.queue().definition().groupNames(), true)
                                 .equals(definition)) {
-                    return Optional.of(new Merge(held, target, known.id(), Long.MIN_VALUE));
+                    return Optional.of(new Merge(hosted, target, known.id(), Long.MIN_VALUE));
                 }
                 OptionalLong lapse = registry.lapsedAt();
-                if (registry.isDeleted(held.id())
+                if (registry.isDeleted(hosted.id())
                         && salvaging.contains(name)
                         && lapse.isPresent()) {
-                    return Optional.of(new Merge(held, target, known.id(), lapse.getAsLong()));
+                    return Optional.of(new Merge(hosted, target, known.id(), lapse.getAsLong()));
                 }
             }
         }

@@ -81,7 +81,7 @@ final class BatchImport {
         if (isMergeOfSubscription()) {
             ahead = queue.call(state -> state.subscription().priorityByAge());
         }
-        Map<Ulid, List<QueueContents.Held>> present = present();
+        Map<Ulid, List<QueueContents.Message>> present = present();
         List<StoredMark> marks =
                 batch.marks().stream()
                         .map(
@@ -145,7 +145,7 @@ final class BatchImport {
      * move crashed between storing and confirming a batch, both nodes have that batch. It lies at
      * one end of the queue, so only the first and last batch need the search.
      */
-    private Map<Ulid, List<QueueContents.Held>> present() {
+    private Map<Ulid, List<QueueContents.Message>> present() {
         boolean atAnEnd = batch.first() || (batch.last() && !batch.handOver());
         // Both parts of a persistent name may have collected the same publications, so each of
         // their batches is searched.
@@ -159,22 +159,22 @@ final class BatchImport {
                                 QueueContents.list(
                                         state, queue.number(), copy -> ids.contains(copy.id())))
                 .stream()
-                .collect(Collectors.groupingBy(held -> held.head().id()));
+                .collect(Collectors.groupingBy(listed -> listed.head().id()));
     }
 
     /** Returns the stored messages that are the same one. A sender may give two messages one id. */
-    private List<QueueContents.Held> twins(
-            StoredMessage message, Map<Ulid, List<QueueContents.Held>> present) {
-        List<QueueContents.Held> alike = present.get(message.head().id());
+    private List<QueueContents.Message> twins(
+            StoredMessage message, Map<Ulid, List<QueueContents.Message>> present) {
+        List<QueueContents.Message> alike = present.get(message.head().id());
         return alike == null
                 ? List.of()
-                : alike.stream().filter(held -> isSame(held, message)).toList();
+                : alike.stream().filter(listed -> isSame(listed, message)).toList();
     }
 
-    private boolean isSame(QueueContents.Held held, StoredMessage message) {
+    private boolean isSame(QueueContents.Message listed, StoredMessage message) {
         try {
-            return held.head().terms().isDirected() == message.head().terms().isDirected()
-                    && queue.read(held.ref()).equals(message.content());
+            return listed.head().terms().isDirected() == message.head().terms().isDirected()
+                    && queue.read(listed.ref()).equals(message.content());
         } catch (MpregException e) {
             // The stored message has just been consumed and cannot be compared. Treat it as
             // different: a duplicate is better than a loss.
@@ -186,7 +186,7 @@ final class BatchImport {
         return groups.getOrDefault(group, queue.receivers());
     }
 
-    private void split(TransferBatch.Moved one, List<QueueContents.Held> twins) {
+    private void split(TransferBatch.Moved one, List<QueueContents.Message> twins) {
         StoredHead head = one.message().head();
         if (head.terms().isDirected()) {
             if (twins.stream()
@@ -214,7 +214,7 @@ final class BatchImport {
             }
         }
         long lacking = waiting == 0 ? 0 : waiting | others;
-        for (QueueContents.Held twin : twins) {
+        for (QueueContents.Message twin : twins) {
             lacking &= ~twin.head().groups();
         }
         if (lacking != 0 && !isDuplicate(head)) {
@@ -240,7 +240,7 @@ final class BatchImport {
     private Map<Ulid, Long> waitingHere(QueueState state) {
         Map<Ulid, Long> known = waitingHere;
         if (known == null) {
-            known = QueueContents.held(state, batch.ids());
+            known = QueueContents.refs(state, batch.ids());
             waitingHere = known;
         }
         return known;

@@ -1,7 +1,7 @@
 package io.mpreg.engine.queue.cluster.move;
 
 import io.mpreg.engine.queue.cluster.directory.OwnerContext;
-import io.mpreg.engine.queue.host.HeldQueue;
+import io.mpreg.engine.queue.host.HostedQueue;
 import io.mpreg.engine.queue.live.WriteResult;
 import io.mpreg.engine.queue.spi.ConsumerName;
 import io.mpreg.engine.queue.spi.StoredCopies;
@@ -25,7 +25,7 @@ import java.util.concurrent.CompletableFuture;
  */
 final class LogMerge {
     private final OwnerContext context;
-    private final HeldQueue source;
+    private final HostedQueue source;
     private final StreamStore log;
     private final MoveCarrier carrier;
     private final List<GroupCursor> cursors;
@@ -38,7 +38,7 @@ final class LogMerge {
 
     LogMerge(
             OwnerContext context,
-            HeldQueue source,
+            HostedQueue source,
             StreamStore log,
             MoveCarrier carrier,
             long since,

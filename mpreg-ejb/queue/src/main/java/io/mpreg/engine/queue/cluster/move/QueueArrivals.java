@@ -242,7 +242,7 @@ final class QueueArrivals {
     }
 
     private boolean install(
-            HandOver handOver, StoredQueue definition, TransferBatch.Copied copied) {
+            HandOver handOver, StoredQueue definition, TransferBatch.TransferredLog copied) {
         String name = definition.name();
         if (context.host().own().find(name) != null) {
             return false;

@@ -3,7 +3,7 @@ package io.mpreg.engine.queue.cluster.move;
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.engine.queue.cluster.directory.OwnerContext;
-import io.mpreg.engine.queue.host.HeldQueue;
+import io.mpreg.engine.queue.host.HostedQueue;
 import io.mpreg.engine.queue.live.LiveQueue;
 import io.mpreg.engine.queue.live.QueueRecovery;
 import io.mpreg.engine.queue.spi.StoredQueue;
@@ -15,7 +15,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 
 /** The steps by which a queue leaves its store, in a hand-over, a merge and a relocation. */
-record QueueClosing(OwnerContext context, HeldQueue source) {
+record QueueClosing(OwnerContext context, HostedQueue source) {
 
     /** The time that consumers get to settle, and transactions to end. */
     static final Duration SETTLING = Duration.ofSeconds(2);
@@ -97,7 +97,7 @@ record QueueClosing(OwnerContext context, HeldQueue source) {
                         held ->
                                 recovery.message(
                                         held.ref(), held.head(), held.size(), held.copies()));
-        context.host().reopen(new HeldQueue(source.home(), rebuilt));
+        context.host().reopen(new HostedQueue(source.home(), rebuilt));
         return stored;
     }
 }

@@ -2,7 +2,7 @@ package io.mpreg.engine.queue.cluster.move;
 
 import io.mpreg.engine.queue.cluster.directory.OwnerContext;
 import io.mpreg.engine.queue.cluster.directory.QueueKeeper;
-import io.mpreg.engine.queue.host.HeldQueue;
+import io.mpreg.engine.queue.host.HostedQueue;
 import io.mpreg.engine.queue.live.LiveQueue;
 import io.mpreg.engine.queue.live.WriteResult;
 import io.mpreg.engine.queue.spi.QueueStore;
@@ -37,7 +37,7 @@ final class QueueMerge {
     static final int BATCH_BYTES = 1 << 20;
     private final OwnerContext context;
     private final LiveQueue queue;
-    private final HeldQueue source;
+    private final HostedQueue source;
     private final long id;
 
     /** The time before which messages are deleted instead of moved. */
@@ -80,14 +80,14 @@ final class QueueMerge {
      * Returns whether holds keep a queue in its store. Those of a former group do not: since its
      * recovery their settlements go to its successor.
      */
-    static boolean isTied(HeldQueue source) {
+    static boolean isTied(HostedQueue source) {
         return !source.home().replicated() && source.queue().call(s -> s.holds().size()) > 0;
     }
 
     private void close() {
         closing.close(isTied(source));
         QueueContents all = queue.call(this::takeContents);
-        Map<Boolean, List<QueueContents.Held>> moves =
+        Map<Boolean, List<QueueContents.Message>> moves =
                 Stream.concat(
                                 all.messages().stream(),
                                 queue.records().stream()
@@ -170,7 +170,7 @@ final class QueueMerge {
     private TransferBatch ordinaryBatch() {
         List<TransferBatch.Moved> messages = new ArrayList<>();
         long bytes = 0;
-        for (QueueContents.Held held : rest()) {
+        for (QueueContents.Message held : rest()) {
             if (bytes >= BATCH_BYTES || messages.size() == BATCH_ITEMS) {
                 break;
             }
@@ -193,7 +193,7 @@ final class QueueMerge {
                 Optional.empty());
     }
 
-    private List<QueueContents.Held> rest() {
+    private List<QueueContents.Message> rest() {
         return contents.messages().subList(messagesMoved, contents.messages().size());
     }
 
@@ -203,13 +203,13 @@ final class QueueMerge {
             retainedMoved += batch.messages().size();
             return retained.orElseThrow().release().thenApply(trimmed -> false);
         }
-        List<QueueContents.Held> moved = rest().subList(0, batch.messages().size());
+        List<QueueContents.Message> moved = rest().subList(0, batch.messages().size());
         messagesMoved += moved.size();
         marksMoved += batch.marks().size();
         return release(moved).thenApply(done -> batch.last());
     }
 
-    private CompletableFuture<Void> release(List<QueueContents.Held> moved) {
+    private CompletableFuture<Void> release(List<QueueContents.Message> moved) {
         WriteResult[] writes = new WriteResult[moved.size()];
         for (int i = 0; i < writes.length; i++) {
             writes[i] = new WriteResult();

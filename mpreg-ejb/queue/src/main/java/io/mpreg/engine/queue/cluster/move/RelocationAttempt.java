@@ -10,7 +10,7 @@ import io.mpreg.engine.queue.cluster.directory.QueueDirectory;
 import io.mpreg.engine.queue.definition.KnownQueue;
 import io.mpreg.engine.queue.definition.QueueHome;
 import io.mpreg.engine.queue.definition.ReplicaChange;
-import io.mpreg.engine.queue.host.HeldQueue;
+import io.mpreg.engine.queue.host.HostedQueue;
 import io.mpreg.engine.queue.live.LiveQueue;
 import io.mpreg.engine.queue.spi.StoredQueue;
 import io.mpreg.engine.queue.state.QueueContents;
@@ -46,7 +46,7 @@ final class RelocationAttempt {
     private final OwnerContext context;
     private final QueueDirectory directory;
     private final KnownQueue known;
-    private final HeldQueue source;
+    private final HostedQueue source;
     private final LiveQueue queue;
     private final QueueClosing closing;
     private final int replicas;
@@ -82,7 +82,7 @@ final class RelocationAttempt {
         this.known = known;
         this.queue = queue;
         this.number = context.shared().random.nextLong() | 1;
-        this.source = new HeldQueue(known.home(), queue);
+        this.source = new HostedQueue(known.home(), queue);
         this.closing = new QueueClosing(context, source);
         this.replicas = replicas;
         this.wanted = wanted;
@@ -143,12 +143,12 @@ final class RelocationAttempt {
 
     private CompletableFuture<QueueHome> copyTo(QueueHome home) {
         MoveCarrier carrier = new MoveCarrier(context, receiver(home));
-        QueueCopy copy =
-                new QueueCopy(context, source, number, home, carrier, this::check, stopping);
-        return copy.begin()
-                .thenCompose(begun -> copy.catchUp())
+        RelocationSender sender =
+                new RelocationSender(context, source, number, home, carrier, this::check, stopping);
+        return sender.begin()
+                .thenCompose(begun -> sender.catchUp())
                 .thenCompose(nearlyDone -> settle())
-                .thenCompose(settled -> copy.catchUp())
+                .thenCompose(settled -> sender.catchUp())
                 .thenCompose(
                         nearlyDone -> {
                             check();
@@ -158,12 +158,12 @@ final class RelocationAttempt {
                                             : PINS,
                                     this::isTied);
                         })
-                .thenCompose(quiet -> copy.finish(seal(), cursors))
+                .thenCompose(quiet -> sender.finish(seal(), cursors))
                 .thenCompose(copied -> switchTo(home))
                 .whenCompleteAsync(
                         (done, failure) -> {
                             queue.pins().withhold(false);
-                            copy.close();
+                            sender.close();
                             reopen();
                         },
                         context.workers());

@@ -10,7 +10,7 @@ import io.mpreg.engine.queue.cluster.directory.QueueDirectory;
 import io.mpreg.engine.queue.definition.KnownQueue;
 import io.mpreg.engine.queue.definition.QueueHome;
 import io.mpreg.engine.queue.definition.ReplicaChange;
-import io.mpreg.engine.queue.host.HeldQueue;
+import io.mpreg.engine.queue.host.HostedQueue;
 import io.mpreg.engine.queue.live.LiveQueue;
 import io.mpreg.engine.queue.spi.StoredQueue;
 import io.mpreg.engine.time.SerialLoop;
@@ -56,7 +56,7 @@ final class Relocations {
 
     private final OwnerContext context;
     private final QueueDirectory directory;
-    private final CopyArrivals arrivals;
+    private final RelocationArrivals arrivals;
     private final TransitRules rules;
     private final SerialLoop.Step loop;
 
@@ -92,7 +92,7 @@ final class Relocations {
         this.drained = drained;
         this.context = context;
         this.directory = directory;
-        this.arrivals = new CopyArrivals(context, directory);
+        this.arrivals = new RelocationArrivals(context, directory);
         this.rules =
                 new TransitRules(
                         context,
@@ -171,13 +171,13 @@ final class Relocations {
     private boolean hasWork(String name) {
         KnownQueue known = context.definitions().find(name);
         ReplicaChange change = known == null ? ReplicaChange.NONE : known.definition().change();
-        return directory.held(name).stream()
+        return directory.hosted(name).stream()
                 .anyMatch(
-                        held ->
+                        hosted ->
                                 change.wanted() != 0
                                         || change.switched() != 0
-                                        || (empties() && !held.home().replicated())
-                                        || !held.queue()
+                                        || (empties() && !hosted.home().replicated())
+                                        || !hosted.queue()
                                                 .definition()
                                                 .transit()
                                                 .equals(StoredQueue.Transit.NONE));
@@ -227,9 +227,9 @@ final class Relocations {
     }
 
     private void look(String name) {
-        for (HeldQueue held : directory.held(name)) {
-            if (held.queue().definition().isInTransit() && !held.queue().isClosed()) {
-                rules.apply(held);
+        for (HostedQueue hosted : directory.hosted(name)) {
+            if (hosted.queue().definition().isInTransit() && !hosted.queue().isClosed()) {
+                rules.apply(hosted);
             }
         }
         KnownQueue known = context.definitions().find(name);
@@ -239,7 +239,7 @@ final class Relocations {
                 || queue.isLeaving()
                 || isRunning(name)
                 || !context.registry().isWritable()
-                || !directory.held(name).contains(new HeldQueue(known.home(), queue))) {
+                || !directory.hosted(name).contains(new HostedQueue(known.home(), queue))) {
             return;
         }
         ReplicaChange change = known.definition().change();

@@ -69,7 +69,7 @@ final class StreamArrivals {
     }
 
     /** Creates the stream of a complete copy; empty if this node has no such copy. */
-    Optional<LiveQueue> install(StoredQueue definition, TransferBatch.Copied copied) {
+    Optional<LiveQueue> install(StoredQueue definition, TransferBatch.TransferredLog copied) {
         Optional<StreamStore.Staging> log = take(definition.name(), copied.copy());
         try {
             return log.filter(one -> one.next() == copied.next() && takes(definition))

@@ -34,7 +34,7 @@ record TransferBatch(
         List<Moved> messages,
         List<StoredMark> marks,
         boolean retained,
-        Optional<Copied> copied) {
+        Optional<TransferredLog> copied) {
 
     /**
      * A finished copy of a log, with the cursors of the stream's groups.
@@ -42,7 +42,7 @@ record TransferBatch(
      * @param copy its number
      * @param next the offset behind its last message
      */
-    record Copied(long copy, long next, List<byte[]> cursors) {}
+    record TransferredLog(long copy, long next, List<byte[]> cursors) {}
 
     /** A message with the progress of its copies, by the sender's groups. */
     record Moved(StoredMessage message, StoredCopies copies) {}
@@ -108,7 +108,8 @@ record TransferBatch(
                 retained,
                 in.flag()
                         ? Optional.of(
-                                new Copied(in.fixed(), in.number(), in.list(BinaryReader::sized)))
+                                new TransferredLog(
+                                        in.fixed(), in.number(), in.list(BinaryReader::sized)))
                         : Optional.empty());
     }
 

@@ -3,7 +3,7 @@ package io.mpreg.engine.queue.cluster.move;
 import io.mpreg.engine.queue.cluster.directory.OwnerContext;
 import io.mpreg.engine.queue.definition.KnownQueue;
 import io.mpreg.engine.queue.definition.ReplicaChange;
-import io.mpreg.engine.queue.host.HeldQueue;
+import io.mpreg.engine.queue.host.HostedQueue;
 import io.mpreg.engine.queue.live.LiveQueue;
 import io.mpreg.engine.queue.spi.StoredQueue;
 import java.util.Optional;
@@ -17,7 +17,7 @@ import java.util.function.UnaryOperator;
  * it knows each attempt whose mark it finds.
  *
  * <pre>
- * the attempt is   the sealed original          the staged copy
+ * the attempt is   the sealed original          the staged queue
  * open             ends it, unless its sender is at work
  * switched         waits; at the home, ends it  arrives, serves, and finishes the attempt
  * finished         is deleted                   arrives
@@ -37,7 +37,7 @@ final class TransitRules {
     /**
      * Creates the rules.
      *
-     * @param isActive whether this node is sending or receiving the copy of an attempt
+     * @param isActive whether this node is sending or receiving the queue of an attempt
      */
     TransitRules(OwnerContext context, LongPredicate isActive) {
         this.context = context;
@@ -45,16 +45,16 @@ final class TransitRules {
     }
 
     /** Takes the next step for a queue in transit. It blocks. */
-    void apply(HeldQueue held) {
-        StoredQueue.Transit transit = held.queue().definition().transit();
+    void apply(HostedQueue hosted) {
+        StoredQueue.Transit transit = hosted.queue().definition().transit();
         long attempt = transit.attempt();
         if (!context.registry().isWritable()) {
             return;
         }
         Optional<KnownQueue> known =
                 context.definitions()
-                        .inRegistry(held.queue().name())
-                        .filter(one -> one.ids().contains(held.id()));
+                        .inRegistry(hosted.queue().name())
+                        .filter(one -> one.ids().contains(hosted.id()));
         if (known.filter(KnownQueue::provisional).isPresent()) {
             return;
         }
@@ -67,12 +67,14 @@ final class TransitRules {
                 report(known.orElseThrow(), state -> state.aborting(attempt));
             }
         } else if (staged && won) {
-            open(held.queue(), new StoredQueue.Transit(StoredQueue.Transit.Stage.ARRIVED, attempt));
+            open(
+                    hosted.queue(),
+                    new StoredQueue.Transit(StoredQueue.Transit.Stage.ARRIVED, attempt));
         } else if (staged || change.finished().contains(attempt)) {
-            context.host().remove(held);
+            context.host().remove(hosted);
         } else if (!won) {
-            open(held.queue(), StoredQueue.Transit.NONE);
-        } else if (known.orElseThrow().home().equals(held.home())) {
+            open(hosted.queue(), StoredQueue.Transit.NONE);
+        } else if (known.orElseThrow().home().equals(hosted.home())) {
             // The switch had succeeded, but the receiving node was given up and the home is here
             // again. The receiver will never end the attempt, so this node does.
             report(known.orElseThrow(), state -> state.ending(attempt, false));
@@ -80,8 +82,8 @@ final class TransitRules {
     }
 
     /**
-     * Tells the registry whether the queue at a switched home is the copy. If it is not, its home
-     * has lost that.
+     * Tells the registry whether the queue at a switched home is the relocated one. If it is not,
+     * its home has lost that.
      */
     void finish(KnownQueue known, LiveQueue served) {
         long attempt = known.definition().change().switched();

@@ -256,14 +256,16 @@ public final class OrderedSender implements OrderedSends {
         SendForwarder forwarder =
                 known != null && known.queue == queue ? known : new SendForwarder(queue, workers);
         forwarding.put(name, forwarder);
-        return forwarder.forward(new HeldRoute(successor)).thenApply(SendForwarder.Round::removed);
+        return forwarder
+                .forward(new HoldingQueueRoute(successor))
+                .thenApply(SendForwarder.Round::removed);
     }
 
     /** The way of held messages to their queue, or to another holding queue. */
-    private final class HeldRoute implements SendForwarder.Route {
+    private final class HoldingQueueRoute implements SendForwarder.Route {
         private final Optional<String> successor;
 
-        HeldRoute(Optional<String> successor) {
+        HoldingQueueRoute(Optional<String> successor) {
             this.successor = successor;
         }
 

@@ -14,7 +14,7 @@ import io.mpreg.engine.queue.cluster.directory.OwnerContext;
 import io.mpreg.engine.queue.cluster.directory.QueueCreation;
 import io.mpreg.engine.queue.cluster.directory.QueueDirectory;
 import io.mpreg.engine.queue.cluster.directory.QueueLocation;
-import io.mpreg.engine.queue.host.HeldQueue;
+import io.mpreg.engine.queue.host.HostedQueue;
 import io.mpreg.engine.queue.live.LiveQueue;
 import io.mpreg.engine.queue.live.QueueArguments;
 import io.mpreg.engine.queue.live.QueueSend;
@@ -169,7 +169,7 @@ public final class Parking implements ParkedSends {
                             return;
                         }
                         parked.queue
-                                .call(state -> QueueContents.held(state, wanted))
+                                .call(state -> QueueContents.refs(state, wanted))
                                 .keySet()
                                 .forEach(id -> found.put(id, target));
                     }
@@ -256,7 +256,7 @@ public final class Parking implements ParkedSends {
                     if (parked.isUnused()) {
                         byTarget.remove(target);
                         parked.queue.close();
-                        context.host().remove(new HeldQueue(context.here(), parked.queue));
+                        context.host().remove(new HostedQueue(context.here(), parked.queue));
                     } else {
                         parked.wake();
                     }

@@ -179,7 +179,7 @@ final class SendIntake {
         if (repeats.isEmpty()) {
             return Map.of();
         }
-        Set<Ulid> held = queue.call(state -> QueueContents.held(state, repeats)).keySet();
+        Set<Ulid> held = queue.call(state -> QueueContents.refs(state, repeats)).keySet();
         Map<Ulid, Long> retained =
                 queue.stream()
                         .map(stream -> StreamTail.find(stream.store(), repeats))

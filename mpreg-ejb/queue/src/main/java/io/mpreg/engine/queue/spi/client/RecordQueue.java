@@ -39,10 +39,10 @@ public interface RecordQueue {
      *
      * @param reason the cause and the remedy; empty while that is being checked
      */
-    record Hold(Optional<String> reason, CompletionStage<?> end) {}
+    record Quarantine(Optional<String> reason, CompletionStage<?> end) {}
 
     /** Returns the hold on the work that was stored at a time, in milliseconds since 1970. */
-    Optional<Hold> hold(long since);
+    Optional<Quarantine> hold(long since);
 
     /**
      * Stores a record, and yields its reference, which is above 0, once it is durable. It never

@@ -3,12 +3,12 @@ package io.mpreg.engine.queue.spi.client;
 import io.mpreg.api.Ulid;
 import io.mpreg.api.queue.SendReceipt;
 import io.mpreg.api.queue.WaitingMessage;
+import io.mpreg.engine.queue.spi.ConsumerSharing;
 import io.mpreg.engine.queue.spi.DeliveryTerms;
 import io.mpreg.engine.queue.spi.DroppedMessage;
 import io.mpreg.engine.queue.spi.MessageContent;
 import io.mpreg.engine.queue.spi.QueueSubscription;
 import io.mpreg.engine.queue.spi.SubscriptionGauges;
-import io.mpreg.engine.queue.spi.Tenancy;
 import java.util.Iterator;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -18,7 +18,7 @@ import java.util.function.UnaryOperator;
 /**
  * The queues of persistent durable names, as pub/sub uses them. They differ from other queues: a
  * FIRE_AND_FORGET message is stored but gives way to later ones, a message replaces a waiting one
- * with its ordering key, and consumers have a {@link Tenancy}.
+ * with its ordering key, and consumers have a {@link ConsumerSharing}.
  *
  * <p><b>Threads.</b> Thread-safe. Methods block for the store and for other nodes, unless they say
  * otherwise.
@@ -71,7 +71,8 @@ public interface SubscriptionQueues {
     void await(CompletableFuture<?> sent);
 
     /** Attaches a consumer, whose listener runs on the node's workers. */
-    NodeConsumer attach(String queue, String id, Tenancy tenancy, DeliverySink<NodeDelivery> sink);
+    NodeConsumer attach(
+            String queue, String id, ConsumerSharing sharing, DeliverySink<NodeDelivery> sink);
 
     /** Returns the number of waiting messages. */
     long depth(String queue);

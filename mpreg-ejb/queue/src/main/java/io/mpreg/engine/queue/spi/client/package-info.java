@@ -1,7 +1,7 @@
 /**
- * The queue API as the node's front ends use it: the public one, with pages, batches of
- * acknowledgements and the loss of a consumer. Sessions and the REST resources use it. Start at
- * {@link io.mpreg.engine.queue.spi.client.NodeQueueClient}.
+ * The queues as other parts of the node use them, beyond the public API: pages and batches for
+ * sessions, holds for transactions, listings for REST, and the special queues of topics and
+ * workflows. Start at {@link io.mpreg.engine.queue.spi.client.NodeQueueClient}.
  */
 @NullMarked
 package io.mpreg.engine.queue.spi.client;

@@ -18,9 +18,9 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-class CoversTest {
+class CoveringPatternsTest {
 
-    private final Covers covers = new Covers();
+    private final CoveringPatterns covers = new CoveringPatterns();
 
     private List<String> after(IntFunction<String> pattern) {
         IntStream.range(0, 1_000).forEach(n -> covers.use(TopicPattern.of(pattern.apply(n))));
@@ -56,7 +56,7 @@ class CoversTest {
                 List.of(
                         "*", "#", "a", "b", "c", "d", "e", "f", "g", "h", "i", "j", "k", "l", "m",
                         "n");
-        Map<TopicPattern, Covers.Cover> used = new HashMap<>();
+        Map<TopicPattern, CoveringPatterns.Cover> used = new HashMap<>();
         while (used.size() < 400) {
             String rest =
                     random.ints(1 + random.nextInt(4), 0, segments.size())
@@ -66,7 +66,7 @@ class CoversTest {
                     TopicPattern.of(
                             realms.get(random.nextInt(4)) + "x" + random.nextInt(20) + "." + rest),
                     covers::use);
-            assertThat(covers.all()).hasSizeLessThanOrEqualTo(Covers.LIMIT);
+            assertThat(covers.all()).hasSizeLessThanOrEqualTo(CoveringPatterns.LIMIT);
         }
         covers.sweep();
         assertThat(covers.sweep()).isEmpty();

@@ -15,7 +15,7 @@ import java.util.function.Supplier;
  *
  * <p><b>Threads.</b> Thread-safe. No request is completed under the lock.
  */
-final class HeldRequests {
+final class WaitingRequests {
     static final int LIMIT = 100_000;
 
     private static final long RETRY_AFTER_MS = 1_000;
@@ -28,7 +28,7 @@ final class HeldRequests {
 
     private record Held(long deadline, CompletableFuture<Void> current) {}
 
-    HeldRequests(Executor completions) {
+    WaitingRequests(Executor completions) {
         this.completions = completions;
     }
 

@@ -30,15 +30,15 @@ import java.util.function.Supplier;
  * <p><b>Threads.</b> Thread-safe. Lookups take no lock. Changes write to the disk and call the
  * listeners under its lock.
  */
-public final class RegistryCopy {
-    private static final Logger LOG = System.getLogger(RegistryCopy.class.getName());
+public final class LocalRegistry {
+    private static final Logger LOG = System.getLogger(LocalRegistry.class.getName());
 
     private final NodeInfo owner;
-    private final Optional<CopyLog> log;
+    private final Optional<RegistryLog> log;
     private final MemoryAccount memory;
     private final Map<String, DefinitionKind> kinds = new ConcurrentHashMap<>();
     private final Map<String, Consumer<String>> listeners = new HashMap<>();
-    private volatile CopyContent content;
+    private volatile LocalContent content;
     private volatile long lapsedAt;
     private volatile long storedIndex;
     private volatile boolean unstored;
@@ -51,12 +51,12 @@ public final class RegistryCopy {
      * @param disk empty if nothing is to be stored
      * @param shared true in a cluster, where the copy of another node or cluster is refused
      */
-    public RegistryCopy(
+    public LocalRegistry(
             NodeInfo owner, Optional<RegistryDisk> disk, boolean shared, MemoryAccount memory) {
         this.owner = owner;
-        this.log = disk.map(CopyLog::new);
+        this.log = disk.map(RegistryLog::new);
         this.memory = memory;
-        StoredCopy stored = StoredCopy.read(log, owner, shared);
+        StoredRegistry stored = StoredRegistry.read(log, owner, shared);
         content = stored.content();
         lapsedAt = stored.lapsedAt();
         storedIndex = content.agreed.index();
@@ -65,7 +65,7 @@ public final class RegistryCopy {
     }
 
     private synchronized String rewrite(Supplier<String> setAside) {
-        log.ifPresent(CopyLog::reset);
+        log.ifPresent(RegistryLog::reset);
         unstored = true;
         String place = setAside.get();
         storeAgain();
@@ -129,7 +129,8 @@ public final class RegistryCopy {
                                     .isPresent()));
         } else if (!delta.isEmpty()) {
             applyAndStore(
-                    new CopyRecord(Optional.of(delta), Map.of(), List.of(), List.of(), lapsedAt));
+                    new RegistryRecord(
+                            Optional.of(delta), Map.of(), List.of(), List.of(), lapsedAt));
         }
     }
 
@@ -142,8 +143,8 @@ public final class RegistryCopy {
         }
     }
 
-    private void replace(CopyContent next) {
-        CopyContent before = content;
+    private void replace(LocalContent next) {
+        LocalContent before = content;
         Set<DefinitionKey> keys = before.keys();
         keys.addAll(next.keys());
         keys.removeIf(key -> isSame(before.find(key), next.find(key)));
@@ -171,8 +172,8 @@ public final class RegistryCopy {
             return new Registry.Update(present, false);
         }
         List<Long> ids = present.map(Definition::ids).orElse(List.of(id));
-        CopyRecord record =
-                new CopyRecord(
+        RegistryRecord record =
+                new RegistryRecord(
                         Optional.empty(),
                         Map.of(
                                 key,
@@ -209,7 +210,8 @@ public final class RegistryCopy {
                                                     new Definition(
                                                             Definition.UNTRACKED, 0, value))));
         }
-        storeAndApply(new CopyRecord(Optional.empty(), changes, List.of(), List.of(), lapsedAt));
+        storeAndApply(
+                new RegistryRecord(Optional.empty(), changes, List.of(), List.of(), lapsedAt));
         return true;
     }
 
@@ -218,8 +220,8 @@ public final class RegistryCopy {
         return DefinitionKey.ofKind(kind, content.keys());
     }
 
-    private void storeAndApply(CopyRecord record) {
-        if (unstored || log.filter(CopyLog::needsCheckpoint).isPresent()) {
+    private void storeAndApply(RegistryRecord record) {
+        if (unstored || log.filter(RegistryLog::needsCheckpoint).isPresent()) {
             checkpoint();
         }
         // A record whose write has failed may still reach the disk; a checkpoint then supersedes
@@ -246,20 +248,20 @@ public final class RegistryCopy {
         found.forEach(
                 (name, introduced) -> {
                     DefinitionKey key = new DefinitionKey(kind.name(), name);
-                    new CopyMerge(content, kinds)
+                    new ProvisionalMerge(content, kinds)
                             .merged(key, introduced)
                             .map(next -> Provisional.of(base(key), next))
                             .ifPresent(next -> changes.put(key, Optional.of(next)));
                 });
         if (!changes.isEmpty()) {
             applyAndStore(
-                    new CopyRecord(Optional.empty(), changes, List.of(), List.of(), lapsedAt));
+                    new RegistryRecord(Optional.empty(), changes, List.of(), List.of(), lapsedAt));
         }
     }
 
     /** Returns the next part to import, whose proposal has about a size. Deletions go first. */
     public synchronized ImportStep nextImport(int bytes) {
-        return new CopyMerge(content, kinds).nextImport(bytes);
+        return new ProvisionalMerge(content, kinds).nextImport(bytes);
     }
 
     /**
@@ -277,7 +279,7 @@ public final class RegistryCopy {
                             }
                         });
         applyAndStore(
-                new CopyRecord(
+                new RegistryRecord(
                         Optional.empty(), done, List.of(), step.proposal().deleted(), lapsedAt));
     }
 
@@ -285,16 +287,17 @@ public final class RegistryCopy {
     public synchronized void lapsedAt(long millis) {
         lapsedAt = millis;
         if (agreed().lineage().isPresent()) {
-            applyAndStore(new CopyRecord(Optional.empty(), Map.of(), List.of(), List.of(), millis));
+            applyAndStore(
+                    new RegistryRecord(Optional.empty(), Map.of(), List.of(), List.of(), millis));
         }
     }
 
     /* The node goes on from memory while its disk fails. */
-    private void applyAndStore(CopyRecord record) {
+    private void applyAndStore(RegistryRecord record) {
         report(content.apply(record));
         tolerate(
                 () -> {
-                    if (unstored || log.filter(CopyLog::needsCheckpoint).isPresent()) {
+                    if (unstored || log.filter(RegistryLog::needsCheckpoint).isPresent()) {
                         checkpoint();
                     } else {
                         log.ifPresent(disk -> disk.append(record.toBytes(owner), false));

@@ -17,7 +17,7 @@ import java.util.TreeMap;
  *
  * <p><b>Threads.</b> Guarded by the copy's lock.
  */
-final class CopyLog {
+final class RegistryLog {
     /** The journal's record type; those of the voter's log are lower. */
     static final int TYPE = 16;
 
@@ -39,7 +39,7 @@ final class CopyLog {
 
     private record Part(long position, int count, boolean checkpoint, byte[] bytes) {}
 
-    CopyLog(RegistryDisk disk) {
+    RegistryLog(RegistryDisk disk) {
         this.disk = disk;
     }
 

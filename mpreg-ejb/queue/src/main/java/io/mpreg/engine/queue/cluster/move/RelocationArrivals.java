@@ -19,9 +19,9 @@ import java.util.concurrent.ConcurrentHashMap;
  *
  * <p><b>Threads.</b> Thread-safe.
  */
-final class CopyArrivals {
+final class RelocationArrivals {
 
-    private static final Logger LOG = System.getLogger(CopyArrivals.class.getName());
+    private static final Logger LOG = System.getLogger(RelocationArrivals.class.getName());
 
     private final OwnerContext context;
     private final QueueDirectory directory;
@@ -32,12 +32,12 @@ final class CopyArrivals {
     /** The copies between two steps. The thread that removes one has it to itself. */
     private final Map<Long, Waiting> waiting = new ConcurrentHashMap<>();
 
-    private record Waiting(String name, StagedCopy copy, Member from, long heardAt) {}
+    private record Waiting(String name, RelocationReceiver copy, Member from, long heardAt) {}
 
-    CopyArrivals(OwnerContext context, QueueDirectory directory) {
+    RelocationArrivals(OwnerContext context, QueueDirectory directory) {
         this.context = context;
         this.directory = directory;
-        context.cluster().questions().answerLater(CopyStep.QUESTION, this::receive);
+        context.cluster().questions().answerLater(RelocationStep.QUESTION, this::receive);
     }
 
     /** Returns whether the sender of an attempt may still be at work. */
@@ -51,18 +51,19 @@ final class CopyArrivals {
 
     private CompletableFuture<Nothing> receive(Member from, byte[] request) {
         long millis = context.shared().millis();
-        return QueueArrivals.whenCurrent(context, () -> store(from, CopyStep.of(request, millis)))
+        return QueueArrivals.whenCurrent(
+                        context, () -> store(from, RelocationStep.of(request, millis)))
                 .thenApply(stored -> Nothing.VALUE);
     }
 
-    private CompletableFuture<Void> store(Member from, CopyStep step) {
+    private CompletableFuture<Void> store(Member from, RelocationStep step) {
         long attempt = step.attempt();
         String name = step.batch().definition().name();
         Waiting before = waiting.remove(attempt);
         if (before == null && !(step.batch().first() && active.add(attempt))) {
             return QueueArrivals.refuse(context);
         }
-        CompletableFuture<StagedCopy> staged =
+        CompletableFuture<RelocationReceiver> staged =
                 before != null
                         ? CompletableFuture.completedFuture(before.copy)
                         : CompletableFuture.completedFuture(step).thenCompose(this::begin);
@@ -91,11 +92,11 @@ final class CopyArrivals {
      * A stopping node refuses a queue for its own store, because that queue would have to move
      * again.
      */
-    private boolean takes(CopyStep step) {
+    private boolean takes(RelocationStep step) {
         return step.home().replicated() || !directory.hosts().isLeaving();
     }
 
-    private CompletableFuture<StagedCopy> begin(CopyStep step) {
+    private CompletableFuture<RelocationReceiver> begin(RelocationStep step) {
         QueueHome home = step.home();
         StoredQueue definition =
                 step.batch()
@@ -118,17 +119,17 @@ final class CopyArrivals {
                                 context.host().own().create(definition.withReplicas(1), null));
         return created.thenApply(
                 fresh ->
-                        directory.held(definition.name()).stream()
+                        directory.hosted(definition.name()).stream()
                                 .filter(
-                                        held ->
+                                        hosted ->
                                                 fresh
-                                                        && held.home().equals(home)
-                                                        && held.queue()
+                                                        && hosted.home().equals(home)
+                                                        && hosted.queue()
                                                                 .definition()
                                                                 .transit()
                                                                 .equals(definition.transit()))
                                 .findAny()
-                                .map(held -> new StagedCopy(context, held))
+                                .map(hosted -> new RelocationReceiver(context, hosted))
                                 .orElseThrow(
                                         () ->
                                                 MpregException.of(
@@ -152,7 +153,7 @@ final class CopyArrivals {
                 });
     }
 
-    private void end(long attempt, StagedCopy copy) {
+    private void end(long attempt, RelocationReceiver copy) {
         try {
             copy.discard();
         } catch (MpregException e) {

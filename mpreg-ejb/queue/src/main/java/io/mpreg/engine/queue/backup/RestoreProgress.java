@@ -14,14 +14,15 @@ import io.mpreg.engine.time.MessageSeries;
  * @param staysPaused true if the queue was paused before the restore
  * @param appends true if the messages of a stream get new offsets
  */
-record RestoreMark(long series, long count, boolean done, boolean staysPaused, boolean appends) {
+record RestoreProgress(
+        long series, long count, boolean done, boolean staysPaused, boolean appends) {
     private static final int DONE = 1;
     private static final int STAYS_PAUSED = 2;
     private static final int APPENDS = 4;
     private static final int FLAG_BITS = 3;
 
     /** Returns the last mark of a series; one that is done if there is none. */
-    static RestoreMark in(LiveQueue queue, long series) {
+    static RestoreProgress in(LiveQueue queue, long series) {
         long bits =
                 queue.call(state -> state.deduplication().openMarks(0, state.now(), 0)).stream()
                         .filter(
@@ -31,7 +32,7 @@ record RestoreMark(long series, long count, boolean done, boolean staysPaused, b
                         .mapToLong(mark -> mark.id().millis())
                         .findAny()
                         .orElse(DONE);
-        return new RestoreMark(
+        return new RestoreProgress(
                 series,
                 bits >> FLAG_BITS,
                 (bits & DONE) != 0,
@@ -39,12 +40,12 @@ record RestoreMark(long series, long count, boolean done, boolean staysPaused, b
                 (bits & APPENDS) != 0);
     }
 
-    RestoreMark begun(boolean paused, boolean newOffsets) {
-        return new RestoreMark(series, count + 1, false, paused, newOffsets);
+    RestoreProgress begun(boolean paused, boolean newOffsets) {
+        return new RestoreProgress(series, count + 1, false, paused, newOffsets);
     }
 
-    RestoreMark ended() {
-        return new RestoreMark(series, count + 1, true, staysPaused, appends);
+    RestoreProgress ended() {
+        return new RestoreProgress(series, count + 1, true, staysPaused, appends);
     }
 
     StoredMark stored() {

@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** A queue of the target that is full or has no owner delays only its own messages. */
 @Tag("slow")
-class HeldArrivalsTest extends FederationFixture {
+class ArrivalLinesTest extends FederationFixture {
 
     private static final String SMALL = "quakes.small";
 

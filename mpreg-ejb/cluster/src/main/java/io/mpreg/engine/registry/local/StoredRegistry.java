@@ -16,7 +16,7 @@ import java.util.concurrent.atomic.AtomicReference;
  *
  * @param lapsedAt the time since which the node may have missed changes; 0 for none
  */
-record StoredCopy(CopyContent content, long lapsedAt) {
+record StoredRegistry(LocalContent content, long lapsedAt) {
     private static final String REMEDY = "move the folder 'registry' out of the data folder";
 
     /**
@@ -24,13 +24,13 @@ record StoredCopy(CopyContent content, long lapsedAt) {
      *
      * @param shared true in a cluster, where the copy of another node or cluster is refused
      */
-    static StoredCopy read(Optional<CopyLog> log, NodeInfo owner, boolean shared) {
-        CopyContent content = new CopyContent(new Definitions());
+    static StoredRegistry read(Optional<RegistryLog> log, NodeInfo owner, boolean shared) {
+        LocalContent content = new LocalContent(new Definitions());
         long lapsedAt = 0;
         for (byte[] bytes : replay(log, shared)) {
             AtomicReference<NodeInfo> writer = new AtomicReference<>(owner);
-            CopyRecord record =
-                    CopyRecord.of(
+            RegistryRecord record =
+                    RegistryRecord.of(
                             bytes,
                             (cluster, node) ->
                                     writer.set(new NodeInfo(node, cluster, owner.version())));
@@ -38,17 +38,17 @@ record StoredCopy(CopyContent content, long lapsedAt) {
                 if (shared) {
                     checkOwner(owner, Objects.requireNonNull(writer.get()));
                 }
-                content = new CopyContent(new Definitions(record.agreed().get()));
+                content = new LocalContent(new Definitions(record.agreed().get()));
             }
             content.apply(record);
             lapsedAt = record.lapsedAt();
         }
-        return new StoredCopy(content, lapsedAt);
+        return new StoredRegistry(content, lapsedAt);
     }
 
-    private static List<byte[]> replay(Optional<CopyLog> log, boolean shared) {
+    private static List<byte[]> replay(Optional<RegistryLog> log, boolean shared) {
         try {
-            return log.map(CopyLog::replay).orElse(List.of());
+            return log.map(RegistryLog::replay).orElse(List.of());
         } catch (MpregException e) {
             throw shared || !StorageDamage.is(e) ? e : withRemedy(e);
         }

@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p><b>Threads.</b> Used by one thread at a time.
  */
-final class CopyCursor {
+final class CopyIterator {
     private final LiveQueue queue;
     private final MessageState state;
     private final Predicate<Copy> wanted;
@@ -34,7 +34,8 @@ final class CopyCursor {
     private Iterator<Map.Entry<BrowsePosition, Listed>> chunk = Collections.emptyIterator();
 
     /** Creates a walk behind a position, with a test that runs under the queue's lock. */
-    CopyCursor(LiveQueue queue, MessageState state, BrowsePosition after, Predicate<Copy> wanted) {
+    CopyIterator(
+            LiveQueue queue, MessageState state, BrowsePosition after, Predicate<Copy> wanted) {
         this.queue = queue;
         this.state = state;
         this.wanted = wanted;

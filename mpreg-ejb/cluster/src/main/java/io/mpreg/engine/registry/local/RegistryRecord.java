@@ -21,7 +21,7 @@ import java.util.function.BiConsumer;
  * @param imported the ids whose deletion the registry has now
  * @param lapsedAt the time since which the node may have missed changes; 0 for none
  */
-record CopyRecord(
+record RegistryRecord(
         Optional<Delta> agreed,
         Map<DefinitionKey, Optional<Provisional>> provisional,
         List<Long> deleted,
@@ -45,14 +45,14 @@ record CopyRecord(
     }
 
     /** Decodes a record, and reports the cluster and the node that wrote it. */
-    static CopyRecord of(byte[] bytes, BiConsumer<String, String> owner) {
+    static RegistryRecord of(byte[] bytes, BiConsumer<String, String> owner) {
         BinaryReader in = BinaryReader.record(bytes);
         int version = in.octet();
         if (version != VERSION) {
             throw UnknownFormat.of("registry version", version);
         }
         owner.accept(in.text(), in.text());
-        return new CopyRecord(
+        return new RegistryRecord(
                 RegistryCodec.optional(in, Delta::read),
                 RegistryCodec.map(in, from -> RegistryCodec.optional(from, Provisional::read)),
                 RegistryCodec.ids(in),

@@ -19,7 +19,7 @@ import java.util.stream.Stream;
  *
  * @param kinds the kinds by name, each with its rule for two values
  */
-record CopyMerge(CopyContent content, Map<String, DefinitionKind> kinds) {
+record ProvisionalMerge(LocalContent content, Map<String, DefinitionKind> kinds) {
     /** The limit of a definition's ids; the first one and the latest stay. */
     private static final int MAX_IDS = 16;
 

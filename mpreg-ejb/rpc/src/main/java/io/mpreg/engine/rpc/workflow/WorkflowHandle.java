@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p><b>Threads.</b> The fields without a remark belong to its current activation.
  */
-final class Resident {
+final class WorkflowHandle {
 
     /** The approximate heap size with two facts, its alarm and its place in the index. */
     static final int BYTES = 286;
@@ -100,7 +100,7 @@ final class Resident {
     /** Yields the result; null until somebody waits for it. Guarded by this. */
     private @Nullable CompletableFuture<Payload> result;
 
-    Resident(StoredCall call, Origin origin) {
+    WorkflowHandle(StoredCall call, Origin origin) {
         this.id = call.requestId();
         this.since = call.since();
         this.digest = shortDigest(call.digest());

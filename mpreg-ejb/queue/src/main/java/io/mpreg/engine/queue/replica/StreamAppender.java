@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p><b>Threads.</b> Used by the replica's thread. Forces run on an executor.
  */
-final class StreamCopier {
+final class StreamAppender {
     private static final long FORCE_BYTES = 4 << 20;
     private static final int BLOCK_BYTES = 1 << 20;
 
@@ -43,7 +43,7 @@ final class StreamCopier {
     private volatile boolean forcing;
     private volatile @Nullable RuntimeException failure;
 
-    StreamCopier(
+    StreamAppender(
             int queue,
             StreamLog log,
             long next,

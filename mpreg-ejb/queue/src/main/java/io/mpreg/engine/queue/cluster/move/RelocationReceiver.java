@@ -5,7 +5,7 @@ import io.mpreg.api.MpregException;
 import io.mpreg.api.queue.Durability;
 import io.mpreg.concurrent.Futures;
 import io.mpreg.engine.queue.cluster.directory.OwnerContext;
-import io.mpreg.engine.queue.host.HeldQueue;
+import io.mpreg.engine.queue.host.HostedQueue;
 import io.mpreg.engine.queue.live.LiveQueue;
 import io.mpreg.engine.queue.live.WriteResult;
 import io.mpreg.engine.queue.spi.Failures;
@@ -26,12 +26,12 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The receiving end of a copy. It writes to the store of a closed queue, which is built only after
- * the last step.
+ * The receiving end of a relocation. It writes to the store of a closed queue, which is built only
+ * after the last step.
  *
  * <p><b>Threads.</b> Used by one worker at a time.
  */
-final class StagedCopy {
+final class RelocationReceiver {
 
     /**
      * An origin of its own, so that the messages displace no send from the replicas' memory of
@@ -43,13 +43,13 @@ final class StagedCopy {
     private static final long MESSAGE_BYTES = 192;
 
     private final OwnerContext context;
-    private final HeldQueue held;
+    private final HostedQueue hosted;
     private final LiveQueue queue;
     private final QueueStore store;
     private final Durability level;
 
     /** The stored messages in their order; null for one that is gone. */
-    private final List<QueueContents.@Nullable Held> messages = new ArrayList<>();
+    private final List<QueueContents.@Nullable Message> messages = new ArrayList<>();
 
     private final List<StoredMark> marks = new ArrayList<>();
 
@@ -57,10 +57,10 @@ final class StagedCopy {
     private long booked;
 
     /** Closes a new, empty queue that is marked as staged. */
-    StagedCopy(OwnerContext context, HeldQueue held) {
+    RelocationReceiver(OwnerContext context, HostedQueue hosted) {
         this.context = context;
-        this.held = held;
-        this.queue = held.queue();
+        this.hosted = hosted;
+        this.queue = hosted.queue();
         this.store = queue.shared().store;
         this.level =
                 queue.settings().durability() == Durability.MEMORY
@@ -70,15 +70,15 @@ final class StagedCopy {
         queue.depose(queue.moving());
     }
 
-    /** Books memory for either end of a copy, or throws. */
+    /** Books memory for either end of a relocation, or throws. */
     static void reserve(OwnerContext context, long bytes) {
         if (bytes > 0 && !context.shared().account.reserve(bytes)) {
             throw context.shared().memory.refusal("the index of the copy");
         }
     }
 
-    /** Stores a step. After a failure the copy is of no use. */
-    CompletableFuture<Void> store(CopyStep step) {
+    /** Stores a step. After a failure the staged queue is of no use. */
+    CompletableFuture<Void> store(RelocationStep step) {
         TransferBatch batch = step.batch();
         CompletableFuture<Void> stored;
         if (batch.last()) {
@@ -124,7 +124,7 @@ final class StagedCopy {
                                 if (!refs.get(i).isCompletedExceptionally()) {
                                     long ref = refs.get(i).join();
                                     messages.add(
-                                            new QueueContents.Held(
+                                            new QueueContents.Message(
                                                     ref,
                                                     here(one).head(),
                                                     one.message().content().size(),
@@ -151,15 +151,15 @@ final class StagedCopy {
                 queue.number(), head.id(), head.sentAt(), head.terms(), groups, head.addressees());
     }
 
-    private CompletableFuture<?> update(CopyStep.Update update) {
-        QueueContents.Held before = Objects.requireNonNull(messages.get(update.index()));
+    private CompletableFuture<?> update(RelocationStep.Update update) {
+        QueueContents.Message before = Objects.requireNonNull(messages.get(update.index()));
         if (update.groups() == 0) {
             messages.set(update.index(), null);
             return finish(before.ref(), QueueStore.ALL);
         }
         messages.set(
                 update.index(),
-                new QueueContents.Held(
+                new QueueContents.Message(
                         before.ref(),
                         with(before.head(), update.groups()),
                         before.size(),
@@ -225,7 +225,7 @@ final class StagedCopy {
     }
 
     private CompletableFuture<Void> complete(TransferBatch last) {
-        TransferBatch.Copied end = last.copied().orElseThrow();
+        TransferBatch.TransferredLog end = last.copied().orElseThrow();
         if (queue.stream().map(stream -> stream.store().next()).orElse(0L) != end.next()) {
             throw MpregException.of(
                     ErrorCode.INTERNAL, "the copy does not end at offset " + end.next());
@@ -242,13 +242,13 @@ final class StagedCopy {
         QueueContents contents =
                 new QueueContents(messages.stream().filter(Objects::nonNull).toList(), marks);
         CompletableFuture<Void> stored =
-                new QueueClosing(context, held).reopen(definition, contents, end.cursors());
+                new QueueClosing(context, hosted).reopen(definition, contents, end.cursors());
         complete = true;
         messages.clear();
         return stored;
     }
 
-    /** Removes the copy, unless it is complete: then the registry decides. It blocks. */
+    /** Removes the staged queue, unless it is complete: then the registry decides. It blocks. */
     void discard() {
         context.shared().account.release(booked);
         if (complete) {
@@ -264,9 +264,9 @@ final class StagedCopy {
                                             QueueStore.ALL,
                                             Durability.OS,
                                             QueueStore.Progress.IGNORED));
-            context.host().remove(held);
-        } else if (context.host().replication().held(queue.name()).containsValue(queue)) {
-            context.host().remove(held);
+            context.host().remove(hosted);
+        } else if (context.host().replication().hosted(queue.name()).containsValue(queue)) {
+            context.host().remove(hosted);
         }
     }
 }

@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p><b>Threads.</b> Thread-safe.
  */
-public final class HeldPublications {
+public final class WaitingPublications {
     private static final Duration PATIENCE = Duration.ofSeconds(2);
     private static final long MAX_BYTES = 4 << 20;
     private static final int OVERHEAD = 1024;
@@ -74,7 +74,7 @@ public final class HeldPublications {
         CompletableFuture<?> begin(CompletableFuture<?> gone, Runnable ready);
     }
 
-    HeldPublications(ExchangeContext shared, Publisher publisher) {
+    WaitingPublications(ExchangeContext shared, Publisher publisher) {
         this.shared = shared;
         this.publisher = publisher;
     }

@@ -4,7 +4,7 @@ import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.engine.queue.cluster.directory.OwnerContext;
 import io.mpreg.engine.queue.definition.QueueHome;
-import io.mpreg.engine.queue.host.HeldQueue;
+import io.mpreg.engine.queue.host.HostedQueue;
 import io.mpreg.engine.queue.live.LiveQueue;
 import io.mpreg.engine.queue.spi.StoredCopies;
 import io.mpreg.engine.queue.spi.StoredMark;
@@ -25,21 +25,21 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * The sending end of a copy. Most of a queue is copied while it serves, and only the changes since
- * then after it has closed. It removes nothing here.
+ * The sending end of a relocation. Most of a queue is copied while it serves, and only the changes
+ * since then after it has closed. It removes nothing here.
  *
  * <p><b>Threads.</b> Used by one worker at a time.
  */
-final class QueueCopy {
+final class RelocationSender {
 
-    /** The rounds after which a queue closes although its senders are as fast as the copy. */
+    /** The rounds after which a queue closes although its senders are as fast as the transfer. */
     private static final int MAX_ROUNDS = 6;
 
     /** The estimated heap for each message: its entry here, and those of a listing of the queue. */
     private static final long MESSAGE_BYTES = 512;
 
     private final OwnerContext context;
-    private final HeldQueue source;
+    private final HostedQueue source;
     private final LiveQueue queue;
     private final long attempt;
     private final QueueHome home;
@@ -50,7 +50,7 @@ final class QueueCopy {
     private final int edits;
 
     /** The copied messages by reference, in their order. */
-    private final Map<Long, QueueContents.Held> copied = new LinkedHashMap<>();
+    private final Map<Long, QueueContents.Message> copied = new LinkedHashMap<>();
 
     /** The messages that could not be read, as is usual for one that has just been acknowledged. */
     private final Map<Long, MpregException> unread = new HashMap<>();
@@ -60,14 +60,14 @@ final class QueueCopy {
     private long booked;
 
     /**
-     * Prepares a copy.
+     * Prepares a transfer.
      *
-     * @param check runs before each step, and throws if the copy is to end
-     * @param urgent true if the copy may exceed the memory budget
+     * @param check runs before each step, and throws if the relocation is to end
+     * @param urgent true if the relocation may exceed the memory budget
      */
-    QueueCopy(
+    RelocationSender(
             OwnerContext context,
-            HeldQueue source,
+            HostedQueue source,
             long attempt,
             QueueHome home,
             MoveCarrier carrier,
@@ -85,7 +85,7 @@ final class QueueCopy {
         this.edits = queue.pins().edits();
     }
 
-    /** Has the receiver create the empty copy. */
+    /** Has the receiver create the staged queue. */
     CompletableFuture<Void> begin() {
         return send(isStream ? log().bytes() : 0, List.of(), batch(List.of(), List.of(), false));
     }
@@ -95,7 +95,7 @@ final class QueueCopy {
         return round(1);
     }
 
-    /** Releases the memory of the copy. */
+    /** Releases the memory of the relocation. */
     void close() {
         context.shared().account.release(booked);
     }
@@ -103,7 +103,7 @@ final class QueueCopy {
     private void book() {
         long messages = queue.load() + queue.call(state -> state.deadLetters().all().size());
         long more = Math.max(0, Math.max(messages, copied.size()) * MESSAGE_BYTES - booked);
-        StagedCopy.reserve(context, more);
+        RelocationReceiver.reserve(context, more);
         booked += more;
     }
 
@@ -113,14 +113,15 @@ final class QueueCopy {
             book();
         }
         long before = steps;
-        List<QueueContents.Held> fresh =
+        List<QueueContents.Message> fresh =
                 queue.call(
                         state ->
                                 QueueContents.list(
                                         state,
                                         queue.number(),
                                         copy -> !copied.containsKey(copy.ref())));
-        List<QueueContents.Held> stable = fresh.stream().takeWhile(QueueCopy::isStable).toList();
+        List<QueueContents.Message> stable =
+                fresh.stream().takeWhile(RelocationSender::isStable).toList();
         return copyMessages(stable, false)
                 .thenCompose(done -> copyLog())
                 .thenCompose(
@@ -135,7 +136,7 @@ final class QueueCopy {
      * a BROADCAST or QUORUM are stored in its head and can change, so it must wait unless it is a
      * dead letter.
      */
-    private static boolean isStable(QueueContents.Held one) {
+    private static boolean isStable(QueueContents.Message one) {
         return !one.head().terms().isDirected() || !one.copies().dead().isEmpty();
     }
 
@@ -144,19 +145,19 @@ final class QueueCopy {
         if (isStream != queue.definition().settings().isStream()) {
             throw changed();
         }
-        Map<Long, QueueContents.Held> present = new LinkedHashMap<>();
+        Map<Long, QueueContents.Message> present = new LinkedHashMap<>();
         contents.messages().forEach(one -> present.put(one.ref(), one));
-        List<CopyStep.Update> updates = new ArrayList<>();
+        List<RelocationStep.Update> updates = new ArrayList<>();
         int index = 0;
-        for (QueueContents.Held before : copied.values()) {
-            QueueContents.Held now = present.remove(before.ref());
+        for (QueueContents.Message before : copied.values()) {
+            QueueContents.Message now = present.remove(before.ref());
             if (now == null) {
-                updates.add(new CopyStep.Update(index, 0, StoredCopies.FRESH));
+                updates.add(new RelocationStep.Update(index, 0, StoredCopies.FRESH));
             } else if ((now.head().groups() & ~before.head().groups()) != 0) {
                 throw changed();
             } else if (now.head().groups() != before.head().groups()
                     || !now.copies().equals(before.copies())) {
-                updates.add(new CopyStep.Update(index, now.head().groups(), now.copies()));
+                updates.add(new RelocationStep.Update(index, now.head().groups(), now.copies()));
             }
             index++;
         }
@@ -182,7 +183,7 @@ final class QueueCopy {
                                                 List.of(),
                                                 false,
                                                 Optional.of(
-                                                        new TransferBatch.Copied(
+                                                        new TransferBatch.TransferredLog(
                                                                 attempt, nextOffset, cursors)))));
     }
 
@@ -192,8 +193,8 @@ final class QueueCopy {
     }
 
     private CompletableFuture<Void> copyMessages(
-            List<QueueContents.Held> messages, boolean closed) {
-        Iterator<QueueContents.Held> rest = messages.iterator();
+            List<QueueContents.Message> messages, boolean closed) {
+        Iterator<QueueContents.Message> rest = messages.iterator();
         return repeat(
                 rest::hasNext,
                 () -> {
@@ -202,7 +203,7 @@ final class QueueCopy {
                     while (rest.hasNext()
                             && bytes < QueueMerge.BATCH_BYTES
                             && part.size() < QueueMerge.BATCH_ITEMS) {
-                        QueueContents.Held one = rest.next();
+                        QueueContents.Message one = rest.next();
                         read(one, closed).ifPresent(part::add);
                         bytes += one.size();
                     }
@@ -210,7 +211,7 @@ final class QueueCopy {
                 });
     }
 
-    private Optional<TransferBatch.Moved> read(QueueContents.Held one, boolean closed) {
+    private Optional<TransferBatch.Moved> read(QueueContents.Message one, boolean closed) {
         MpregException earlier = unread.get(one.ref());
         if (earlier != null) {
             // An earlier read of this message failed, and it was skipped as probably acknowledged.
@@ -290,16 +291,16 @@ final class QueueCopy {
     }
 
     private CompletableFuture<Void> send(
-            long offset, List<CopyStep.Update> updates, TransferBatch batch) {
+            long offset, List<RelocationStep.Update> updates, TransferBatch batch) {
         check.run();
         if (queue.pins().edits() != edits) {
             throw MpregException.of(ErrorCode.UNAVAILABLE, "a message was edited during the copy");
         }
         steps++;
         byte[] step =
-                new CopyStep(attempt, home, offset, updates, batch)
+                new RelocationStep(attempt, home, offset, updates, batch)
                         .toBytes(context.shared().millis());
-        return carrier.ask(CopyStep.QUESTION, step).thenRunAsync(() -> {}, context.workers());
+        return carrier.ask(RelocationStep.QUESTION, step).thenRunAsync(() -> {}, context.workers());
     }
 
     private <T> CompletableFuture<Void> inParts(

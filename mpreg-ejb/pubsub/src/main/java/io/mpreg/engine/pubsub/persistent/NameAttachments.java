@@ -9,9 +9,9 @@ import io.mpreg.engine.pubsub.deliver.Subscriptions;
 import io.mpreg.engine.pubsub.spi.LocalSubscription;
 import io.mpreg.engine.pubsub.spi.PubSubSettings;
 import io.mpreg.engine.pubsub.spi.SubscriptionTerms;
+import io.mpreg.engine.queue.spi.ConsumerSharing;
 import io.mpreg.engine.queue.spi.QueueSubscription;
 import io.mpreg.engine.queue.spi.SubscriptionLimits;
-import io.mpreg.engine.queue.spi.Tenancy;
 import io.mpreg.engine.queue.spi.client.SubscriptionQueues;
 import io.mpreg.engine.time.Scheduler;
 import io.mpreg.engine.topic.TopicPattern;
@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p><b>Threads.</b> Thread-safe. Its methods block.
  */
-final class NameSeats {
+final class NameAttachments {
 
     /** Another subscriber, or the expiry, may get in between the choice and the attachment. */
     private static final int ATTEMPTS = 4;
@@ -42,7 +42,7 @@ final class NameSeats {
     /** A feed, and whether its queue was created for it. */
     record Seated(NameFeed feed, boolean created) {}
 
-    NameSeats(
+    NameAttachments(
             ExchangeContext shared,
             Subscriptions subscriptions,
             SubscriptionQueues queues,
@@ -95,7 +95,9 @@ final class NameSeats {
     void define(String queue, SubscribeRequest request) {
         QueueSubscription wanted =
                 definition(
-                        request.name(), request.terms(), request.tenancy() == Tenancy.IN_PROCESS);
+                        request.name(),
+                        request.terms(),
+                        request.tenancy() == ConsumerSharing.IN_PROCESS);
         queues.change(queue, present -> wanted.with(present.limits()));
     }
 
@@ -115,7 +117,8 @@ final class NameSeats {
                 return attach(queue, request, before, created);
             } catch (MpregException e) {
                 boolean occupied =
-                        e.code() == ErrorCode.CONFLICT && request.tenancy() == Tenancy.IN_PROCESS;
+                        e.code() == ErrorCode.CONFLICT
+                                && request.tenancy() == ConsumerSharing.IN_PROCESS;
                 if (attempt == ATTEMPTS || !(occupied || e.code() == ErrorCode.NOT_FOUND)) {
                     throw e;
                 }
@@ -136,7 +139,7 @@ final class NameSeats {
         queues.awaitDefinition(name.queue());
         if (directory.of(name).isEmpty()) {
             create(name.queue(), request, null);
-        } else if (request.tenancy() == Tenancy.IN_PROCESS) {
+        } else if (request.tenancy() == ConsumerSharing.IN_PROCESS) {
             Optional<String> own = directory.ofThisNode(name).map(NameReceiver::queue);
             if (own.isEmpty()) {
                 create(directory.further(name), request, null);
@@ -155,7 +158,7 @@ final class NameSeats {
                     definition(
                             request.name(),
                             request.terms(),
-                            request.tenancy() == Tenancy.IN_PROCESS),
+                            request.tenancy() == ConsumerSharing.IN_PROCESS),
                     1);
         } finally {
             subscriptions.releaseSlot();
@@ -171,7 +174,8 @@ final class NameSeats {
         Seated seated;
         try {
             checkConnected(request);
-            if (request.tenancy() != Tenancy.IN_PROCESS || !directory.feeds(queue).isEmpty()) {
+            if (request.tenancy() != ConsumerSharing.IN_PROCESS
+                    || !directory.feeds(queue).isEmpty()) {
                 define(queue, request);
             }
             seated = new Seated(displace(queue, request, before), created);
@@ -224,7 +228,8 @@ final class NameSeats {
         checkConnected(request);
         vacate(queue, before);
         for (NameFeed present : directory.feeds(queue)) {
-            if (present.tenancy != Tenancy.SHARED || request.tenancy() != Tenancy.SHARED) {
+            if (present.tenancy != ConsumerSharing.SHARED
+                    || request.tenancy() != ConsumerSharing.SHARED) {
                 present.end(NameErrors.taken(request.name()));
             }
         }

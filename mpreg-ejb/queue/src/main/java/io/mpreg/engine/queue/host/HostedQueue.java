@@ -4,7 +4,7 @@ import io.mpreg.engine.queue.definition.QueueHome;
 import io.mpreg.engine.queue.live.LiveQueue;
 
 /** A queue in a store that this node writes to: its own, or that of a group which it leads. */
-public record HeldQueue(QueueHome home, LiveQueue queue) {
+public record HostedQueue(QueueHome home, LiveQueue queue) {
     public long id() {
         return home.idOf(queue.definition());
     }

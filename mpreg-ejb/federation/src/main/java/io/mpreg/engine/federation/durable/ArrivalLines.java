@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p><b>Threads.</b> Safe for use by any number of threads; it works on the store loop.
  */
-public final class HeldArrivals {
+public final class ArrivalLines {
     private static final Backoff POLLS = new Backoff(Scheduler.POLL.toMillis(), 200);
 
     private final FederationHost host;
@@ -43,7 +43,7 @@ public final class HeldArrivals {
     private @Nullable Object term;
 
     /** Resumes the stored holding queues. */
-    public HeldArrivals(
+    public ArrivalLines(
             FederationHost host, ClusterDirectory directory, Relay relay, FederationQueues queues) {
         this.host = host;
         this.directory = directory;

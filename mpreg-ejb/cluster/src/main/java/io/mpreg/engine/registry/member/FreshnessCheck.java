@@ -34,8 +34,8 @@ import java.util.function.BooleanSupplier;
  *
  * <p><b>Threads.</b> Thread-safe. The loop reviews it.
  */
-public final class Currency implements Standing {
-    private static final Logger LOG = System.getLogger(Currency.class.getName());
+public final class FreshnessCheck implements Standing {
+    private static final Logger LOG = System.getLogger(FreshnessCheck.class.getName());
     private static final long RETRY_AFTER_MS = 1_000;
     private static final String KEY = "mpreg.cluster.without-majority";
 
@@ -45,7 +45,7 @@ public final class Currency implements Standing {
     private final long startedAt;
     private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
     private final List<BooleanSupplier> lapseUsers = new CopyOnWriteArrayList<>();
-    private final HeldRequests held;
+    private final WaitingRequests held;
 
     /** The view for which nothing but the lease can be missing. */
     private volatile List<Member> cleared = List.of();
@@ -63,11 +63,11 @@ public final class Currency implements Standing {
     private String lasting = "";
     private long lastingSince;
 
-    Currency(RegistryContext context, LeaderFollower follower, Founding founding) {
+    FreshnessCheck(RegistryContext context, LeaderFollower follower, Founding founding) {
         this.founding = founding;
         this.context = context;
         this.follower = follower;
-        this.held = new HeldRequests(context.workers);
+        this.held = new WaitingRequests(context.workers);
         this.startedAt = context.now();
         this.currentAt = startedAt;
         this.settledIncarnation = context.incarnation();

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p><b>Threads.</b> Not thread-safe.
  */
-final class Covers {
+final class CoveringPatterns {
 
     static final int LIMIT = 64;
 

@@ -5,7 +5,7 @@ package io.mpreg.engine.queue.spi;
  * displaces the present ones, unless all are {@link #SHARED}. Such a consumer starts without
  * credit, and an acknowledgement does not renew it.
  */
-public enum Tenancy {
+public enum ConsumerSharing {
     /** A consumer of an ordinary queue. */
     ORDINARY,
     /** The only consumer. */

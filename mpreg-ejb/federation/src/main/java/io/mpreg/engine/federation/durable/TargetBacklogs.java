@@ -14,7 +14,7 @@ import java.util.concurrent.ConcurrentHashMap;
  *
  * <p><b>Threads.</b> Safe for use by any number of threads.
  */
-final class HeldAtTargets {
+final class TargetBacklogs {
 
     private static final int HEARTBEATS = 5;
 
@@ -23,7 +23,7 @@ final class HeldAtTargets {
     private final FederationHost host;
     private final Map<String, Report> reports = new ConcurrentHashMap<>();
 
-    HeldAtTargets(FederationHost host) {
+    TargetBacklogs(FederationHost host) {
         this.host = host;
     }
 

@@ -12,14 +12,14 @@ import io.mpreg.wire.form.Nothing;
 import java.util.List;
 
 /**
- * A step in the copy of a queue to the store that is to be its home. The batch is that of a
+ * A step in the relocation of a queue to the store that is to be its home. The batch is that of a
  * hand-over, and its sender keeps all.
  *
  * @param offset of the first batch, the bytes of the stream's log; of a retained batch, that of its
  *     first message; of the last batch, the stream's first
  * @param updates the changes of messages that were copied before
  */
-record CopyStep(
+record RelocationStep(
         long attempt, QueueHome home, long offset, List<Update> updates, TransferBatch batch) {
 
     static final MemberQuestion<byte[], Nothing> QUESTION =
@@ -48,9 +48,9 @@ record CopyStep(
                 });
     }
 
-    static CopyStep of(byte[] bytes, long millis) {
+    static RelocationStep of(byte[] bytes, long millis) {
         BinaryReader in = BinaryReader.record(bytes);
-        return new CopyStep(
+        return new RelocationStep(
                 in.fixed(),
                 new QueueHome(in.flag(), in.text()),
                 in.number(),

@@ -20,12 +20,12 @@ import java.util.concurrent.ConcurrentHashMap;
  *
  * <p><b>Threads.</b> Changed under the copy's lock; any thread may look up.
  */
-final class CopyContent {
+final class LocalContent {
     final Definitions agreed;
     final Map<DefinitionKey, Provisional> provisional = new ConcurrentHashMap<>();
     final Tombstones deleted = new Tombstones();
 
-    CopyContent(Definitions agreed) {
+    LocalContent(Definitions agreed) {
         this.agreed = agreed;
     }
 
@@ -59,7 +59,7 @@ final class CopyContent {
     }
 
     /** Applies a change, and returns the keys that it may have affected. */
-    Set<DefinitionKey> apply(CopyRecord record) {
+    Set<DefinitionKey> apply(RegistryRecord record) {
         Set<DefinitionKey> touched = new LinkedHashSet<>(record.provisional().keySet());
         record.agreed()
                 .ifPresent(
@@ -85,8 +85,8 @@ final class CopyContent {
      * @param imports true if the present definitions may not be part of it, and so become
      *     provisional
      */
-    CopyContent on(Definitions next, boolean imports) {
-        CopyContent result = new CopyContent(next);
+    LocalContent on(Definitions next, boolean imports) {
+        LocalContent result = new LocalContent(next);
         if (imports) {
             Delta present = agreed.whole();
             result.deleted.addAll(
@@ -107,10 +107,10 @@ final class CopyContent {
         return result;
     }
 
-    CopyRecord whole(long lapsedAt) {
+    RegistryRecord whole(long lapsedAt) {
         Map<DefinitionKey, Optional<Provisional>> all = new LinkedHashMap<>();
         provisional.forEach((key, one) -> all.put(key, Optional.of(one)));
-        return new CopyRecord(
+        return new RegistryRecord(
                 agreed.lineage().map(any -> agreed.whole()),
                 all,
                 deleted.all(),
