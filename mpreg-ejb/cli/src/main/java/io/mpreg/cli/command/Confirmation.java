@@ -7,19 +7,19 @@ import java.util.function.Predicate;
 import picocli.CommandLine.Option;
 
 /** The question before a change, and the option that skips it. */
-public final class Confirmation {
+final class Confirmation {
     @Option(
             names = {"-y", "--yes"},
             description = "Does not ask.")
     boolean yes;
 
     /** Returns whether the user has agreed to anything in advance. */
-    public boolean isSkipped() {
+    boolean isSkipped() {
         return yes;
     }
 
     /** Fails unless the user agrees. */
-    public void require(Terminal terminal, String effect) {
+    void require(Terminal terminal, String effect) {
         require(terminal, effect + " Continue? [y/N]", answer -> answer.matches("(?i)y|yes"));
     }
 
@@ -36,7 +36,7 @@ public final class Confirmation {
     }
 
     /** Fails unless the user types the name; for changes that cannot be undone. */
-    public void requireName(Terminal terminal, String effect, String name) {
+    void requireName(Terminal terminal, String effect, String name) {
         require(
                 terminal,
                 effect + " This cannot be undone. Type " + name + " to continue:",

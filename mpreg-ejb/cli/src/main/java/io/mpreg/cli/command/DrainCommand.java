@@ -16,7 +16,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "drain",
         description = "Moves clients, queues and leaders off a node, and waits until it may stop.")
-public final class DrainCommand extends BaseCommand implements Callable<Integer> {
+final class DrainCommand extends BaseCommand implements Callable<Integer> {
 
     @Parameters(paramLabel = "NODE")
     String node = "";
@@ -24,7 +24,7 @@ public final class DrainCommand extends BaseCommand implements Callable<Integer>
     @Mixin Confirmation confirmation = new Confirmation();
     @Mixin Patience patience = new Patience();
 
-    public DrainCommand(Connector connector) {
+    DrainCommand(Connector connector) {
         super(connector);
     }
 
@@ -59,11 +59,11 @@ public final class DrainCommand extends BaseCommand implements Callable<Integer>
             name = "resume",
             description =
                     "Ends the drain of a node, and releases what it holds back of an old data folder.")
-    public static final class Resume extends BaseCommand implements Runnable {
+    static final class Resume extends BaseCommand implements Runnable {
         @Parameters(paramLabel = "NODE")
         String node = "";
 
-        public Resume(Connector connector) {
+        Resume(Connector connector) {
             super(connector);
         }
 

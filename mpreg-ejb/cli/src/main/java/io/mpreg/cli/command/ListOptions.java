@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /** The options of a list that the node filters and sorts. */
-public final class ListOptions {
+final class ListOptions {
     @Option(names = "--filter", description = "A part of any text, or a pattern for the name.")
     @Nullable String filter;
 
@@ -20,7 +20,7 @@ public final class ListOptions {
     int limit = Integer.MAX_VALUE;
 
     /** Reads a list with these options, and with further parameters. */
-    public Row list(RestClient rest, String path, Row parameters) {
+    Row list(RestClient rest, String path, Row parameters) {
         return rest.list(RestClient.withQuery(path, parameters), query(), limit);
     }
 

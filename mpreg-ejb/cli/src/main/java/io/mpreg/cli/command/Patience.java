@@ -10,7 +10,7 @@ import java.util.function.Supplier;
 import picocli.CommandLine.Option;
 
 /** The wait for a change that the cluster finishes by itself, and the option that limits it. */
-public final class Patience {
+final class Patience {
 
     private static final long POLL_MS = 250;
 
@@ -26,7 +26,7 @@ public final class Patience {
      * @param pending returns what a state still waits for; empty at the end
      * @param remedy ends the error if the time runs out
      */
-    public Row await(
+    Row await(
             Terminal terminal,
             Row first,
             Supplier<Row> next,

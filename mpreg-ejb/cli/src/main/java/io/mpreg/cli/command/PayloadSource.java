@@ -21,9 +21,8 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /** The options that say where a payload comes from and what it is. */
-public final class PayloadSource {
-    public static final String ARGUMENT =
-            "JSON, other text for a string, or - for the standard input.";
+final class PayloadSource {
+    static final String ARGUMENT = "JSON, other text for a string, or - for the standard input.";
 
     private static final int MAX_BYTES = 64 << 20;
 
@@ -53,7 +52,7 @@ public final class PayloadSource {
     }
 
     /** Reads a payload that may be left out, as the value of a field in JSON. */
-    public Optional<Object> jsonIfGiven(Terminal terminal, @Nullable String argument) {
+    Optional<Object> jsonIfGiven(Terminal terminal, @Nullable String argument) {
         return argument == null && file == null && contentType == null
                 ? Optional.empty()
                 : Optional.of(Payloads.json(whole(terminal, argument)));

@@ -10,25 +10,25 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The ways in which {@code top --by} groups the traffic. */
-public enum TrafficView {
+enum TrafficView {
     CLIENT,
     APPLICATION,
     USER,
     TOPIC;
 
     /** The lines of a screen that are no rows: two headings, two notes and the cursor's. */
-    public static final int OTHER_LINES = 5;
+    static final int OTHER_LINES = 5;
 
     /** The width from which the kinds of requests have columns. */
     private static final int WIDE = 120;
 
     /** Returns the path of the list in REST. */
-    public String path() {
+    String path() {
         return "traffic/" + name().toLowerCase(Locale.ROOT) + "s";
     }
 
     /** Returns a page of the list as text. */
-    public List<String> lines(Row page, int width) {
+    List<String> lines(Row page, int width) {
         List<Row> rows = page.rows("items");
         List<String> lines = new ArrayList<>();
         lines.add(

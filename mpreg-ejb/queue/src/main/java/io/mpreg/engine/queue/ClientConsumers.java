@@ -34,18 +34,18 @@ import java.util.function.Function;
  * @param admission refuses the name of a queue that the client may not use
  * @param scope attaches a consumer in the place of the client's earlier one with its id
  */
-public record ClientConsumers(
+record ClientConsumers(
         QueueContext shared,
         ClientContext context,
         Completions completions,
         Consumer<String> admission,
         Function<ConsumerRequest, NodeConsumer> scope) {
 
-    public <T> NodeConsumer consume(ConsumerSpec spec, Type type, DeliveryListener<T> listener) {
+    <T> NodeConsumer consume(ConsumerSpec spec, Type type, DeliveryListener<T> listener) {
         return attach(spec, type, sink(listener), false);
     }
 
-    public <T> PullConsumer<T> openPull(ConsumerSpec spec, Type type) {
+    <T> PullConsumer<T> openPull(ConsumerSpec spec, Type type) {
         return Taker.open(
                 spec,
                 context.callbacks(),
@@ -66,11 +66,11 @@ public record ClientConsumers(
         };
     }
 
-    public NodeConsumer attach(ConsumerSpec spec, DeliverySink<NodeDelivery> listener) {
+    NodeConsumer attach(ConsumerSpec spec, DeliverySink<NodeDelivery> listener) {
         return attach(spec, Payload.class, listener, false);
     }
 
-    public NodeTakes attachPull(ConsumerSpec spec, DeliverySink<NodeDelivery> listener) {
+    NodeTakes attachPull(ConsumerSpec spec, DeliverySink<NodeDelivery> listener) {
         Taker.check(spec);
         return attachPull(spec, Payload.class, listener);
     }
@@ -117,7 +117,7 @@ public record ClientConsumers(
     }
 
     /** Refuses the name of a group that no queue can have. */
-    public static void checkGroup(String name) {
+    static void checkGroup(String name) {
         if (!name.isEmpty()) {
             SendTerms.text("group", name);
         }

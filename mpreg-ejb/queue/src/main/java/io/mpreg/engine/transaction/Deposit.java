@@ -14,23 +14,22 @@ import java.util.stream.Stream;
  * @param keepers the nodes that may have the transaction on their disks. The record stays until
  *     each has released it.
  */
-public record Deposit(
-        String holder, Decision decision, int parts, int stored, List<String> keepers) {
+record Deposit(String holder, Decision decision, int parts, int stored, List<String> keepers) {
     static final Form<Deposit> FORM = Form.of(Deposit.class);
 
     /** The outcome, which the first claim sets for good. */
-    public enum Decision {
+    enum Decision {
         NONE,
         COMMIT,
         ROLLBACK
     }
 
-    public boolean isDecided() {
+    boolean isDecided() {
         return decision != Decision.NONE;
     }
 
     /** Returns whether the notes are there, so that any node can go on with them. */
-    public boolean isWhole() {
+    boolean isWhole() {
         return parts > 0 && stored == parts;
     }
 

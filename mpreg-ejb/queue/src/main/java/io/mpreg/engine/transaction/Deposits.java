@@ -37,7 +37,7 @@ import java.util.function.Supplier;
  *
  * <p><b>Threads.</b> Thread-safe. The methods that return a {@link Deposit} from the leader block.
  */
-public final class Deposits implements AutoCloseable {
+final class Deposits implements AutoCloseable {
     private static final Logger LOG = System.getLogger(Deposits.class.getName());
 
     /** The catalog entry of a member whose release knows deposits. */
@@ -60,7 +60,7 @@ public final class Deposits implements AutoCloseable {
     private final LongAdder withoutRoom = new LongAdder();
 
     /** Follows the registry, before the cluster starts. */
-    public Deposits(Cluster cluster, Registry registry, Platform platform, MemoryBudget memory) {
+    Deposits(Cluster cluster, Registry registry, Platform platform, MemoryBudget memory) {
         this.cluster = cluster;
         this.registry = registry;
         this.startedEmpty = registry.isFresh();
@@ -107,26 +107,26 @@ public final class Deposits implements AutoCloseable {
      * Returns whether the registry has a leader now, and no member is of a release without
      * deposits.
      */
-    public boolean isAvailable() {
+    boolean isAvailable() {
         return hasLeader()
                 && cluster.members().stream()
                         .noneMatch(member -> cluster.catalog().entries(member, KNOWN).isEmpty());
     }
 
-    public boolean hasStartedEmpty() {
+    boolean hasStartedEmpty() {
         return startedEmpty;
     }
 
-    public boolean isLeader() {
+    boolean isLeader() {
         return registry.decider().equals(Optional.of(cluster.self()));
     }
 
-    public boolean hasLeader() {
+    boolean hasLeader() {
         return registry.decider().isPresent();
     }
 
     /** Deposits the notes of a transaction. Returns empty if there is no room for them. */
-    public Optional<Deposit> store(Ulid id, List<byte[]> notes) {
+    Optional<Deposit> store(Ulid id, List<byte[]> notes) {
         if (bytes.get() + notes.stream().mapToLong(note -> note.length).sum() > maxBytes) {
             withoutRoom.increment();
             if (warnings.allows()) {
@@ -154,14 +154,14 @@ public final class Deposits implements AutoCloseable {
     }
 
     /** Decides a transaction and becomes its holder, unless it is decided already. */
-    public Optional<Deposit> claim(Ulid id, Deposit.Decision decision) {
+    Optional<Deposit> claim(Ulid id, Deposit.Decision decision) {
         return ask(
                 DepositKeeper.CLAIM,
                 new DepositKeeper.Claim(id.toString(), self(), decision, Optional.empty()));
     }
 
     /** Becomes the holder, if that is still a node which is lost for good. */
-    public Optional<Deposit> succeed(Ulid id, String lost) {
+    Optional<Deposit> succeed(Ulid id, String lost) {
         return ask(
                 DepositKeeper.CLAIM,
                 new DepositKeeper.Claim(
@@ -169,12 +169,12 @@ public final class Deposits implements AutoCloseable {
     }
 
     /** Returns a deposit as the leader has it. */
-    public Optional<Deposit> read(Ulid id) {
+    Optional<Deposit> read(Ulid id) {
         return claim(id, Deposit.Decision.NONE);
     }
 
     /** Ends a node's part in a deposit. The holder's release removes the notes. */
-    public CompletableFuture<?> release(Ulid id, String node) {
+    CompletableFuture<?> release(Ulid id, String node) {
         return leader.ask(DepositKeeper.RELEASE, new DepositKeeper.Release(id.toString(), node));
     }
 
@@ -187,7 +187,7 @@ public final class Deposits implements AutoCloseable {
     }
 
     /** Returns the deposits in this node's copy of the registry, which lags behind the leader. */
-    public Map<Ulid, Deposit> known() {
+    Map<Ulid, Deposit> known() {
         Map<Ulid, Deposit> all = new TreeMap<>();
         for (String id : ids) {
             registry.find(DepositKeeper.KIND, id)
@@ -199,7 +199,7 @@ public final class Deposits implements AutoCloseable {
     }
 
     /** Returns the notes of a whole deposit; empty while this node's copy lacks a part. */
-    public Optional<List<byte[]>> notes(Ulid id, Deposit deposit) {
+    Optional<List<byte[]>> notes(Ulid id, Deposit deposit) {
         ByteArrayOutputStream all = new ByteArrayOutputStream();
         for (int i = 0; i < deposit.parts(); i++) {
             Optional<Definition> part =
@@ -213,7 +213,7 @@ public final class Deposits implements AutoCloseable {
     }
 
     /** Passes each metric to a registry. */
-    public void gauges(BiConsumer<String, Supplier<Long>> metrics) {
+    void gauges(BiConsumer<String, Supplier<Long>> metrics) {
         metrics.accept("transactions.deposits", () -> (long) ids.size());
         metrics.accept("transactions.notDeposited", withoutRoom::sum);
     }

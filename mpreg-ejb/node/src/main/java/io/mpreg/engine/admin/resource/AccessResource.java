@@ -20,7 +20,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Permission rules, and the limits and blocks of users. Every node has all of them. */
-public final class AccessResource {
+final class AccessResource {
     private static final Paging RULES = Paging.by("rule", "rule", "source").searching("text");
     private static final Paging RESTRICTIONS =
             Paging.by("user", "user", "kind").searching("reason");
@@ -28,7 +28,7 @@ public final class AccessResource {
     private AccessResource() {}
 
     /** Adds the routes to a table. */
-    public static void addTo(RouteTable table) {
+    static void addTo(RouteTable table) {
         table.add("GET /rules", AccessResource::rules);
         table.add("PUT /rules/{rule}", AccessResource::put);
         table.add(

@@ -21,7 +21,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /** The receivers, monitors and outboxes that applications have reported to any member. */
-public final class ApplicationResource {
+final class ApplicationResource {
     /** The name on which a retry needs the action {@code transport}. */
     private static final String RETRY = "outbox.retry";
 
@@ -38,7 +38,7 @@ public final class ApplicationResource {
     }
 
     /** Adds the routes. */
-    public static void addTo(RouteTable table, MemberSteps steps) {
+    static void addTo(RouteTable table, MemberSteps steps) {
         ApplicationResource resource = new ApplicationResource(steps);
         table.addList(
                 "GET /monitors",

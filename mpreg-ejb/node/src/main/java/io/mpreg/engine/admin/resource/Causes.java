@@ -8,7 +8,7 @@ import java.util.regex.Pattern;
  * The causes by which dead letters are grouped. A cause is the last error, or else the reason. Its
  * <i>pattern</i> has {@code #} in the place of each number and id.
  */
-public final class Causes {
+final class Causes {
     /* A UUID, a ULID, eight or more hexadecimal digits with a decimal one, or a number with its separators. */
     private static final Pattern VARIABLE =
             Pattern.compile(
@@ -19,20 +19,20 @@ public final class Causes {
 
     private Causes() {}
 
-    public static String of(String reason, String lastError) {
+    static String of(String reason, String lastError) {
         return lastError.isEmpty() ? reason : lastError;
     }
 
-    public static String of(DeadLetterCause letter) {
+    static String of(DeadLetterCause letter) {
         return of(letter.reason(), letter.lastError());
     }
 
-    public static String pattern(String cause) {
+    static String pattern(String cause) {
         return VARIABLE.matcher(cause).replaceAll("#");
     }
 
     /** Returns whether a test takes a cause or its pattern. */
-    public static boolean fits(String cause, Predicate<String> test) {
+    static boolean fits(String cause, Predicate<String> test) {
         return test.test(cause) || test.test(pattern(cause));
     }
 }

@@ -10,11 +10,11 @@ import java.util.List;
 import java.util.Optional;
 
 /** The fields of a message that its content does not supply. */
-public final class CopyRows {
+final class CopyRows {
     private CopyRows() {}
 
     /** Adds the state of a copy to the row of its message. */
-    public static Row addTo(Row row, CopyView copy) {
+    static Row addTo(Row row, CopyView copy) {
         row.with("attempts", copy.attempts())
                 .with("sentAt", Instant.ofEpochMilli(copy.sentAt()))
                 .with("priority", copy.priority())
@@ -38,7 +38,7 @@ public final class CopyRows {
     }
 
     /** Returns the state that a word of a request names. */
-    public static MessageState state(String word, List<MessageState> allowed) {
+    static MessageState state(String word, List<MessageState> allowed) {
         return allowed.stream()
                 .filter(state -> state.word().equalsIgnoreCase(word))
                 .findFirst()

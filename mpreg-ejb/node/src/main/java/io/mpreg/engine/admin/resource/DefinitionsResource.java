@@ -27,7 +27,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The definitions of the cluster as one file. */
-public final class DefinitionsResource {
+final class DefinitionsResource {
 
     private static final Form<Plan.Kept> KEPT = Form.of(Plan.Kept.class);
 
@@ -37,7 +37,7 @@ public final class DefinitionsResource {
         this.survey = steps.add("definitions survey", Form.of(Survey.class), in -> of(in).survey());
     }
 
-    public static void addTo(RouteTable routes, MemberSteps steps) {
+    static void addTo(RouteTable routes, MemberSteps steps) {
         DefinitionsResource resource = new DefinitionsResource(steps);
         routes.add("GET /definitions", DefinitionsResource::export);
         routes.add("POST /definitions/diff", resource::diff);

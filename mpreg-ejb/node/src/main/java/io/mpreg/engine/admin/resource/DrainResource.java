@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.function.Function;
 
 /** The drain of a node. Each request runs on that node. */
-public final class DrainResource {
+final class DrainResource {
 
     private static final long MAX_WAIT_MS = 20_000;
     private static final Duration POLL = Duration.ofMillis(200);
@@ -28,7 +28,7 @@ public final class DrainResource {
     }
 
     /** Adds the routes. */
-    public static void addTo(RouteTable table, Platform platform) {
+    static void addTo(RouteTable table, Platform platform) {
         Function<Inquiry, String> node = in -> in.text("node");
         table.addAt("GET /nodes/{node}/drain", node, DrainResource::get);
         table.addAt("POST /nodes/{node}/drain", node, new DrainResource(platform)::begin);

@@ -13,12 +13,12 @@ import java.util.List;
  * The heap, the garbage collection and the threads of a node's server, from counters that the JVM
  * keeps anyway.
  */
-public final class JvmResource {
+final class JvmResource {
 
     private JvmResource() {}
 
     /** Adds the route. */
-    public static void addTo(RouteTable table) {
+    static void addTo(RouteTable table) {
         table.addAt("GET /nodes/{node}/jvm", in -> in.text("node"), JvmResource::get);
     }
 

@@ -25,7 +25,7 @@ import java.util.function.Predicate;
  * The search for messages in all states of all queues. A request takes the queues by name, asks the
  * owner of each, and ends after a bounded amount of work. Its cursor goes on from there.
  */
-public final class MessageSearch {
+final class MessageSearch {
     private static final List<MessageState> ORDER =
             List.of(
                     MessageState.UNACKED,
@@ -47,7 +47,7 @@ public final class MessageSearch {
      *
      * @param listing lists one state of one queue at its owner
      */
-    public MessageSearch(
+    MessageSearch(
             MemberSteps steps,
             Function<Inquiry, String> holder,
             Function<Inquiry, Row> listing,
@@ -76,7 +76,7 @@ public final class MessageSearch {
     }
 
     /** Returns a page of the matches in the queues that the caller may browse. */
-    public Row search(Inquiry in) {
+    Row search(Inquiry in) {
         if (in.text("filter").isBlank() && in.text("messageId").isEmpty()) {
             throw MpregRequestException.field("filter", "give it or messageId");
         }

@@ -27,12 +27,11 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** The reason for which a queue stands, and the removal, release and edit of single messages. */
-public final class RepairResource {
+final class RepairResource {
     private RepairResource() {}
 
     /** Adds the routes, given the function that names the member which has a request's queue. */
-    public static void addTo(
-            RouteTable table, MemberSteps steps, Function<Inquiry, String> holder) {
+    static void addTo(RouteTable table, MemberSteps steps, Function<Inquiry, String> holder) {
         MemberSteps.Step<Row> why =
                 steps.add(
                         "why",

@@ -19,7 +19,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /** The rates of clients, applications, users and topics. */
-public final class TrafficResource {
+final class TrafficResource {
     private static final String INCOMING = TrafficCount.MESSAGES_IN.field();
     private static final String PUBLISHED = TrafficCount.PUBLICATIONS.field();
     private static final Paging CLIENTS =
@@ -36,7 +36,7 @@ public final class TrafficResource {
     private TrafficResource() {}
 
     /** Adds the routes below {@code /traffic}. */
-    public static void addTo(RouteTable routes, MemberSteps steps) {
+    static void addTo(RouteTable routes, MemberSteps steps) {
         routes.addList("GET /traffic/clients", CLIENTS, TrafficResource::clients);
         routes.add(
                 "GET /traffic/applications",

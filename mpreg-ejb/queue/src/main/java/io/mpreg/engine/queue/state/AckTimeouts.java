@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * The deliveries in flight, ordered by acknowledgement deadline. All start with the same timeout,
  * so a linked list suffices; only extended ones are sorted. Guarded by the queue's lock.
  */
-public final class AckTimeouts<D extends TimedDelivery<D>> {
+final class AckTimeouts<D extends TimedDelivery<D>> {
 
     private final TreeSet<D> extended =
             new TreeSet<>(
@@ -28,16 +28,16 @@ public final class AckTimeouts<D extends TimedDelivery<D>> {
     /** The deliveries by number; null until the first search, which few queues have. */
     private @Nullable Map<Long, D> byNumber;
 
-    public int size() {
+    int size() {
         return size;
     }
 
-    public long next() {
+    long next() {
         long list = first == null ? Deadlines.NEVER : first.deadline;
         return extended.isEmpty() ? list : Math.min(list, extended.first().deadline);
     }
 
-    public void add(D delivery, long deadline) {
+    void add(D delivery, long deadline) {
         delivery.deadline = deadline;
         delivery.before = last;
         if (last == null) {
@@ -52,7 +52,7 @@ public final class AckTimeouts<D extends TimedDelivery<D>> {
         }
     }
 
-    public @Nullable D find(long number) {
+    @Nullable D find(long number) {
         if (byNumber == null) {
             Map<Long, D> all = new HashMap<>();
             forEach(delivery -> all.put(delivery.number(), delivery));
@@ -61,7 +61,7 @@ public final class AckTimeouts<D extends TimedDelivery<D>> {
         return byNumber.get(number);
     }
 
-    public void remove(D delivery) {
+    void remove(D delivery) {
         unlink(delivery);
         size--;
         if (byNumber != null) {
@@ -89,7 +89,7 @@ public final class AckTimeouts<D extends TimedDelivery<D>> {
     }
 
     /** Changes the deadline of a delivery. */
-    public void extend(D delivery, long deadline) {
+    void extend(D delivery, long deadline) {
         unlink(delivery);
         delivery.extended = true;
         delivery.deadline = deadline;
@@ -97,7 +97,7 @@ public final class AckTimeouts<D extends TimedDelivery<D>> {
     }
 
     /** Returns the overdue deliveries without removing them. */
-    public List<D> due(long now) {
+    List<D> due(long now) {
         List<D> due = new ArrayList<>();
         for (D d = first; d != null && d.deadline <= now; d = d.after) {
             due.add(d);
@@ -112,7 +112,7 @@ public final class AckTimeouts<D extends TimedDelivery<D>> {
     }
 
     /** Returns the matching deliveries without removing them. */
-    public List<D> select(Predicate<D> wanted) {
+    List<D> select(Predicate<D> wanted) {
         List<D> chosen = new ArrayList<>();
         forEach(
                 d -> {
@@ -123,7 +123,7 @@ public final class AckTimeouts<D extends TimedDelivery<D>> {
         return chosen;
     }
 
-    public void forEach(Consumer<D> sink) {
+    void forEach(Consumer<D> sink) {
         for (D d = first; d != null; d = d.after) {
             sink.accept(d);
         }

@@ -16,10 +16,10 @@ import org.jspecify.annotations.Nullable;
  * order. A copy that the selector has not seen holds back the later ones until a <i>scan</i> has
  * examined it. Guarded by the queue's lock.
  */
-public final class Choice {
+final class Choice {
 
     /** The lines from which a consumer takes. */
-    public enum Source {
+    enum Source {
         /** The consumer's copies of BROADCAST and QUORUM messages. */
         OWN,
         /** The next copy of each ordering key that stays with the consumer. */
@@ -33,7 +33,7 @@ public final class Choice {
      *
      * @param seen false if a scan has to examine the copy first
      */
-    public record Next(Source source, CopyPosition position, boolean seen) {}
+    record Next(Source source, CopyPosition position, boolean seen) {}
 
     private final Map<Source, Line> lines;
 
@@ -50,7 +50,7 @@ public final class Choice {
      *
      * @param onOverflow runs whenever a bound makes the selector examine messages again
      */
-    public Choice(Map<Source, Line> lines, boolean selects, Runnable onOverflow) {
+    Choice(Map<Source, Line> lines, boolean selects, Runnable onOverflow) {
         this.lines = new EnumMap<>(lines);
         if (selects) {
             this.lines.forEach(
@@ -59,7 +59,7 @@ public final class Choice {
     }
 
     /** Notes a copy that has become deliverable; see {@link Line.Watcher}. */
-    public void entered(Source source, CopyPosition position, boolean newest) {
+    void entered(Source source, CopyPosition position, boolean newest) {
         Selection selection = selections.get(source);
         if (selection != null) {
             selection.entered(position, newest);
@@ -72,7 +72,7 @@ public final class Choice {
      * @param active false if the consumer may not take its group's copies
      * @param draining true if arrivals during the latest scan need not be seen
      */
-    public @Nullable Next next(boolean active, boolean draining) {
+    @Nullable Next next(boolean active, boolean draining) {
         Next own = front(Source.OWN, draining);
         if (own != null) {
             return own;
@@ -100,7 +100,7 @@ public final class Choice {
     }
 
     /** Begins a scan of a line, and returns the copies to examine. Nothing is taken meanwhile. */
-    public List<Candidate> beginScan(Source source) {
+    List<Candidate> beginScan(Source source) {
         scanned = source;
         List<Candidate> batch = Objects.requireNonNull(selections.get(source)).scan();
         batch.forEach(candidate -> scanning.add(candidate.position()));
@@ -108,7 +108,7 @@ public final class Choice {
     }
 
     /** Forgets the verdict on a copy whose message has changed, before it enters a line again. */
-    public void forget(CopyPosition position) {
+    void forget(CopyPosition position) {
         selections.values().forEach(selection -> selection.forget(position));
         scanning.remove(position);
         outdateScans();
@@ -121,7 +121,7 @@ public final class Choice {
      * @param skipped gets the skipped copies that no other consumer could take
      * @return false if such a doubtful match was added
      */
-    public boolean endScan(
+    boolean endScan(
             List<Candidate> batch,
             List<Verdict> verdicts,
             BiConsumer<Source, CopyPosition> skipped) {
@@ -151,13 +151,13 @@ public final class Choice {
     }
 
     /** Has the copy at a position examined again, if a line has it. */
-    public void reconsider(CopyPosition position) {
+    void reconsider(CopyPosition position) {
         forget(position);
         selections.values().forEach(selection -> selection.entered(position, false));
     }
 
     /** Makes the arrivals during the latest scans count. */
-    public void outdateScans() {
+    void outdateScans() {
         selections.values().forEach(Selection::outdate);
     }
 }

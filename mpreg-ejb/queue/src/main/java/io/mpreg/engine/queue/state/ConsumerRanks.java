@@ -12,7 +12,7 @@ import java.util.Map;
  * former owner have returned. Meanwhile the attached consumers are not all, so nothing is concluded
  * from them: new consumers wait, nobody becomes the single active one, and no message fans out.
  */
-public final class ConsumerRanks {
+final class ConsumerRanks {
 
     /**
      * The place of a consumer.
@@ -20,7 +20,7 @@ public final class ConsumerRanks {
      * @param since the monotonic time from which it counts as attached
      * @param provisional true if a consumer with a lower rank may still return
      */
-    public record Place(long rank, long since, boolean provisional) {}
+    record Place(long rank, long since, boolean provisional) {}
 
     private final String queue;
     private long highest;
@@ -33,7 +33,7 @@ public final class ConsumerRanks {
     /** The highest rank before the roll call. Returning consumers stay behind the present ones. */
     private long seatedBefore;
 
-    public ConsumerRanks(String queue) {
+    ConsumerRanks(String queue) {
         this.queue = queue;
     }
 
@@ -43,7 +43,7 @@ public final class ConsumerRanks {
      * @param formerRank its rank at the former owner; 0 if it is new
      * @param heldMillis the time for which it has had that
      */
-    public Place next(long formerRank, long heldMillis, long now) {
+    Place next(long formerRank, long heldMillis, long now) {
         if (!isCallingRoll()) {
             return new Place(++highest, now, false);
         }
@@ -58,15 +58,15 @@ public final class ConsumerRanks {
         return new Place(rank, Math.min(calledAt, now - heldMillis), true);
     }
 
-    public long highest() {
+    long highest() {
         return highest;
     }
 
-    public boolean isCallingRoll() {
+    boolean isCallingRoll() {
         return rollCalls > 0;
     }
 
-    public void beginRollCall(long now) {
+    void beginRollCall(long now) {
         if (rollCalls++ == 0) {
             calledAt = now;
             seatedBefore = highest;
@@ -74,7 +74,7 @@ public final class ConsumerRanks {
     }
 
     /** Ends a roll call, and returns whether it was the last one. */
-    public boolean endRollCall() {
+    boolean endRollCall() {
         return --rollCalls <= 0;
     }
 }

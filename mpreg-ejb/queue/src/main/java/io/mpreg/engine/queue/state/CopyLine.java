@@ -15,10 +15,10 @@ import org.jspecify.annotations.Nullable;
  *
  * @param <C> a copy
  */
-public final class CopyLine<C> implements Line {
+final class CopyLine<C> implements Line {
 
     /** The sorted copies of a line, including ended ones. */
-    public interface Order<C> {
+    interface Order<C> {
 
         /** Returns false if a copy has ended while it waited. */
         boolean isReady(C copy);
@@ -58,17 +58,17 @@ public final class CopyLine<C> implements Line {
     /** Null while no consumer watches. */
     private @Nullable Map<Choice, Watcher> watchers;
 
-    public CopyLine(Order<C> order) {
+    CopyLine(Order<C> order) {
         this.order = order;
     }
 
     /** Returns the number of copies that have not ended. */
-    public int size() {
+    int size() {
         return size;
     }
 
     /** Adds a copy, and tells the watchers; see {@link Watcher#entered}. */
-    public void add(C copy, boolean newest) {
+    void add(C copy, boolean newest) {
         order.insert(copy);
         size++;
         if (watchers != null) {
@@ -78,7 +78,7 @@ public final class CopyLine<C> implements Line {
     }
 
     /** Removes and returns the first copy. */
-    public @Nullable C take() {
+    @Nullable C take() {
         while (size > 0) {
             C copy = order.poll();
             if (copy == null) {
@@ -94,14 +94,14 @@ public final class CopyLine<C> implements Line {
     }
 
     /** Removes and returns the copy at a position, which must have one. */
-    public C take(CopyPosition position) {
+    C take(CopyPosition position) {
         C copy = Objects.requireNonNull(order.remove(position), "no copy at the position");
         size--;
         return copy;
     }
 
     /** Removes a copy of this line, whether or not it has ended. */
-    public void remove(C copy) {
+    void remove(C copy) {
         if (order.isReady(copy)) {
             take(order.positionOf(copy));
         } else {
@@ -111,23 +111,23 @@ public final class CopyLine<C> implements Line {
     }
 
     /** Frees the heap of the ended copies if they are many; else only takes would do that. */
-    public void sweep() {
+    void sweep() {
         if (ended > size + FEW_ENDED) {
             removeEnded();
         }
     }
 
-    public void removeEnded() {
+    void removeEnded() {
         order.removeEnded();
         ended = 0;
     }
 
-    public void watch(Choice choice, Watcher watcher) {
+    void watch(Choice choice, Watcher watcher) {
         watchers = watchers == null ? new LinkedHashMap<>() : watchers;
         watchers.put(choice, watcher);
     }
 
-    public void unwatch(Choice choice) {
+    void unwatch(Choice choice) {
         if (watchers != null && watchers.remove(choice) != null && watchers.isEmpty()) {
             watchers = null;
         }
@@ -140,7 +140,7 @@ public final class CopyLine<C> implements Line {
     }
 
     /** Returns the copy at a position, which must have one; a stand-in if it is packed. */
-    public C at(CopyPosition position) {
+    C at(CopyPosition position) {
         return Objects.requireNonNull(firstCopy(position, position.next()));
     }
 

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param <C> a copy
  */
-public final class CopySchedule<C> {
+final class CopySchedule<C> {
     private static final int COMPACT_FROM = 1024;
 
     /** The latest due time. Its position in the order of browsing precedes those of a stream. */
@@ -31,12 +31,12 @@ public final class CopySchedule<C> {
     private int stale;
 
     /** Creates an empty schedule, with the test that an expiry is not obsolete. */
-    public CopySchedule(Predicate<C> mayExpire) {
+    CopySchedule(Predicate<C> mayExpire) {
         this.mayExpire = mayExpire;
     }
 
     /** Returns the earliest due time. */
-    public long next() {
+    long next() {
         Due<C> first = first();
         return first == null || first.at == ENDLESS ? Deadlines.NEVER : first.at;
     }
@@ -48,7 +48,7 @@ public final class CopySchedule<C> {
                 : delays.first();
     }
 
-    public int delayed() {
+    int delayed() {
         return delays.size();
     }
 
@@ -56,19 +56,19 @@ public final class CopySchedule<C> {
         return byCopy.containsKey(copy);
     }
 
-    public void delay(C copy, long due) {
+    void delay(C copy, long due) {
         add(new Due<>(Math.min(due, ENDLESS), count++, copy, false));
     }
 
     /** Gives the delay of a copy its former place among those with the same end. */
-    public void renumber(C copy, long number) {
+    void renumber(C copy, long number) {
         long due = dueOf(copy);
         cancel(copy);
         add(new Due<>(due, number, copy, false));
     }
 
     /** Returns the number of the delay of a copy, which must have one. */
-    public long numberOf(C copy) {
+    long numberOf(C copy) {
         return Objects.requireNonNull(byCopy.get(copy)).number;
     }
 
@@ -77,22 +77,22 @@ public final class CopySchedule<C> {
         byCopy.put(delay.copy, delay);
     }
 
-    public void expire(C copy, long due) {
+    void expire(C copy, long due) {
         expiries.add(new Due<>(due, count++, copy, true));
     }
 
     /** Returns the end of the delay of a copy, which must have one. */
-    public long dueOf(C copy) {
+    long dueOf(C copy) {
         return Objects.requireNonNull(byCopy.get(copy)).at;
     }
 
     /** Removes the delay of a copy, which must have one. */
-    public void cancel(C copy) {
+    void cancel(C copy) {
         delays.remove(Objects.requireNonNull(byCopy.remove(copy)));
     }
 
     /** Counts an obsolete expiry, and compacts the heap if there are many. */
-    public void stale() {
+    void stale() {
         stale++;
         if (stale > COMPACT_FROM && stale > expiries.size() / 2) {
             PriorityQueue<Due<C>> kept = new PriorityQueue<>();
@@ -103,7 +103,7 @@ public final class CopySchedule<C> {
     }
 
     /** Removes and returns the earliest item that is due, if any. */
-    public @Nullable Due<C> poll(long now) {
+    @Nullable Due<C> poll(long now) {
         Due<C> first;
         while ((first = first()) != null && first.at <= now) {
             if (!first.end) {
@@ -120,19 +120,19 @@ public final class CopySchedule<C> {
     }
 
     /** Visits the delayed copies, earliest first. */
-    public void forEachDelayed(Consumer<C> sink) {
+    void forEachDelayed(Consumer<C> sink) {
         delays.forEach(due -> sink.accept(due.copy));
     }
 
     /** Returns a view of the delays behind a due time and number, earliest first. */
-    public Iterable<Due<C>> after(long at, long number) {
+    Iterable<Due<C>> after(long at, long number) {
         return delays.isEmpty()
                 ? List.of()
                 : delays.tailSet(new Due<>(at, number, delays.first().copy, false), false);
     }
 
     /** Returns the delayed copies, earliest first. */
-    public List<C> allDelayed() {
+    List<C> allDelayed() {
         return delays.stream().map(Due::copy).toList();
     }
 
@@ -141,7 +141,7 @@ public final class CopySchedule<C> {
      *
      * @param end true for an expiry, false for the end of a delay
      */
-    public record Due<C>(long at, long number, C copy, boolean end) implements Comparable<Due<C>> {
+    record Due<C>(long at, long number, C copy, boolean end) implements Comparable<Due<C>> {
         @Override
         public int compareTo(Due<C> other) {
             int byTime = Long.compare(at, other.at);

@@ -15,9 +15,9 @@ import org.jspecify.annotations.Nullable;
  *
  * @param <C> a copy
  */
-public final class FailureNotes<C> {
+final class FailureNotes<C> {
     /** The characters of an error that are kept. A dead letter has the whole text. */
-    public static final int MAX_ERROR = 200;
+    static final int MAX_ERROR = 200;
 
     /** The approximate heap size of a failed copy's entries here and among the timers. */
     private static final int ENTRY_BYTES = 320;
@@ -29,12 +29,12 @@ public final class FailureNotes<C> {
     private final QueueCapacity capacity;
     private long bytes;
 
-    public FailureNotes(QueueCapacity capacity) {
+    FailureNotes(QueueCapacity capacity) {
         this.capacity = capacity;
     }
 
     /** Notes the last error of a copy, without its text if the memory budget is used up. */
-    public void failed(C copy, String error) {
+    void failed(C copy, String error) {
         String text = shortened(error);
         String kept = capacity.tryBookNotes(bytes + size(text)) ? text : NOT_KEPT;
         book(size(kept) - size(errors.put(copy, kept)));
@@ -61,12 +61,12 @@ public final class FailureNotes<C> {
     }
 
     /** Sets or removes the move of a copy. */
-    public void moving(C copy, Optional<Failures.Move> move) {
+    void moving(C copy, Optional<Failures.Move> move) {
         move.ifPresentOrElse(one -> moves.put(copy, one), () -> moves.remove(copy));
     }
 
     /** Takes the notes of stored failures. */
-    public void found(C copy, Failures failures) {
+    void found(C copy, Failures failures) {
         if (!failures.error().isEmpty()) {
             failed(copy, failures.error());
         }
@@ -74,7 +74,7 @@ public final class FailureNotes<C> {
     }
 
     /** Removes the notes of a copy that has ended. */
-    public void forget(C copy) {
+    void forget(C copy) {
         if (!errors.isEmpty()) {
             book(-size(errors.remove(copy)));
         }
@@ -84,26 +84,26 @@ public final class FailureNotes<C> {
     }
 
     /** Returns the last error of a copy; empty if it has none. */
-    public String error(C copy) {
+    String error(C copy) {
         return errors.isEmpty() ? "" : errors.getOrDefault(copy, "");
     }
 
-    public Optional<Failures.Move> move(C copy) {
+    Optional<Failures.Move> move(C copy) {
         return moves.isEmpty() ? Optional.empty() : Optional.ofNullable(moves.get(copy));
     }
 
     /** Returns a new list of the copies that have a move, in the order in which they got it. */
-    public List<C> moving() {
+    List<C> moving() {
         return List.copyOf(moves.keySet());
     }
 
     /** Returns a new list of the copies that have an error, in no order. */
-    public List<C> failing() {
+    List<C> failing() {
         return List.copyOf(errors.keySet());
     }
 
     /** Returns the failures of a copy as they are stored. */
-    public Failures stored(C copy, int count, long retryAge) {
+    Failures stored(C copy, int count, long retryAge) {
         Optional<Failures.Move> move = move(copy);
         return new Failures(count, move.isEmpty() ? retryAge : Long.MAX_VALUE, error(copy), move);
     }

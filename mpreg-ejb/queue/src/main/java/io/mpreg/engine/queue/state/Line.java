@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
  * Deliverable copies in their order. A range includes its first position and excludes its second.
  * Guarded by the queue's lock.
  */
-public interface Line {
+interface Line {
 
     /** Returns the position of the first copy in a range; null if the range has none. */
     @Nullable CopyPosition first(CopyPosition from, CopyPosition to);

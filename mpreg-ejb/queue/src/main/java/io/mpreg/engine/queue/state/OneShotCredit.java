@@ -4,7 +4,7 @@ package io.mpreg.engine.queue.state;
  * The credit of a pull consumer. It exists only during a <i>grant</i>, and no settlement renews it.
  * Guarded by the queue's lock.
  */
-public final class OneShotCredit {
+final class OneShotCredit {
 
     private boolean open;
     private boolean served;
@@ -13,7 +13,7 @@ public final class OneShotCredit {
     private long bytesLeft;
 
     /** Begins a grant. Its last delivery may exceed the bytes. */
-    public void open(int deliveries, long bytes) {
+    void open(int deliveries, long bytes) {
         if (open) {
             throw new IllegalStateException("the former grant has not ended");
         }
@@ -22,38 +22,38 @@ public final class OneShotCredit {
         bytesLeft = bytes;
     }
 
-    public void spend(int bytes) {
+    void spend(int bytes) {
         served = true;
         bytesLeft -= bytes;
         left = bytesLeft > 0 ? left - 1 : 0;
     }
 
     /** Makes an open grant end without a delivery if nothing waits for the consumer. */
-    public void drain() {
+    void drain() {
         draining = open;
     }
 
-    public void close() {
+    void close() {
         open = false;
         served = false;
         draining = false;
         left = 0;
     }
 
-    public int left() {
+    int left() {
         return left;
     }
 
-    public boolean isOpen() {
+    boolean isOpen() {
         return open;
     }
 
     /** Returns whether the open grant has had a delivery. */
-    public boolean hasServed() {
+    boolean hasServed() {
         return served;
     }
 
-    public boolean isDraining() {
+    boolean isDraining() {
         return draining;
     }
 }

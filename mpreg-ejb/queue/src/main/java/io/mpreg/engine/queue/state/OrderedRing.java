@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
  * A ring buffer that is sorted by order numbers. A change at either end takes constant time; one in
  * the middle moves the elements of the shorter side. Not thread-safe.
  */
-public abstract class OrderedRing<T> {
+abstract class OrderedRing<T> {
 
     private static final int NEVER_SHRUNK = 1024;
 
@@ -23,22 +23,22 @@ public abstract class OrderedRing<T> {
 
     protected abstract long orderOf(T element);
 
-    public final int size() {
+    final int size() {
         return size;
     }
 
     @SuppressWarnings("unchecked") // Only elements are stored.
-    public final T get(int at) {
+    final T get(int at) {
         return (T) Objects.requireNonNull(slots[index(at)]);
     }
 
     /** Returns whether an element with an order number would join at the tail. */
-    public final boolean isLast(long order) {
+    final boolean isLast(long order) {
         return size == 0 || orderOf(get(size - 1)) <= order;
     }
 
     /** Returns the index of the first element after an order number, or else the size. */
-    public final int after(long order) {
+    final int after(long order) {
         if (isLast(order)) {
             return size;
         }
@@ -55,12 +55,12 @@ public abstract class OrderedRing<T> {
         return low;
     }
 
-    public final void insert(T element) {
+    final void insert(T element) {
         insert(after(orderOf(element)), element);
     }
 
     /** Inserts an element at an index that keeps the order. */
-    public final void insert(int at, T element) {
+    final void insert(int at, T element) {
         if (size == slots.length) {
             resize(slots.length * 2);
         }
@@ -78,7 +78,7 @@ public abstract class OrderedRing<T> {
         slots[index(at)] = element;
     }
 
-    public final T remove(int at) {
+    final T remove(int at) {
         T element = get(at);
         if (at <= size / 2) {
             for (int i = at; i > 0; i--) {
@@ -100,7 +100,7 @@ public abstract class OrderedRing<T> {
     }
 
     /** Removes the elements that a filter accepts. The filter sees each element once. */
-    public final void removeIf(Predicate<T> filter) {
+    final void removeIf(Predicate<T> filter) {
         for (int left = size; left > 0; left--) {
             T element = remove(0);
             if (!filter.test(element)) {

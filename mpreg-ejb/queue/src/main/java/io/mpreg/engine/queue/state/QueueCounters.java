@@ -10,49 +10,49 @@ import org.HdrHistogram.Histogram;
  * The statistics of a queue since its node started. {@code now} is in monotonic milliseconds.
  * Guarded by the queue's lock.
  */
-public final class QueueCounters {
+final class QueueCounters {
 
     private static final int DIGITS = 2;
     private static final long NANOS_PER_MICRO = 1_000;
     private static final double MICROS_PER_MILLI = 1_000;
 
-    public long sent;
-    public long delivered;
-    public long acknowledged;
-    public long failed;
-    public long expired;
-    public long requeued;
-    public long deadLettered;
+    long sent;
+    long delivered;
+    long acknowledged;
+    long failed;
+    long expired;
+    long requeued;
+    long deadLettered;
 
     /** The number of times that a stream's group began to wait for room in its window. */
-    public long fullWindows;
+    long fullWindows;
 
     // See QueueGauges.Counts.
-    public long examined;
-    public long rescans;
-    public long forgottenKeys;
-    public long unreadable;
+    long examined;
+    long rescans;
+    long forgottenKeys;
+    long unreadable;
 
     private final EventRate sending;
     private final EventRate delivering;
     private final EventRate acknowledging;
-    public final DurationHistogram work = new DurationHistogram();
+    final DurationHistogram work = new DurationHistogram();
 
     /** The processing times of acknowledged deliveries in microseconds; grows as needed. */
     private final Histogram processing = new Histogram(DIGITS);
 
-    public QueueCounters(long now) {
+    QueueCounters(long now) {
         sending = new EventRate(now);
         delivering = new EventRate(now);
         acknowledging = new EventRate(now);
     }
 
-    public void sent(long now) {
+    void sent(long now) {
         sent++;
         sending.count(now);
     }
 
-    public void delivered(long now) {
+    void delivered(long now) {
         delivered++;
         delivering.count(now);
     }
@@ -61,7 +61,7 @@ public final class QueueCounters {
      * Counts an acknowledgement. {@code handedAt} is negative if the listener never got the
      * delivery.
      */
-    public void acknowledged(long now, long nanos, long handedAt) {
+    void acknowledged(long now, long nanos, long handedAt) {
         acknowledged++;
         acknowledging.count(now);
         if (handedAt >= 0) {
@@ -70,7 +70,7 @@ public final class QueueCounters {
         }
     }
 
-    public QueueStats stats(long now, int depth, int inFlight, long oldestAge, int held) {
+    QueueStats stats(long now, int depth, int inFlight, long oldestAge, int held) {
         return new QueueStats(
                 sent,
                 delivered,
@@ -101,7 +101,7 @@ public final class QueueCounters {
         return ended == 0 ? 1 : acknowledged / (double) ended;
     }
 
-    public QueueGauges.Counts counts(long now) {
+    QueueGauges.Counts counts(long now) {
         return new QueueGauges.Counts(
                 sent,
                 acknowledged,
@@ -120,7 +120,7 @@ public final class QueueCounters {
      * The rate of an event over the last ten full seconds. Times are monotonic milliseconds.
      * Guarded by the queue's lock.
      */
-    public static final class EventRate {
+    static final class EventRate {
 
         private static final int SECONDS = 10;
         private static final int SLOTS = SECONDS + 1;
@@ -131,11 +131,11 @@ public final class QueueCounters {
         private int slot;
         private final long began;
 
-        public EventRate(long now) {
+        EventRate(long now) {
             began = now;
         }
 
-        public void count(long now) {
+        void count(long now) {
             if (Math.floorDiv(now, MILLIS) != second) {
                 turn(Math.floorDiv(now, MILLIS));
             }
@@ -143,7 +143,7 @@ public final class QueueCounters {
         }
 
         /** Returns the rate; during the first ten seconds, the rate since the start. */
-        public double perSecond(long now) {
+        double perSecond(long now) {
             turn(Math.floorDiv(now, MILLIS));
             long sum = -counts[slot];
             for (int count : counts) {

@@ -6,27 +6,27 @@ import io.mpreg.engine.time.Deadlines;
 import java.time.Duration;
 
 /** The time for an attempt, the limit of attempts and the backoff between them. Immutable. */
-public final class RedeliveryPolicy {
+final class RedeliveryPolicy {
 
     private static final double JITTER = 0.2;
 
-    public final long ackTimeoutMs;
+    final long ackTimeoutMs;
 
     private final long maxBackoff;
     private final QueueSettings settings;
 
-    public RedeliveryPolicy(QueueSettings settings, Duration maxBackoff) {
+    RedeliveryPolicy(QueueSettings settings, Duration maxBackoff) {
         this.settings = settings;
         this.maxBackoff = Deadlines.millis(maxBackoff);
         this.ackTimeoutMs = Deadlines.millis(settings.ackTimeout());
     }
 
-    public Duration ackTimeout() {
+    Duration ackTimeout() {
         return settings.ackTimeout();
     }
 
     /** Returns whether this number of failures uses up the attempts. */
-    public boolean isExhausted(int failed) {
+    boolean isExhausted(int failed) {
         return failed > settings.maxRetries();
     }
 
@@ -34,7 +34,7 @@ public final class RedeliveryPolicy {
      * Returns the pause in milliseconds. It doubles with each failure, and jitter from the delivery
      * number separates copies that failed together.
      */
-    public long pause(int failed, long delivery) {
+    long pause(int failed, long delivery) {
         long first = settings.backoff().toMillis();
         if (first <= 0) {
             return 0;
@@ -44,7 +44,7 @@ public final class RedeliveryPolicy {
     }
 
     /** Returns the dead-letter reason for a copy whose last attempt has failed. */
-    public String exhausted(String error) {
+    String exhausted(String error) {
         return "not processed in " + (settings.maxRetries() + 1L) + " deliveries: " + error;
     }
 

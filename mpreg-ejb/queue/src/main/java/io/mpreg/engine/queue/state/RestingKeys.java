@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param <O> the owner of a key
  */
-public final class RestingKeys<O> {
+final class RestingKeys<O> {
 
     private static final int MAX_BYTES = 2 << 20;
     private static final int ENTRY_BYTES = 96;
@@ -21,12 +21,12 @@ public final class RestingKeys<O> {
     private final Runnable onForgotten;
     private int bytes;
 
-    public RestingKeys(Runnable onForgotten) {
+    RestingKeys(Runnable onForgotten) {
         this.onForgotten = onForgotten;
     }
 
     /** Adds a key whose last message has ended. */
-    public void add(String key, O owner) {
+    void add(String key, O owner) {
         owners.put(key, owner);
         bytes += bytes(key);
         Iterator<String> oldest = owners.keySet().iterator();
@@ -38,14 +38,14 @@ public final class RestingKeys<O> {
     }
 
     /** Removes a key that has a message again, and returns its owner, if it has one. */
-    public @Nullable O remove(String key) {
+    @Nullable O remove(String key) {
         O owner = owners.remove(key);
         bytes -= owner == null ? 0 : bytes(key);
         return owner;
     }
 
     /** Removes the keys of an owner that has ended. */
-    public void removeAll(O owner) {
+    void removeAll(O owner) {
         Iterator<Map.Entry<String, O>> entries = owners.entrySet().iterator();
         while (entries.hasNext()) {
             Map.Entry<String, O> entry = entries.next();

@@ -11,35 +11,35 @@ import org.jspecify.annotations.Nullable;
  *
  * @param <C> a copy
  */
-public final class UnreadableWaits<C> {
+final class UnreadableWaits<C> {
 
     private final Map<C, Long> starts = new HashMap<>(0);
     private final CopySchedule<C> ends = new CopySchedule<>(any -> false);
 
     /** Begins the wait of a copy unless it has begun, and returns the age at its start. */
-    public long begin(C copy, long age) {
+    long begin(C copy, long age) {
         return starts.computeIfAbsent(copy, first -> age);
     }
 
     /** Sets the monotonic time at which {@link #poll} returns a copy. */
-    public void endAt(C copy, long due) {
+    void endAt(C copy, long due) {
         if (!ends.isDelayed(copy)) {
             ends.delay(copy, due);
         }
     }
 
     /** Returns the next copy whose wait is over, if any. Its start is kept. */
-    public @Nullable C poll(long now) {
+    @Nullable C poll(long now) {
         CopySchedule.Due<C> due = ends.poll(now);
         return due == null ? null : due.copy();
     }
 
     /** Returns the earliest end. */
-    public long next() {
+    long next() {
         return ends.next();
     }
 
-    public void forget(C copy) {
+    void forget(C copy) {
         starts.remove(copy);
         if (ends.isDelayed(copy)) {
             ends.cancel(copy);
@@ -47,7 +47,7 @@ public final class UnreadableWaits<C> {
     }
 
     /** Returns the {@link Failures#retryAge} to store for a copy: a pause, or else its wait. */
-    public long storedAge(C copy, long retryAge) {
+    long storedAge(C copy, long retryAge) {
         Long start = starts.isEmpty() ? null : starts.get(copy);
         return start == null || retryAge > Failures.RELEASED ? retryAge : ~start;
     }

@@ -37,7 +37,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p><b>Threads.</b> Thread-safe.
  */
-public final class ForwardedDelivery implements NodeDelivery, DistantConsumer.Delivered {
+final class ForwardedDelivery implements NodeDelivery, DistantConsumer.Delivered {
     private static final Logger LOG = System.getLogger(ForwardedDelivery.class.getName());
     private static final int OVERHEAD = 256;
     private static final Payload DISCARDED = new Payload("", new byte[0]);
