@@ -116,7 +116,7 @@ public record Diagnosis(FlowReading flow, QueueSettings settings, boolean readab
         return all.stream().min(WORST_FIRST).orElseGet(this::empty);
     }
 
-    // The reasons of a group that has ready messages
+    // Why a group gets no deliveries although it has ready messages
 
     private Standstill ofGroup(Group group) {
         if (flow.callingRoll() && group.consumers().stream().noneMatch(Taker::active)) {
@@ -278,7 +278,7 @@ public record Diagnosis(FlowReading flow, QueueSettings settings, boolean readab
                 .says("The queue delivers, and %s ready.", are(group.ready()));
     }
 
-    // The reasons of the messages that are in no group's line
+    // Why messages wait without being ready for any group
 
     private Standstill interrupted(Some aside) {
         String target = "queue '" + aside.first().flatMap(CopyView::movingTo).orElseThrow() + "'";

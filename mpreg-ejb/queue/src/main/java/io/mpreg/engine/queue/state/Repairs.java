@@ -65,8 +65,9 @@ public final class Repairs {
     }
 
     /*
-     * Returns the present copies of a listed message. For a BROADCAST or QUORUM that has fanned
-     * out, these are only the waiting ones.
+     * Returns the copies that a message has now, given one that an earlier step has shown to the
+     * operator. Of a BROADCAST or QUORUM that has fanned out, those in flight are left out,
+     * because an operator cannot change them.
      */
     private List<Copy> copiesOf(Copy seen) {
         if (seen.siblings instanceof FanOutState message) {

@@ -58,7 +58,7 @@ public final class StreamFeeds {
         this.counters = counters;
     }
 
-    // The bounds
+    // Following the first and next offset of the stream's log
 
     /** Counts an appended message, and wakes a consumer of each group for it. */
     public void appended(long offset) {
@@ -135,7 +135,10 @@ public final class StreamFeeds {
 
     // Loading
 
-    /** Lets no load begin, because the groups may have settled the next messages elsewhere. */
+    /**
+     * Stops loading until {@link #endImport}, while a merge appends the messages of another part of
+     * this stream. A group may have settled some of them there, and must not get those again.
+     */
     public void beginImport() {
         imports++;
     }

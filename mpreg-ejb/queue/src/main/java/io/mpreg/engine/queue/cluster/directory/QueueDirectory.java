@@ -140,8 +140,8 @@ public final class QueueDirectory {
 
     /*
      * Locates a temporary queue that no member has announced. It counts as ended only if this node
-     * is current and has the catalogs of all members; otherwise the announcement may just be
-     * missing.
+     * is current or acts alone, and has the catalogs of all members. Otherwise the announcement
+     * may just be missing.
      */
     private QueueLocation locateUnannounced(String name) {
         if (temporaries.own(name) != null) {

@@ -116,10 +116,11 @@ final class SendForwarder {
     }
 
     /*
-     * Returns whether to flag a send as a possible repeat. After a takeover that is only a guess,
-     * and it has a price: a replicated queue accepts repeats even when full, as the target of a
-     * holding queue usually is. So EXACTLY_ONCE messages of a holding queue are not flagged, and
-     * deduplication catches them.
+     * Returns whether to flag a send as a possible repeat. After a restart or a change of leader,
+     * the first batch may or may not have been sent. Flagging it has a price: a replicated queue
+     * accepts repeats even when full. A parking queue pays that price. A holding queue has messages
+     * from another cluster that their target has refused, usually for being full, so it leaves its
+     * EXACTLY_ONCE messages unflagged and lets deduplication catch repeats.
      */
     private boolean mayBeStored(int index, QueueSend send) {
         return index < uncertain
