@@ -75,12 +75,12 @@ public enum Metric {
     RPC_CALLS(Type.COUNTER, "Finished calls, at the node of the caller", "function", "outcome"),
     RPC_SECONDS(Type.HISTOGRAM, "Running time of calls", "function", "outcome"),
     /** States on this node: {@code waiting}, {@code running}, {@code compensating}. */
-    RPC_WORKFLOWS(Type.GAUGE, "Submitted requests that have not ended", "state"),
-    RPC_WORKFLOWS_STUCK(Type.GAUGE, "Submitted requests that need an operator"),
+    RPC_WORKFLOWS(Type.GAUGE, "Workflows that have not ended", "state"),
+    RPC_WORKFLOWS_STUCK(Type.GAUGE, "Workflows that need an operator"),
     /** States: {@code succeeded}, {@code failed}, {@code compensated}, {@code cancelled}. */
-    RPC_WORKFLOWS_ENDED(Type.COUNTER, "Submitted requests that have ended", "state"),
+    RPC_WORKFLOWS_ENDED(Type.COUNTER, "Workflows that have ended", "state"),
     RPC_COMPENSATION_FAILURES(Type.COUNTER, "Failed tries of compensations"),
-    RPC_RESULTS_DROPPED(Type.COUNTER, "Results of durable requests dropped early to make room"),
+    RPC_RESULTS_DROPPED(Type.COUNTER, "Results of workflows dropped early to make room"),
     /** Results: {@code hit}, {@code miss}. */
     CACHE_REQUESTS(Type.COUNTER, "Reads of a region", "region", "result"),
     CACHE_ENTRIES(Type.GAUGE, "Entries in a region", "region"),

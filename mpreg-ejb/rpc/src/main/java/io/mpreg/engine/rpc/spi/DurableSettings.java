@@ -8,8 +8,8 @@ import java.time.Duration;
 /**
  * The limits of durable requests.
  *
- * @param maxCalls {@code mpreg.rpc.durable-calls}: the limit of waiting and running submitted
- *     requests. See {@code docs/how-to/workflows.md}.
+ * @param maxCalls {@code mpreg.rpc.durable-calls}: the limit of waiting and running workflows. See
+ *     {@code docs/how-to/workflows.md}.
  * @param maxResults {@code mpreg.rpc.durable-results}: the limit of stored workflow results. The
  *     oldest go first.
  * @param parallel {@code mpreg.rpc.durable-parallel}: the limit of workflows that call one function
