@@ -14,7 +14,6 @@ import io.mpreg.engine.queue.state.Candidate;
 import io.mpreg.engine.queue.state.Candidate.Verdict;
 import io.mpreg.engine.queue.state.Copy;
 import io.mpreg.engine.queue.state.Dispatcher;
-import io.mpreg.engine.queue.state.ScanReader;
 import io.mpreg.engine.route.TrafficClass;
 import io.mpreg.engine.time.Deadlines;
 import io.mpreg.engine.time.Scheduler;

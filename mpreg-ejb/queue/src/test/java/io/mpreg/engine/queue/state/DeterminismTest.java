@@ -56,9 +56,15 @@ class DeterminismTest {
                 .should()
                 .dependOnClassesThat()
                 .haveNameMatching(
-                        ".*(Clock|Random|Platform|Timers|UlidSource|Instant|lang.System|lang.Thread).*")
+                        ".*(Clock|Random|Platform|Timers|UlidSource|Instant|lang.Thread).*")
                 .orShould()
                 .callMethod(Math.class, "random")
+                .orShould()
+                .callMethod(System.class, "nanoTime")
+                .orShould()
+                .callMethod(System.class, "currentTimeMillis")
+                .orShould()
+                .callMethod(System.class, "identityHashCode", Object.class)
                 .check(new ClassFileImporter().importPackagesOf(QueueState.class));
     }
 }

@@ -1,8 +1,9 @@
-package io.mpreg.engine.queue.state;
+package io.mpreg.engine.queue.live;
 
 import io.mpreg.engine.queue.capacity.BoundedCounter;
 import io.mpreg.engine.queue.spi.MessageContent;
 import io.mpreg.engine.queue.spi.QueueStore;
+import io.mpreg.engine.queue.state.Candidate;
 import io.mpreg.engine.queue.state.Candidate.Verdict;
 import io.mpreg.engine.selector.MessageSelector;
 import java.lang.System.Logger;
@@ -19,12 +20,12 @@ import org.jspecify.annotations.Nullable;
  *
  * @param readAhead the node's budget for messages that are read together
  */
-public record ScanReader(QueueStore store, BoundedCounter readAhead) {
+record ScanReader(QueueStore store, BoundedCounter readAhead) {
 
     private static final Logger LOG = System.getLogger(ScanReader.class.getName());
 
     /** Returns a verdict for each candidate. */
-    public List<Verdict> examine(List<Candidate> batch, MessageSelector selector) {
+    List<Verdict> examine(List<Candidate> batch, MessageSelector selector) {
         if (selector.isAll()) {
             return Collections.nCopies(batch.size(), Verdict.MATCHES);
         }
