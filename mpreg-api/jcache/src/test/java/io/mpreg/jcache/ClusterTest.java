@@ -617,6 +617,7 @@ class ClusterTest {
                                 () ->
                                         assertThat(cache.getAll(database.rows.keySet()))
                                                 .isEqualTo(database.rows)))
-                .isLessThan(50);
+                .as("fewer than one each for the claim, the write and the release of a key")
+                .isLessThan(3 * 50);
     }
 }
