@@ -39,7 +39,6 @@ final class RatePart {
      * A way to run a saga, and its rates with one caller and with many.
      *
      * @param name the prefix of MPREG's metric, or the name of a peer
-     * @param target the ratio that MPREG shall reach beside a peer
      */
     private record Subject(String name, Callee callee, Series one, Series many) {
 
