@@ -432,8 +432,8 @@ final class ClusterPlacement implements QueuePlacement {
     }
 
     @Override
-    public Optional<String> holdsWorkOf(long since) {
-        return cluster.directory.oldFolder().holdsWorkOf(since);
+    public Optional<String> whyHeldBack(long since) {
+        return cluster.directory.oldFolder().whyHeldBack(since);
     }
 
     @Override

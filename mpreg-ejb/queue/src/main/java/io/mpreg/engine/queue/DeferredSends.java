@@ -181,8 +181,8 @@ public final class DeferredSends {
      * Returns the words after "it is" if work that began at a time stems from an old copy of the
      * folder.
      */
-    public Optional<String> holdsWorkOf(long since) {
-        return placement.holdsWorkOf(since);
+    public Optional<String> whyHeldBack(long since) {
+        return placement.whyHeldBack(since);
     }
 
     /** Returns whether this node has not known all bindings since its start. */

@@ -110,7 +110,7 @@ interface QueuePlacement
      * Returns the words after "it is" if work that began at a time stems from an old copy of the
      * folder.
      */
-    default Optional<String> holdsWorkOf(long since) {
+    default Optional<String> whyHeldBack(long since) {
         return Optional.empty();
     }
 

@@ -38,7 +38,7 @@ final class EarlyCommits {
 
     private final DeferredSends queues;
     private final ReentrantLock forwarding = new ReentrantLock();
-    private final AtomicInteger holds = new AtomicInteger();
+    private final AtomicInteger suspensions = new AtomicInteger();
 
     // Guarded by this.
     private final Map<PreparedTransaction, Entry> waiting = new LinkedHashMap<>();
@@ -137,7 +137,7 @@ final class EarlyCommits {
     }
 
     private boolean mayForward() {
-        return queues.hasJoined() && holds.get() == 0;
+        return queues.hasJoined() && suspensions.get() == 0;
     }
 
     boolean hasJoined() {
@@ -145,9 +145,9 @@ final class EarlyCommits {
     }
 
     /** Lets all but the creation of queues wait until the result is run. */
-    Runnable hold() {
-        holds.incrementAndGet();
-        return holds::decrementAndGet;
+    Runnable suspend() {
+        suspensions.incrementAndGet();
+        return suspensions::decrementAndGet;
     }
 
     void add(PreparedTransaction committed) {
@@ -217,11 +217,11 @@ final class EarlyCommits {
     /** Delivers what can go on, and returns whether that was all. */
     private boolean pass(Predicate<PreparedTransaction> delivery) {
         List<Entry> entries = entries();
-        boolean held = holds.get() > 0;
+        boolean suspended = suspensions.get() > 0;
         Set<String> blocked = new HashSet<>(lacksBindings() ? Set.of(TOPICS) : Set.of());
         boolean skipped = false;
         for (Entry entry : entries) {
-            if (held && !entry.createsQueue()) {
+            if (suspended && !entry.createsQueue()) {
                 continue;
             }
             boolean follows = entry.follows(blocked);
@@ -236,6 +236,6 @@ final class EarlyCommits {
             }
         }
         stalled = skipped;
-        return !skipped && !held;
+        return !skipped && !suspended;
     }
 }

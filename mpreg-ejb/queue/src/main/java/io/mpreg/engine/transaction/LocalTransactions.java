@@ -83,7 +83,7 @@ public final class LocalTransactions implements TransactionClient, EarlyDeclarer
 
     @Override
     public Runnable holdEarlyMessages() {
-        return table.early().hold();
+        return table.early().suspend();
     }
 
     @Override

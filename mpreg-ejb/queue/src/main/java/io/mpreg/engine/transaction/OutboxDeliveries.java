@@ -71,7 +71,7 @@ final class OutboxDeliveries {
                         admitted.stream()
                                 .filter(one -> !refusals.byId.containsKey(one.operation().id()))
                                 .count());
-                holdParked(batch.values(), refusals);
+                refuseParked(batch.values(), refusals);
             } finally {
                 admitted.forEach(AdmittedOperation::release);
                 unclaim(batch.keySet());
@@ -134,7 +134,7 @@ final class OutboxDeliveries {
      * until the owner has it, because other servers send the key's next row when it is gone. Its
      * return is a duplicate.
      */
-    private void holdParked(Collection<DeferredOperation> operations, Refusals refusals) {
+    private void refuseParked(Collection<DeferredOperation> operations, Refusals refusals) {
         Map<Ulid, String> queues =
                 store.unconfirmed(
                         () -> messageIds(operations.stream()),

@@ -57,8 +57,8 @@ final class OwnDeposit {
         return stage == Stage.UNCLAIMED;
     }
 
-    /** Notes the mark DEPOSITED. A node that has left its cluster decides alone. */
-    void marked() {
+    /** Follows the step DEPOSITED. A node that has left its cluster decides alone. */
+    void noted() {
         stage = services.deposits().isPresent() ? Stage.UNCLAIMED : Stage.NONE;
     }
 

@@ -15,7 +15,7 @@ import io.mpreg.engine.queue.DeferredSends;
 import io.mpreg.engine.queue.spi.HoldId;
 import io.mpreg.engine.queue.spi.QueueStore;
 import io.mpreg.engine.queue.spi.client.HoldPart;
-import io.mpreg.engine.transaction.TransactionNotes.Mark;
+import io.mpreg.engine.transaction.TransactionNotes.Step;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -107,7 +107,7 @@ final class PreparedTransaction {
     /** Whether the log says that it waits for a decision. */
     private volatile boolean overdue;
 
-    private volatile @Nullable UndecidedTransaction held;
+    private volatile @Nullable UndecidedTransaction undecidedEntry;
 
     /**
      * Creates a transaction without operations.
@@ -156,7 +156,7 @@ final class PreparedTransaction {
      */
     Optional<String> heldBack() {
         return recovered && state != State.ROLLED_BACK && state != State.COMMITTED
-                ? services.store().holdsWorkOf(since)
+                ? services.store().whyHeldBack(since)
                 : Optional.empty();
     }
 
@@ -191,7 +191,7 @@ final class PreparedTransaction {
         // A cache does not survive the loss of power, so its invalidations need not either.
         boolean cacheOnly = more.stream().allMatch(DeferredOperation.Invalidate.class::isInstance);
         operations.add(more, true, List.of(), cacheOnly ? Durability.OS : Durability.DISK);
-        held = null;
+        undecidedEntry = null;
         overdue = false;
     }
 
@@ -213,17 +213,17 @@ final class PreparedTransaction {
             leading.addAll(TransactionNotes.head(head.orElseThrow(), parts, ready));
         }
         // If the targets tell it in advance, the mark needs no force of its own.
-        boolean marked =
+        boolean depositNoted =
                 (isBranch() || holds) && needsDeposit(head.orElseThrow().targets().stream());
-        if (marked) {
-            leading.add(TransactionNotes.mark(id, Mark.DEPOSITED));
+        if (depositNoted) {
+            leading.add(TransactionNotes.step(id, Step.DEPOSITED));
         }
         unnoted = direct && (!holds || !work.operations().isEmpty());
         long weight = leading.stream().mapToLong(one -> TransactionMemory.weight(one.length)).sum();
         services.memory().reserve(sender.owner(), weight);
         bytes = weight;
         // No hold may be durable before its note. Within one journal, the order ensures that.
-        boolean forced = ready || marked || !parts.stream().allMatch(HoldPart::isOwn);
+        boolean forced = ready || depositNoted || !parts.stream().allMatch(HoldPart::isOwn);
         notes.addAll(
                 operations.add(
                         work.operations(),
@@ -236,8 +236,8 @@ final class PreparedTransaction {
                 && operations.isVolatile()) {
             decision = Durability.OS;
         }
-        if (marked) {
-            deposit.marked();
+        if (depositNoted) {
+            deposit.noted();
         }
         // The queue itself takes all messages of an atomic commit that has no other.
         boolean spans =
@@ -249,7 +249,7 @@ final class PreparedTransaction {
                                         .distinct()
                                         .count()
                                 > 1;
-        if ((marked || (spans && needsDeposit(queues(parts)))) && !storeDeposit(parts)) {
+        if ((depositNoted || (spans && needsDeposit(queues(parts)))) && !storeDeposit(parts)) {
             deposit.abandon();
             throw TransactionMessages.inUse(id);
         }
@@ -258,8 +258,8 @@ final class PreparedTransaction {
         }
         if (isBranch()) {
             if (holds) {
-                List<byte[]> mark = List.of(TransactionNotes.mark(id, Mark.READY));
-                notes.add(services.store().putNotes(mark, Durability.DISK)[0]);
+                List<byte[]> note = List.of(TransactionNotes.step(id, Step.READY));
+                notes.add(services.store().putNotes(note, Durability.DISK)[0]);
             }
             state = State.PREPARED;
         }
@@ -277,9 +277,9 @@ final class PreparedTransaction {
 
     private boolean storeDeposit(List<HoldPart> parts) {
         if (!deposit.isOpen() && !notes.isEmpty()) {
-            mark(Mark.DEPOSITED);
+            storeStep(Step.DEPOSITED);
         }
-        deposit.marked();
+        deposit.noted();
         List<HoldPart> named =
                 parts.stream().map(part -> part.awayFrom(services.members().self())).toList();
         List<byte[]> all =
@@ -355,27 +355,27 @@ final class PreparedTransaction {
      * Applies a step that recovery has found. A failed write may have survived, so a later decision
      * replaces an earlier one, unless that one came with the messages.
      */
-    synchronized void recover(long ref, Mark mark) {
-        if (mark == Mark.EXECUTED && executed == null) {
+    synchronized void recover(long ref, Step step) {
+        if (step == Step.EXECUTED && executed == null) {
             executed = ref;
         } else {
             notes.add(ref);
         }
-        if (mark == Mark.QUEUED || mark == Mark.EXECUTED) {
+        if (step == Step.QUEUED || step == Step.EXECUTED) {
             operations.releaseRoom();
             deposit.claimed();
             state = State.QUEUED;
-        } else if (mark == Mark.DEPOSITED) {
-            deposit.marked();
-        } else if (mark == Mark.ADOPTED) {
+        } else if (step == Step.DEPOSITED) {
+            deposit.noted();
+        } else if (step == Step.ADOPTED) {
             adopted = true;
-        } else if (mark == Mark.FORGOTTEN) {
+        } else if (step == Step.FORGOTTEN) {
             heuristic = false;
-        } else if (mark == Mark.READY) {
+        } else if (step == Step.READY) {
             state = state == State.PREPARING ? State.PREPARED : state;
         } else if (state != State.QUEUED) {
-            heuristic = mark == Mark.HEURISTIC_COMMIT || mark == Mark.HEURISTIC_ROLLBACK;
-            boolean commits = mark == Mark.COMMITTED || mark == Mark.HEURISTIC_COMMIT;
+            heuristic = step == Step.HEURISTIC_COMMIT || step == Step.HEURISTIC_ROLLBACK;
+            boolean commits = step == Step.COMMITTED || step == Step.HEURISTIC_COMMIT;
             state = commits ? State.DECIDED : State.ROLLED_BACK;
         }
     }
@@ -408,10 +408,10 @@ final class PreparedTransaction {
         if (recovered) {
             services.store().awaitFolderCheck();
         }
-        Optional<String> hold = heldBack();
-        if (hold.isPresent()) {
+        Optional<String> reason = heldBack();
+        if (reason.isPresent()) {
             throw MpregException.of(
-                    ErrorCode.UNAVAILABLE, "transaction " + id + " is " + hold.get());
+                    ErrorCode.UNAVAILABLE, "transaction " + id + " is " + reason.get());
         }
         if (!state.isDecided() && !overdue) {
             committedAt = now;
@@ -456,7 +456,7 @@ final class PreparedTransaction {
 
     private void decide() {
         if (state != State.DECIDED) {
-            mark(Mark.COMMITTED);
+            storeStep(Step.COMMITTED);
             state = State.DECIDED;
         }
     }
@@ -481,7 +481,7 @@ final class PreparedTransaction {
         }
         if (head.isEmpty() || isBranch()) {
             Durability least = isBranch() ? Durability.DISK : Durability.OS;
-            notes.add(operations.store(TransactionNotes.mark(id, Mark.QUEUED), age, least));
+            notes.add(operations.store(TransactionNotes.step(id, Step.QUEUED), age, least));
         } else {
             byte[] note = TransactionNotes.executed(id, sender.owner());
             executed = operations.store(note, age, decision);
@@ -508,7 +508,7 @@ final class PreparedTransaction {
                     : TransactionMessages.underWay(id);
         }
         if (isBranch()) {
-            mark(Mark.ROLLED_BACK);
+            storeStep(Step.ROLLED_BACK);
         } else if (head.isEmpty()) {
             operations.discard(Durability.DISK);
         }
@@ -526,7 +526,7 @@ final class PreparedTransaction {
             throw TransactionMessages.underWay(id);
         }
         if (state == State.PREPARED && isBranch() && !commitTried) {
-            mark(commits ? Mark.HEURISTIC_COMMIT : Mark.HEURISTIC_ROLLBACK);
+            storeStep(commits ? Step.HEURISTIC_COMMIT : Step.HEURISTIC_ROLLBACK);
             heuristic = true;
             if (commits) {
                 state = State.DECIDED;
@@ -545,13 +545,13 @@ final class PreparedTransaction {
         if (!heuristic) {
             return false;
         }
-        mark(Mark.FORGOTTEN);
+        storeStep(Step.FORGOTTEN);
         heuristic = false;
         return true;
     }
 
-    private void mark(Mark mark) {
-        notes.add(services.store().putUrgentNote(TransactionNotes.mark(id, mark)));
+    private void storeStep(Step step) {
+        notes.add(services.store().putUrgentNote(TransactionNotes.step(id, step)));
     }
 
     /** Removes its last notes if nothing depends on them any more, and returns whether it has. */
@@ -586,12 +586,12 @@ final class PreparedTransaction {
             return;
         }
         UndecidedTransaction listed = operations.undecided(reason);
-        held = listed;
+        undecidedEntry = listed;
         TransactionMessages.waits(listed);
     }
 
     Optional<UndecidedTransaction> undecided() {
-        return state == State.PREPARED ? Optional.ofNullable(held) : Optional.empty();
+        return state == State.PREPARED ? Optional.ofNullable(undecidedEntry) : Optional.empty();
     }
 
     /** Returns the state as a transaction manager sees it; UNKNOWN during the preparation. */

@@ -47,11 +47,11 @@ final class RecoveredTransactions implements TransactionNotes.Visitor {
     }
 
     @Override
-    public void mark(long ref, Ulid transaction, TransactionNotes.Mark mark, String owner) {
+    public void step(long ref, Ulid transaction, TransactionNotes.Step step, String owner) {
         PreparedTransaction known = transactions.get(transaction);
         if (known != null) {
-            known.recover(ref, mark);
-        } else if (mark == TransactionNotes.Mark.EXECUTED) {
+            known.recover(ref, step);
+        } else if (step == TransactionNotes.Step.EXECUTED) {
             services.remember(ref, owner, transaction);
         } else {
             remove(ref);

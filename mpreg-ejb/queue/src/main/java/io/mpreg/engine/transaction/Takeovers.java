@@ -272,12 +272,12 @@ final class Takeovers {
     private PreparedTransaction restore(Ulid id, Deposit deposit, List<byte[]> deposited) {
         String origin = TransactionNotes.readHead(ByteBuffer.wrap(deposited.get(0))).node();
         List<byte[]> notes = new ArrayList<>(deposited);
-        notes.add(TransactionNotes.mark(id, TransactionNotes.Mark.DEPOSITED));
+        notes.add(TransactionNotes.step(id, TransactionNotes.Step.DEPOSITED));
         if (!origin.equals(self)) {
-            notes.add(TransactionNotes.mark(id, TransactionNotes.Mark.ADOPTED));
+            notes.add(TransactionNotes.step(id, TransactionNotes.Step.ADOPTED));
         }
         if (deposit.decision() == Deposit.Decision.COMMIT) {
-            notes.add(TransactionNotes.mark(id, TransactionNotes.Mark.COMMITTED));
+            notes.add(TransactionNotes.step(id, TransactionNotes.Step.COMMITTED));
         }
         long[] refs = services.store().putNotes(notes, Durability.DISK);
         RecoveredTransactions recovered = new RecoveredTransactions(services, outbox);

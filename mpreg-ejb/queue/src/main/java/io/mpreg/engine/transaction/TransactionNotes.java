@@ -52,7 +52,7 @@ final class TransactionNotes {
             List<String> queues) {}
 
     /** The steps of a transaction. The note of one has its kind and the transaction's id. */
-    enum Mark {
+    enum Step {
         /** The decision to commit, without the messages. */
         COMMITTED(2),
         /** The decision to commit, stored together with the messages. */
@@ -72,14 +72,14 @@ final class TransactionNotes {
 
         private final byte kind;
 
-        Mark(int kind) {
+        Step(int kind) {
             this.kind = (byte) kind;
         }
 
-        private static Mark of(byte kind) {
-            for (Mark mark : values()) {
-                if (mark.kind == kind) {
-                    return mark;
+        private static Step of(byte kind) {
+            for (Step step : values()) {
+                if (step.kind == kind) {
+                    return step;
                 }
             }
             throw MpregException.of(
@@ -101,9 +101,9 @@ final class TransactionNotes {
         /**
          * Receives a step.
          *
-         * @param owner empty unless the mark is EXECUTED
+         * @param owner empty unless the step is EXECUTED
          */
-        void mark(long ref, Ulid transaction, Mark mark, String owner);
+        void step(long ref, Ulid transaction, Step step, String owner);
 
         void delivered(long ref, String source, List<Ulid> ids);
     }
@@ -123,7 +123,7 @@ final class TransactionNotes {
     /**
      * Returns the notes that precede the operations of a branch or an atomic commit.
      *
-     * @param ready true to add the mark READY
+     * @param ready true to add the step READY
      */
     static List<byte[]> head(TransactionHead head, List<HoldPart> parts, boolean ready) {
         List<byte[]> notes = new ArrayList<>();
@@ -144,7 +144,7 @@ final class TransactionNotes {
             }
         }
         if (ready) {
-            notes.add(mark(head.id(), Mark.READY));
+            notes.add(step(head.id(), Step.READY));
         }
         return notes;
     }
@@ -165,12 +165,12 @@ final class TransactionNotes {
         return new HoldPart(queue, store, some);
     }
 
-    static byte[] mark(Ulid transaction, Mark mark) {
-        return note(mark.kind, transaction, new byte[0]);
+    static byte[] step(Ulid transaction, Step step) {
+        return note(step.kind, transaction, new byte[0]);
     }
 
     static byte[] executed(Ulid transaction, String owner) {
-        return note(Mark.EXECUTED.kind, transaction, owner.getBytes(StandardCharsets.UTF_8));
+        return note(Step.EXECUTED.kind, transaction, owner.getBytes(StandardCharsets.UTF_8));
     }
 
     private static byte[] note(byte kind, Ulid transaction, byte[] rest) {
@@ -208,8 +208,8 @@ final class TransactionNotes {
                 visitor.delivered(note.ref(), source, ids);
             }
             default -> {
-                Mark mark = Mark.of(kind);
-                visitor.mark(note.ref(), id(in), mark, text(in, in.remaining()));
+                Step step = Step.of(kind);
+                visitor.step(note.ref(), id(in), step, text(in, in.remaining()));
             }
         }
     }

@@ -38,7 +38,7 @@ final class AutoReplicas {
                 || !context.host().replication().takesThree()) {
             return;
         }
-        hosts.checkAllCopy();
+        hosts.checkAllCanRelocate();
         List<KnownQueue> due =
                 context.definitions()
                         .queuesAt(context.here())

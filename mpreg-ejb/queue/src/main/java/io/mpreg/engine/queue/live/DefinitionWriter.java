@@ -63,15 +63,15 @@ final class DefinitionWriter {
     }
 
     /** Stores another transit, or throws. It takes effect only once it is stored. */
-    void mark(StoredQueue.Transit transit) {
+    void storeTransit(StoredQueue.Transit transit) {
         inTurn(
                 () -> {
                     if (frozen || queue.isClosed()) {
                         throw queue.moving();
                     }
-                    StoredQueue marked = queue.call(this::describe).withTransit(transit);
-                    shared.store.save(marked);
-                    definition = marked;
+                    StoredQueue withTransit = queue.call(this::describe).withTransit(transit);
+                    shared.store.save(withTransit);
+                    definition = withTransit;
                     return true;
                 });
     }

@@ -25,7 +25,7 @@ final class ReadAhead {
     private final @Nullable LocalDelivery[] wanting;
     private final long[] refs;
     private final @Nullable MessageContent[] contents;
-    private long held;
+    private long reservedBytes;
 
     ReadAhead(LiveQueue queue, int batchSize) {
         this.queue = queue;
@@ -48,7 +48,7 @@ final class ReadAhead {
                     && shared.readAhead.take(delivery.copy().size())) {
                 Copy copy = delivery.copy();
                 streamed = copy.isStreamed();
-                held += copy.size();
+                reservedBytes += copy.size();
                 refs[wanted] = streamed ? copy.offset() : copy.ref();
                 wanting[wanted++] = delivery;
             }
@@ -83,7 +83,7 @@ final class ReadAhead {
 
     /** Releases the budget after the batch is delivered. */
     void done() {
-        shared.readAhead.release(held);
-        held = 0;
+        shared.readAhead.release(reservedBytes);
+        reservedBytes = 0;
     }
 }

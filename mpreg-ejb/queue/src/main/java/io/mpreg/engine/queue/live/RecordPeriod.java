@@ -195,7 +195,7 @@ final class RecordPeriod implements RecordQueue {
     }
 
     @Override
-    public Optional<Quarantine> hold(long since) {
-        return table.holds.apply(since);
+    public Optional<Quarantine> quarantine(long since) {
+        return table.quarantines.apply(since);
     }
 }

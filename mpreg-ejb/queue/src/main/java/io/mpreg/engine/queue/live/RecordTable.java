@@ -32,7 +32,7 @@ public final class RecordTable {
     final long capacity;
     final long journalBytes;
     private final boolean movable;
-    volatile LongFunction<Optional<RecordQueue.Quarantine>> holds = since -> Optional.empty();
+    volatile LongFunction<Optional<RecordQueue.Quarantine>> quarantines = since -> Optional.empty();
 
     // Guarded by this.
     private RecordRefs refs = new RecordRefs();
@@ -64,9 +64,9 @@ public final class RecordTable {
                 : Optional.empty();
     }
 
-    /** Sets the source of {@link RecordQueue#hold}. */
-    public void holdBy(LongFunction<Optional<RecordQueue.Quarantine>> source) {
-        holds = source;
+    /** Sets the source of {@link RecordQueue#quarantine}. */
+    public void quarantineBy(LongFunction<Optional<RecordQueue.Quarantine>> source) {
+        quarantines = source;
     }
 
     /** Takes a stored message as a record; returns false for a dead letter or a finished one. */
@@ -114,10 +114,10 @@ public final class RecordTable {
         synchronized (this) {
             all = refs.toArray();
         }
-        return Arrays.stream(all).mapToObj(this::held).toList();
+        return Arrays.stream(all).mapToObj(this::describe).toList();
     }
 
-    private QueueContents.Message held(long ref) {
+    private QueueContents.Message describe(long ref) {
         StoredMessage message = store.readWhole(ref);
         return new QueueContents.Message(
                 ref, message.head(), message.content().size(), StoredCopies.FRESH);

@@ -71,8 +71,8 @@ public final class SettingsChanges {
     }
 
     /** Stores the queue's part in a change of its replicas. */
-    public void mark(StoredQueue.Transit transit) {
-        definition.mark(transit);
+    public void storeTransit(StoredQueue.Transit transit) {
+        definition.storeTransit(transit);
     }
 
     /*

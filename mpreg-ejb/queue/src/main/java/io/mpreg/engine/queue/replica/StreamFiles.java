@@ -35,7 +35,7 @@ final class StreamFiles implements MachineFiles, StreamStates.Changes {
     final String group;
     private final AttachmentSource attachments;
     private final Executor background;
-    private final Map<Integer, StreamAppender> copiers = new TreeMap<>();
+    private final Map<Integer, StreamAppender> appenders = new TreeMap<>();
 
     /** The dropped streams, whose empty logs stay as long as the stored snapshot has them. */
     private final Set<Integer> obsolete = new TreeSet<>();
@@ -74,14 +74,14 @@ final class StreamFiles implements MachineFiles, StreamStates.Changes {
     /** Follows a state that replaces the last one. */
     void restore(ReplicatedState restored, List<StreamAttachment> unforced) {
         state = null;
-        copiers.clear();
+        appenders.clear();
         obsolete.clear();
         logs.queues().stream().filter(restored::isDropped).forEach(obsolete::add);
         for (Range stream : restored.streams().retained()) {
             open(stream.file(), stream.to()).log.trim(stream.from());
         }
         restored.queues().stream().filter(one -> one.settings().isStream()).forEach(this::defined);
-        unforced.forEach(message -> copier(message.queue()).add(message));
+        unforced.forEach(message -> appender(message.queue()).add(message));
         state = restored;
         review();
         for (Range gap : gaps()) {
@@ -98,14 +98,14 @@ final class StreamFiles implements MachineFiles, StreamStates.Changes {
             logs.close(queue);
             log = logs.open(queue);
         }
-        StreamAppender copier = new StreamAppender(queue, log, next, attachments, background);
-        copiers.put(queue, copier);
-        return copier;
+        StreamAppender appender = new StreamAppender(queue, log, next, attachments, background);
+        appenders.put(queue, appender);
+        return appender;
     }
 
-    private StreamAppender copier(int queue) {
-        StreamAppender copier = copiers.get(queue);
-        return copier != null ? copier : open(queue, 0);
+    private StreamAppender appender(int queue) {
+        StreamAppender appender = appenders.get(queue);
+        return appender != null ? appender : open(queue, 0);
     }
 
     /** Begins or ends a leadership, during which every applied message is readable. */
@@ -118,51 +118,51 @@ final class StreamFiles implements MachineFiles, StreamStates.Changes {
 
     /** Returns the messages that a snapshot must keep. */
     List<StreamAttachment> unforced() {
-        return copiers.values().stream().flatMap(StreamAppender::unforced).toList();
+        return appenders.values().stream().flatMap(StreamAppender::unforced).toList();
     }
 
     int unforcedCount() {
-        return copiers.values().stream().mapToInt(StreamAppender::release).sum();
+        return appenders.values().stream().mapToInt(StreamAppender::release).sum();
     }
 
     @Override
     public void defined(StoredQueue stream) {
-        RetainedMessages.limits(copier(stream.number()).log, stream.settings());
+        RetainedMessages.limits(appender(stream.number()).log, stream.settings());
     }
 
     @Override
     public void appended(StreamAttachment message) {
-        StreamAppender copier = copier(message.queue());
-        copier.add(message);
-        copier.write(leads);
-        if (!copier.log.hasRoom()) {
+        StreamAppender appender = appender(message.queue());
+        appender.add(message);
+        appender.write(leads);
+        if (!appender.log.hasRoom()) {
             full = true;
         }
     }
 
     @Override
     public void trimmed(int queue, long first) {
-        StreamAppender copier = copier(queue);
-        copier.log.trim(first);
-        copier.forceLater();
+        StreamAppender appender = appender(queue);
+        appender.log.trim(first);
+        appender.forceLater();
     }
 
     @Override
     public void restarted(int queue, long next) {
-        copier(queue).restartAt(next);
+        appender(queue).restartAt(next);
         trimmed(queue, next);
     }
 
     @Override
     public void dropped(int queue) {
         empty(queue);
-        copiers.remove(queue);
+        appenders.remove(queue);
         obsolete.add(queue);
     }
 
     private void empty(int queue) {
-        StreamAppender copier = copier(queue);
-        trimmed(queue, Math.max(copier.next(), copier.log.next()));
+        StreamAppender appender = appender(queue);
+        trimmed(queue, Math.max(appender.next(), appender.log.next()));
     }
 
     @Override
@@ -178,18 +178,18 @@ final class StreamFiles implements MachineFiles, StreamStates.Changes {
     @Override
     public void tick() {
         boolean forces = ++ticks % TICKS_PER_FORCE == 0;
-        for (StreamAppender copier : copiers.values()) {
-            copier.check();
-            copier.release();
+        for (StreamAppender appender : appenders.values()) {
+            appender.check();
+            appender.release();
             if (forces) {
-                copier.forceLater();
+                appender.forceLater();
             }
         }
         review();
         condition = examine();
         if (forces) {
             Map<Integer, StreamLog> all = new TreeMap<>();
-            copiers.forEach((queue, copier) -> all.put(queue, copier.log));
+            appenders.forEach((queue, appender) -> all.put(queue, appender.log));
             open = all;
         }
     }
@@ -207,7 +207,7 @@ final class StreamFiles implements MachineFiles, StreamStates.Changes {
     private Condition examine() {
         Optional<String> lackOfSpace = Optional.empty();
         Map<String, List<String>> damaged = new TreeMap<>();
-        for (Map.Entry<Integer, StreamAppender> stream : copiers.entrySet()) {
+        for (Map.Entry<Integer, StreamAppender> stream : appenders.entrySet()) {
             StreamLog log = stream.getValue().log;
             if (lackOfSpace.isEmpty()) {
                 lackOfSpace =
@@ -228,10 +228,10 @@ final class StreamFiles implements MachineFiles, StreamStates.Changes {
     private void review() {
         boolean allComplete = true;
         boolean anyFull = false;
-        for (StreamAppender copier : copiers.values()) {
-            copier.write(leads);
-            allComplete &= copier.isComplete();
-            anyFull |= !copier.log.hasRoom();
+        for (StreamAppender appender : appenders.values()) {
+            appender.write(leads);
+            allComplete &= appender.isComplete();
+            anyFull |= !appender.log.hasRoom();
         }
         complete = allComplete;
         full = anyFull;
@@ -239,7 +239,7 @@ final class StreamFiles implements MachineFiles, StreamStates.Changes {
 
     @Override
     public List<Range> gaps() {
-        return copiers.values().stream().flatMap(copier -> copier.gap().stream()).toList();
+        return appenders.values().stream().flatMap(appender -> appender.gap().stream()).toList();
     }
 
     @Override
@@ -248,7 +248,7 @@ final class StreamFiles implements MachineFiles, StreamStates.Changes {
                 Logger.Level.WARNING,
                 "MPREG-3002: {0} are lost on all replicas, and count as missed",
                 describe(lost));
-        copier(lost.file()).log.skipTo(lost.to());
+        appender(lost.file()).log.skipTo(lost.to());
         review();
     }
 
@@ -282,7 +282,7 @@ final class StreamFiles implements MachineFiles, StreamStates.Changes {
         List<Range> lacking = new ArrayList<>();
         for (Range stream : offered.streams().retained()) {
             trimmed(stream.file(), stream.from());
-            long next = copier(stream.file()).log.next();
+            long next = appender(stream.file()).log.next();
             if (next < stream.to()) {
                 lacking.add(new Range(stream.file(), next, stream.to()));
             }
@@ -292,7 +292,7 @@ final class StreamFiles implements MachineFiles, StreamStates.Changes {
 
     @Override
     public boolean force() {
-        return copiers.values().stream().allMatch(StreamAppender::force);
+        return appenders.values().stream().allMatch(StreamAppender::force);
     }
 
     @Override
@@ -300,22 +300,22 @@ final class StreamFiles implements MachineFiles, StreamStates.Changes {
         if (restored().isDropped(file)) {
             return () -> Block.empty(Long.MAX_VALUE, Long.MAX_VALUE);
         }
-        StreamAppender copier = copiers.get(file);
-        return copier == null ? () -> Block.UNKNOWN : copier.export(from);
+        StreamAppender appender = appenders.get(file);
+        return appender == null ? () -> Block.UNKNOWN : appender.export(from);
     }
 
     @Override
     public long accept(Range asked, Block block) {
-        StreamAppender copier = copiers.get(asked.file());
-        if (copier == null) {
+        StreamAppender appender = appenders.get(asked.file());
+        if (appender == null) {
             return asked.to();
         }
-        copier.log.trim(Math.min(block.first(), asked.to()));
+        appender.log.trim(Math.min(block.first(), asked.to()));
         if (block.records().length > 0) {
-            copier.accept(block.records());
+            appender.accept(block.records());
         }
         review();
-        return copier.log.next();
+        return appender.log.next();
     }
 
     @Override
@@ -342,21 +342,21 @@ final class StreamFiles implements MachineFiles, StreamStates.Changes {
     public void rewind() {
         for (int queue : logs.queues()) {
             if (restored().streams().has(queue)) {
-                rewind(queue, Objects.requireNonNull(copiers.get(queue)));
+                rewind(queue, Objects.requireNonNull(appenders.get(queue)));
             } else if (!restored().isDropped(queue)) {
                 logs.delete(queue);
             }
         }
     }
 
-    private void rewind(int queue, StreamAppender copier) {
-        if (copier.log.first() > copier.next()) {
+    private void rewind(int queue, StreamAppender appender) {
+        if (appender.log.first() > appender.next()) {
             logs.delete(queue);
             StreamLog empty = logs.open(queue);
-            empty.trim(copier.next());
+            empty.trim(appender.next());
             empty.force();
-        } else if (copier.log.next() > copier.next()) {
-            copier.log.truncate(copier.next());
+        } else if (appender.log.next() > appender.next()) {
+            appender.log.truncate(appender.next());
         }
     }
 

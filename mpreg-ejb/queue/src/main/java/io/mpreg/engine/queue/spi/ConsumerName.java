@@ -10,7 +10,7 @@ import java.util.Objects;
  *     id
  */
 public record ConsumerName(String group, String id) {
-    private static final char OWNER_MARK = '\0';
+    private static final char OWNER_SEPARATOR = '\0';
 
     public ConsumerName {
         Objects.requireNonNull(group, "group");
@@ -19,12 +19,12 @@ public record ConsumerName(String group, String id) {
 
     /** Returns this name in the namespace of an owner. */
     public ConsumerName ownedBy(String owner) {
-        return new ConsumerName(group, id + OWNER_MARK + owner);
+        return new ConsumerName(group, id + OWNER_SEPARATOR + owner);
     }
 
     /** Returns the id as the client gave it. */
     public String plainId() {
-        int mark = id.lastIndexOf(OWNER_MARK);
-        return mark < 0 ? id : id.substring(0, mark);
+        int separator = id.lastIndexOf(OWNER_SEPARATOR);
+        return separator < 0 ? id : id.substring(0, separator);
     }
 }

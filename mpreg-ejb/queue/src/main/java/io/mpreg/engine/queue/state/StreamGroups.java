@@ -195,12 +195,12 @@ public final class StreamGroups {
     public boolean isDeleted(String name) {
         return groups.find(name).isEmpty()
                 && deleted.values().stream()
-                        .anyMatch(mark -> mark.cursor().group().equals(Optional.of(name)));
+                        .anyMatch(feed -> feed.cursor().group().equals(Optional.of(name)));
     }
 
     private void markDeleted(int number, Optional<String> name) {
-        GroupCursor mark = new GroupCursor(Standing.DELETED, name, ++highestEpoch, 0);
-        deleted.put(number, new GroupFeed(mark, 0, false));
+        GroupCursor tombstone = new GroupCursor(Standing.DELETED, name, ++highestEpoch, 0);
+        deleted.put(number, new GroupFeed(tombstone, 0, false));
         step.effects().storeCursors();
     }
 

@@ -54,9 +54,9 @@ final class Throttle {
     private @Nullable ConsumerState called;
     private long calledAt;
 
-    private boolean holding;
-    private long heldUntil = Long.MIN_VALUE;
-    private long heldMs;
+    private boolean throttling;
+    private long throttledUntil = Long.MIN_VALUE;
+    private long throttledMs;
 
     Throttle(ConsumerGroups groups, Deliveries deliveries, Dispatcher dispatcher, QueueStep step) {
         this.dispatcher = dispatcher;
@@ -162,11 +162,11 @@ final class Throttle {
         if (called != null && now - calledAt >= PATIENCE_MS) {
             leave(called);
         }
-        heldMs = heldMs();
-        boolean before = holding;
-        holding = !groups.isPaused() && isAnybodyWaiting();
-        heldUntil = before || holding ? now : heldUntil;
-        if (!holding || deliveries.unsettled() >= maxInFlight) {
+        throttledMs = throttledMs();
+        boolean before = throttling;
+        throttling = !groups.isPaused() && isAnybodyWaiting();
+        throttledUntil = before || throttling ? now : throttledUntil;
+        if (!throttling || deliveries.unsettled() >= maxInFlight) {
             return;
         }
         if (permits() <= 0) {
@@ -287,8 +287,8 @@ final class Throttle {
         return group.consumers.stream().mapToInt(consumer -> consumer.unsettled).sum();
     }
 
-    private long heldMs() {
-        return heldMs + (holding ? step.now() - heldUntil : 0);
+    private long throttledMs() {
+        return throttledMs + (throttling ? step.now() - throttledUntil : 0);
     }
 
     /**
@@ -299,8 +299,8 @@ final class Throttle {
     QueueGauges.Throttling gauges(long oldestMs) {
         long longest = groups.all().stream().mapToLong(this::standstill).max().orElse(0);
         return new QueueGauges.Throttling(
-                holding || heldUntil > step.now() - SECOND_MS,
-                heldMs(),
+                throttling || throttledUntil > step.now() - SECOND_MS,
+                throttledMs(),
                 Math.min(oldestMs, longest));
     }
 

@@ -80,7 +80,7 @@ final class CheckpointedLog {
         for (StreamReplay.Message one : found.messages) {
             if (one.offset() >= log.next()) {
                 log.skipTo(one.offset());
-                shared.copyAgain(one.position(), log);
+                shared.appendAgain(one.position(), log);
             }
             keep(one.offset(), one.position(), one.marks(), one.bytes());
         }
@@ -119,7 +119,7 @@ final class CheckpointedLog {
      * Makes confirmed messages readable, and returns null; or the failure after which the stream
      * takes none until the next start, which finds them in the journal.
      */
-    @Nullable MpregException copy(List<PendingAppends.Pending> messages) {
+    @Nullable MpregException appendConfirmed(List<PendingAppends.Pending> messages) {
         boolean full;
         synchronized (this) {
             if (failure != null) {

@@ -160,7 +160,7 @@ final class JournalStreams {
     }
 
     /** Appends a message of the journal to its log. */
-    void copyAgain(long position, StreamLog log) {
+    void appendAgain(long position, StreamLog log) {
         JournalRecord record = work.read(position);
         StreamRecords.Appended one = StreamRecords.appended(record.header());
         ByteBuffer header = ByteBuffer.wrap(one.message());

@@ -152,7 +152,7 @@ final class PendingAppends {
                 done.add(waiting.removeFirst());
             }
         }
-        MpregException failure = files.copy(done);
+        MpregException failure = files.appendConfirmed(done);
         for (Pending one : done) {
             try {
                 if (failure == null) {

@@ -105,9 +105,9 @@ final class QueueRecord {
             }
         }
         // Earlier versions ignore the fields from here on.
-        boolean marked = !queue.transit().equals(StoredQueue.Transit.NONE);
+        boolean hasTransit = !queue.transit().equals(StoredQueue.Transit.NONE);
         boolean extended =
-                marked
+                hasTransit
                         || queue.id() != 0
                         || queue.created() != 0
                         || !queue.movedTo().isEmpty()
@@ -122,10 +122,10 @@ final class QueueRecord {
             queue.bindings().forEach(binding -> out.text(binding.guarantee().map(Guarantee::name)));
             out.number(queue.created()).text(queue.movedTo()).number(queue.id());
         }
-        if (marked || queue.bindings().stream().anyMatch(QueueBinding::all)) {
+        if (hasTransit || queue.bindings().stream().anyMatch(QueueBinding::all)) {
             queue.bindings().forEach(binding -> out.bits8(binding.all() ? 1 : 0));
         }
-        if (marked) {
+        if (hasTransit) {
             out.text(queue.transit().stage().name()).bits64(queue.transit().attempt());
         }
         return out.toBytes();

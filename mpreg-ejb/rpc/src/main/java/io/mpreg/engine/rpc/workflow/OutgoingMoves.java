@@ -270,7 +270,7 @@ public final class OutgoingMoves {
     }
 
     private CompletableFuture<?> move(WorkflowHandle resident, Stores stores, String to) {
-        return store.records.hold(resident.since + resident.shift).isEmpty()
+        return store.records.quarantine(resident.since + resident.shift).isEmpty()
                         && resident.storing == null
                         && moving.add(resident)
                 ? new Attempt(resident, stores, to).run()

@@ -60,7 +60,8 @@ final class WorkflowStore {
 
     /** Returns whether a request is held back, and then runs an action at the end of the hold. */
     boolean postpones(WorkflowHandle resident, Runnable afterwards) {
-        RecordQueue.Quarantine hold = records.hold(resident.since + resident.shift).orElse(null);
+        RecordQueue.Quarantine hold =
+                records.quarantine(resident.since + resident.shift).orElse(null);
         if (hold != null) {
             services.counts().mark(resident, hold.reason());
             if (postponed.add(resident)) {

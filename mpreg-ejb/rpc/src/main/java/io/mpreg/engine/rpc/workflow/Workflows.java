@@ -101,7 +101,8 @@ public final class Workflows {
         if (begins && !outgoing.mayReturn(step.requestId())) {
             throw IncomingMoves.interrupted();
         }
-        return incoming.take(step, from, welcome && store.records.hold(Long.MIN_VALUE).isEmpty());
+        return incoming.take(
+                step, from, welcome && store.records.quarantine(Long.MIN_VALUE).isEmpty());
     }
 
     /** Reads some requests for a backup. */

@@ -44,7 +44,7 @@ public final class OldFolder {
     private final NoteLog notes;
     private final Consumer<String> changed;
     private final long startedAt;
-    private final Set<LiveQueue> held = ConcurrentHashMap.newKeySet();
+    private final Set<LiveQueue> heldBack = ConcurrentHashMap.newKeySet();
 
     /** The forwarding queues that rest until the check. Guarded by this after the start. */
     private final List<LiveQueue> unchecked = new ArrayList<>();
@@ -82,14 +82,15 @@ public final class OldFolder {
             BinaryReader last = BinaryReader.record(stored.get(stored.size() - 1));
             until = last.fixed();
             Set<String> keys = Set.copyOf(last.list(BinaryReader::text));
-            hold(queue -> keys.contains(key(queue)));
+            holdBack(queue -> keys.contains(key(queue)));
         }
         for (LiveQueue queue : context.host().own().all()) {
-            queue.records().ifPresent(table -> table.holdBy(since -> holdOf(queue, since)));
+            queue.records()
+                    .ifPresent(table -> table.quarantineBy(since -> quarantineOf(queue, since)));
         }
         context.registry().awaitOnOldFolder(() -> noted != null && noted.isDone());
         for (LiveQueue queue : context.host().own().all()) {
-            if (forwards(queue) && hasOldWork(queue) && !held.contains(queue)) {
+            if (forwards(queue) && hasOldWork(queue) && !heldBack.contains(queue)) {
                 unchecked.add(queue);
                 queue.freeze();
             }
@@ -110,20 +111,20 @@ public final class OldFolder {
     public void review() {
         boolean starting = context.registry().isStarting();
         synchronized (this) {
-            for (LiveQueue queue : List.copyOf(held)) {
-                if (queue.isClosed() && held.remove(queue)) {
+            for (LiveQueue queue : List.copyOf(heldBack)) {
+                if (queue.isClosed() && heldBack.remove(queue)) {
                     announce(queue);
                 }
             }
             if (noted == null && context.registry().hasOldFolder()) {
                 until = startedAt;
-                hold(this::hasOldWork);
-                noted = store(held, until);
+                holdBack(this::hasOldWork);
+                noted = store(heldBack, until);
             } else if (noted != null && noted.isCompletedExceptionally()) {
-                noted = store(held, until);
+                noted = store(heldBack, until);
             }
             if (!starting) {
-                unchecked.stream().filter(queue -> !held.contains(queue)).forEach(this::thaw);
+                unchecked.stream().filter(queue -> !heldBack.contains(queue)).forEach(this::thaw);
                 unchecked.clear();
             }
         }
@@ -161,9 +162,9 @@ public final class OldFolder {
         }
     }
 
-    private void hold(Predicate<LiveQueue> chosen) {
+    private void holdBack(Predicate<LiveQueue> chosen) {
         for (LiveQueue queue : context.host().own().all()) {
-            if (chosen.test(queue) && held.add(queue)) {
+            if (chosen.test(queue) && heldBack.add(queue)) {
                 if (delivers(queue)) {
                     queue.freeze();
                     queue.writer().refuseBecause(reason());
@@ -171,23 +172,23 @@ public final class OldFolder {
                 announce(queue);
             }
         }
-        if (!held.isEmpty()) {
+        if (!heldBack.isEmpty()) {
             LOG.log(
                     Logger.Level.WARNING,
                     "{0} queues, such as {1}, are {2}",
-                    held.size(),
+                    heldBack.size(),
                     LogText.of(names().stream().limit(MAX_NAMED).toList().toString()),
                     reason());
         }
     }
 
     private void announce(LiveQueue queue) {
-        context.cluster().catalog().names(KIND).accept(key(queue), held.contains(queue));
-        note(context.cluster().self(), key(queue), held.contains(queue));
+        context.cluster().catalog().names(KIND).accept(key(queue), heldBack.contains(queue));
+        note(context.cluster().self(), key(queue), heldBack.contains(queue));
     }
 
-    private void note(Member member, String key, boolean isHeld) {
-        if (isHeld) {
+    private void note(Member member, String key, boolean isHeldBack) {
+        if (isHeldBack) {
             announced.add(Map.entry(member, key));
         } else {
             announced.remove(Map.entry(member, key));
@@ -196,12 +197,12 @@ public final class OldFolder {
     }
 
     /** Returns whether a member holds a queue back. */
-    boolean isHeldBy(Member owner, KnownQueue queue) {
+    boolean isHeldBackBy(Member owner, KnownQueue queue) {
         return queue.ids().stream()
                 .anyMatch(id -> announced.contains(Map.entry(owner, key(id, queue.name()))));
     }
 
-    boolean holdsAny(Member member) {
+    boolean holdsBackAny(Member member) {
         return announced.stream().anyMatch(entry -> entry.getKey().equals(member));
     }
 
@@ -226,12 +227,12 @@ public final class OldFolder {
         return id + " " + name;
     }
 
-    private Optional<RecordQueue.Quarantine> holdOf(LiveQueue queue, long since) {
+    private Optional<RecordQueue.Quarantine> quarantineOf(LiveQueue queue, long since) {
         CompletableFuture<Void> end = released;
         if (!checked.isDone() && since < startedAt) {
             return Optional.of(new RecordQueue.Quarantine(Optional.empty(), checked));
         }
-        return since < until && held.contains(queue)
+        return since < until && heldBack.contains(queue)
                 ? Optional.of(new RecordQueue.Quarantine(Optional.of("it is " + reason()), end))
                 : Optional.empty();
     }
@@ -240,10 +241,10 @@ public final class OldFolder {
      * Returns whether this node's queue of a name is held back. One that has been deleted since is
      * not.
      */
-    public boolean holds(String name) {
-        LiveQueue queue = held.isEmpty() ? null : context.host().own().find(name);
+    public boolean isHeldBack(String name) {
+        LiveQueue queue = heldBack.isEmpty() ? null : context.host().own().find(name);
         return queue != null
-                && held.contains(queue)
+                && heldBack.contains(queue)
                 && !context.registry().isDeleted(new HostedQueue(context.here(), queue).id());
     }
 
@@ -253,13 +254,13 @@ public final class OldFolder {
     }
 
     /** Returns the reason for which work that began at a time is held back. */
-    public Optional<String> holdsWorkOf(long since) {
+    public Optional<String> whyHeldBack(long since) {
         return since < until ? Optional.of(reason()) : Optional.empty();
     }
 
     /** Returns the queues that are held back, sorted. */
     public List<String> names() {
-        return held.stream().map(LiveQueue::name).filter(this::holds).sorted().toList();
+        return heldBack.stream().map(LiveQueue::name).filter(this::isHeldBack).sorted().toList();
     }
 
     /** Returns the words that follow "it is" for what is held back. */
@@ -283,8 +284,8 @@ public final class OldFolder {
         context.cluster().await(store(Set.of(), 0));
         CompletableFuture<Void> end;
         synchronized (this) {
-            for (LiveQueue queue : List.copyOf(held)) {
-                held.remove(queue);
+            for (LiveQueue queue : List.copyOf(heldBack)) {
+                heldBack.remove(queue);
                 if (delivers(queue)) {
                     thaw(queue);
                 }

@@ -208,7 +208,7 @@ public final class QueueCreation {
         if (!context.registry().isWritable()) {
             throw notCurrent(name);
         }
-        directory.hosts().checkAllCopy();
+        directory.hosts().checkAllCanRelocate();
         if (replicas > 1) {
             if (!queue.home().replicated()) {
                 admitReplicated(name, null);

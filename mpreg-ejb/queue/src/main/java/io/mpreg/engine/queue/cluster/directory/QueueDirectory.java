@@ -214,7 +214,7 @@ public final class QueueDirectory {
     public List<HostedQueue> hosted(String name) {
         List<HostedQueue> all = new ArrayList<>(1);
         LiveQueue own = !QueueKind.of(name).isShared() ? null : host.own().find(name);
-        if (own != null && !oldFolder.holds(name)) {
+        if (own != null && !oldFolder.isHeldBack(name)) {
             all.add(new HostedQueue(context.here(), own));
         }
         host.replication()
@@ -236,7 +236,7 @@ public final class QueueDirectory {
 
     private boolean mayLackOwner(QueueHome home) {
         return definitions.at(home).stream().limit(1).anyMatch(this::lacksOwner)
-                || cluster.member(home.id()).filter(oldFolder::holdsAny).isPresent();
+                || cluster.member(home.id()).filter(oldFolder::holdsBackAny).isPresent();
     }
 
     private boolean lacksOwner(String name) {
@@ -315,7 +315,7 @@ public final class QueueDirectory {
                                 ? host.replication().leader(known.name())
                                 : hosts.member(home.id()))
                         .orElse(null);
-        if (owner != null && !home.replicated() && oldFolder.isHeldBy(owner, known)) {
+        if (owner != null && !home.replicated() && oldFolder.isHeldBackBy(owner, known)) {
             return new QueuePlace(
                     known,
                     new QueueLocation(

@@ -19,7 +19,7 @@ public final class QueueHosts {
     private static final String KIND = "queue-host";
 
     /** The entry of a member whose release can relocate a queue. */
-    private static final String COPIES = "copies";
+    private static final String CAN_RELOCATE = "copies";
 
     private final Cluster cluster;
 
@@ -31,7 +31,7 @@ public final class QueueHosts {
 
     QueueHosts(Cluster cluster) {
         this.cluster = cluster;
-        cluster.catalog().names(COPIES).accept("", true);
+        cluster.catalog().names(CAN_RELOCATE).accept("", true);
         leaving(false);
     }
 
@@ -90,9 +90,9 @@ public final class QueueHosts {
     }
 
     /** Throws if a member would serve a queue that is in transit, or has not told yet. */
-    public void checkAllCopy() {
+    public void checkAllCanRelocate() {
         for (Member member : cluster.members()) {
-            if (cluster.catalog().entries(member, COPIES).isEmpty()) {
+            if (cluster.catalog().entries(member, CAN_RELOCATE).isEmpty()) {
                 throw MpregException.of(
                         ErrorCode.UNAVAILABLE,
                         "no queue is copied to another home while node '"

@@ -230,7 +230,7 @@ public final class QueueKeeper {
         KnownQueue known = definitions.find(name);
         if (known != null
                 && isHere(known)
-                && (known.home().replicated() || !directory.oldFolder().holds(name))
+                && (known.home().replicated() || !directory.oldFolder().isHeldBack(name))
                 && directory.hosted(name).stream()
                         .noneMatch(hosted -> hosted.home().equals(known.home()))) {
             create(known);

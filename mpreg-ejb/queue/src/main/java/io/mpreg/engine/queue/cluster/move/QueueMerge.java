@@ -92,7 +92,7 @@ final class QueueMerge {
                                 all.messages().stream(),
                                 queue.records().stream()
                                         .flatMap(table -> table.contents().stream()))
-                        .collect(Collectors.partitioningBy(held -> held.head().sentAt() >= since));
+                        .collect(Collectors.partitioningBy(one -> one.head().sentAt() >= since));
         contents =
                 new QueueContents(
                         Objects.requireNonNull(moves.get(true)),
@@ -170,14 +170,14 @@ final class QueueMerge {
     private TransferBatch ordinaryBatch() {
         List<TransferBatch.Moved> messages = new ArrayList<>();
         long bytes = 0;
-        for (QueueContents.Message held : rest()) {
+        for (QueueContents.Message one : rest()) {
             if (bytes >= BATCH_BYTES || messages.size() == BATCH_ITEMS) {
                 break;
             }
             messages.add(
                     new TransferBatch.Moved(
-                            new StoredMessage(held.head(), queue.read(held.ref())), held.copies()));
-            bytes += held.size();
+                            new StoredMessage(one.head(), queue.read(one.ref())), one.copies()));
+            bytes += one.size();
         }
         boolean allMessages = messages.size() == rest().size();
         int marksEnd =

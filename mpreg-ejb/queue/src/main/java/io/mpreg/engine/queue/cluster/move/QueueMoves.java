@@ -135,7 +135,7 @@ public final class QueueMoves {
 
     /** Returns why the last relocation of a queue has failed, if it has. */
     public Optional<String> obstacle(String name) {
-        return directory.oldFolder().holds(name)
+        return directory.oldFolder().isHeldBack(name)
                 ? Optional.of("it is " + directory.oldFolder().reason())
                 : relocations.obstacle(name);
     }

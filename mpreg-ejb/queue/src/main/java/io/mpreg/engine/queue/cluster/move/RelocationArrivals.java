@@ -32,7 +32,7 @@ final class RelocationArrivals {
     /** The copies between two steps. The thread that removes one has it to itself. */
     private final Map<Long, Waiting> waiting = new ConcurrentHashMap<>();
 
-    private record Waiting(String name, RelocationReceiver copy, Member from, long heardAt) {}
+    private record Waiting(String name, RelocationReceiver receiver, Member from, long heardAt) {}
 
     RelocationArrivals(OwnerContext context, QueueDirectory directory) {
         this.context = context;
@@ -65,12 +65,12 @@ final class RelocationArrivals {
         }
         CompletableFuture<RelocationReceiver> staged =
                 before != null
-                        ? CompletableFuture.completedFuture(before.copy)
+                        ? CompletableFuture.completedFuture(before.receiver)
                         : CompletableFuture.completedFuture(step).thenCompose(this::begin);
         return staged.thenComposeAsync(
-                        copy ->
+                        receiver ->
                                 takes(step)
-                                        ? copy.store(step)
+                                        ? receiver.store(step)
                                         : QueueArrivals.<Void>refuse(context),
                         context.workers())
                 .whenCompleteAsync(
@@ -148,14 +148,14 @@ final class RelocationArrivals {
                                     .isPresent();
                     if ((!open || QueueArrivals.isGone(context, one.from, one.heardAt))
                             && waiting.remove(attempt, one)) {
-                        end(attempt, one.copy);
+                        end(attempt, one.receiver);
                     }
                 });
     }
 
-    private void end(long attempt, RelocationReceiver copy) {
+    private void end(long attempt, RelocationReceiver receiver) {
         try {
-            copy.discard();
+            receiver.discard();
         } catch (MpregException e) {
             LOG.log(Logger.Level.DEBUG, "an unfinished copy of a queue is removed later", e);
         } finally {

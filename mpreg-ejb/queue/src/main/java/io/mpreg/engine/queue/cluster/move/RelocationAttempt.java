@@ -98,7 +98,7 @@ final class RelocationAttempt {
         return CompletableFuture.runAsync(this::admit, context.workers())
                 .thenApplyAsync(admitted -> choice.get(), context.workers())
                 .thenCompose(this::open)
-                .thenComposeAsync(this::copyTo, context.workers())
+                .thenComposeAsync(this::transferTo, context.workers())
                 .exceptionallyCompose(failure -> abort(ErrorCodec.typed(failure)));
     }
 
@@ -106,7 +106,7 @@ final class RelocationAttempt {
         if (stopping.getAsBoolean()) {
             return;
         }
-        directory.hosts().checkAllCopy();
+        directory.hosts().checkAllCanRelocate();
         long old = context.shared().millis() - QueueClosing.SETTLING.toMillis();
         // Held messages cannot move. A hold this old is unlikely to end in time, so fail now,
         // before the queue is paused for an attempt that cannot succeed.
@@ -141,7 +141,7 @@ final class RelocationAttempt {
                         .orElseThrow(() -> unavailable("node '" + home.id() + "' has left"));
     }
 
-    private CompletableFuture<QueueHome> copyTo(QueueHome home) {
+    private CompletableFuture<QueueHome> transferTo(QueueHome home) {
         MoveCarrier carrier = new MoveCarrier(context, receiver(home));
         RelocationSender sender =
                 new RelocationSender(context, source, number, home, carrier, this::check, stopping);

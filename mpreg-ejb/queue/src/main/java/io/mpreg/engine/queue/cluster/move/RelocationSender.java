@@ -50,7 +50,7 @@ final class RelocationSender {
     private final int edits;
 
     /** The copied messages by reference, in their order. */
-    private final Map<Long, QueueContents.Message> copied = new LinkedHashMap<>();
+    private final Map<Long, QueueContents.Message> transferred = new LinkedHashMap<>();
 
     /** The messages that could not be read, as is usual for one that has just been acknowledged. */
     private final Map<Long, MpregException> unread = new HashMap<>();
@@ -102,7 +102,7 @@ final class RelocationSender {
 
     private void book() {
         long messages = queue.load() + queue.call(state -> state.deadLetters().all().size());
-        long more = Math.max(0, Math.max(messages, copied.size()) * MESSAGE_BYTES - booked);
+        long more = Math.max(0, Math.max(messages, transferred.size()) * MESSAGE_BYTES - booked);
         RelocationReceiver.reserve(context, more);
         booked += more;
     }
@@ -119,11 +119,11 @@ final class RelocationSender {
                                 QueueContents.list(
                                         state,
                                         queue.number(),
-                                        copy -> !copied.containsKey(copy.ref())));
+                                        copy -> !transferred.containsKey(copy.ref())));
         List<QueueContents.Message> stable =
                 fresh.stream().takeWhile(RelocationSender::isStable).toList();
-        return copyMessages(stable, false)
-                .thenCompose(done -> copyLog())
+        return transferMessages(stable, false)
+                .thenCompose(done -> transferLog())
                 .thenCompose(
                         done ->
                                 steps - before <= 2 || number == MAX_ROUNDS
@@ -149,7 +149,7 @@ final class RelocationSender {
         contents.messages().forEach(one -> present.put(one.ref(), one));
         List<RelocationStep.Update> updates = new ArrayList<>();
         int index = 0;
-        for (QueueContents.Message before : copied.values()) {
+        for (QueueContents.Message before : transferred.values()) {
             QueueContents.Message now = present.remove(before.ref());
             if (now == null) {
                 updates.add(new RelocationStep.Update(index, 0, StoredCopies.FRESH));
@@ -162,8 +162,8 @@ final class RelocationSender {
             index++;
         }
         return inParts(updates, part -> send(0, part, batch(List.of(), List.of(), false)))
-                .thenCompose(done -> copyMessages(List.copyOf(present.values()), true))
-                .thenCompose(done -> copyLog())
+                .thenCompose(done -> transferMessages(List.copyOf(present.values()), true))
+                .thenCompose(done -> transferLog())
                 .thenCompose(
                         done ->
                                 inParts(
@@ -192,7 +192,7 @@ final class RelocationSender {
                 ErrorCode.UNAVAILABLE, "it has changed its kind or its groups during the copy");
     }
 
-    private CompletableFuture<Void> copyMessages(
+    private CompletableFuture<Void> transferMessages(
             List<QueueContents.Message> messages, boolean closed) {
         Iterator<QueueContents.Message> rest = messages.iterator();
         return repeat(
@@ -221,7 +221,7 @@ final class RelocationSender {
         }
         try {
             StoredMessage message = new StoredMessage(one.head(), queue.read(one.ref()));
-            copied.put(one.ref(), one);
+            transferred.put(one.ref(), one);
             return Optional.of(new TransferBatch.Moved(message, one.copies()));
         } catch (MpregException e) {
             if (closed) {
@@ -236,17 +236,17 @@ final class RelocationSender {
      * Transfers the log while it grows. The loop stops when a block reaches the end that the log
      * had just before that block was read.
      */
-    private CompletableFuture<Void> copyLog() {
+    private CompletableFuture<Void> transferLog() {
         long[] end = {isStream ? log().next() : 0};
         return repeat(
                 () -> nextOffset < end[0],
                 () -> {
                     end[0] = log().next();
-                    return copyBlock();
+                    return transferBlock();
                 });
     }
 
-    private CompletableFuture<Void> copyBlock() {
+    private CompletableFuture<Void> transferBlock() {
         long from = Math.max(nextOffset, log().first());
         List<Long> offsets = new ArrayList<>();
         List<TransferBatch.Moved> messages = new ArrayList<>();

@@ -132,7 +132,7 @@ final class Relocations {
     boolean isUnderWay(String name) {
         KnownQueue known = context.definitions().find(name);
         LiveQueue own = context.host().own().find(name);
-        if (known == null || own == null || directory.oldFolder().holds(name)) {
+        if (known == null || own == null || directory.oldFolder().isHeldBack(name)) {
             return false;
         }
         return isRunning(name)
@@ -252,7 +252,7 @@ final class Relocations {
         } else if (queue.definition().transit().stage() == StoredQueue.Transit.Stage.ARRIVED
                 && context.now() - arrivedAt.computeIfAbsent(name, any -> context.now())
                         >= REPEATS_MS) {
-            queue.changes().mark(StoredQueue.Transit.NONE);
+            queue.changes().storeTransit(StoredQueue.Transit.NONE);
         }
     }
 

@@ -92,7 +92,7 @@ final class TransitRules {
     }
 
     private void open(LiveQueue queue, StoredQueue.Transit transit) {
-        queue.changes().mark(transit);
+        queue.changes().storeTransit(transit);
         queue.pins().stay();
         context.shared().definitionChanged(queue.name());
     }

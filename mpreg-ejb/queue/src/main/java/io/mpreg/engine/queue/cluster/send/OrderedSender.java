@@ -226,11 +226,12 @@ public final class OrderedSender implements OrderedSends {
      */
     @Override
     public Send wrap(String holdingQueue, Send send) {
-        QueueSend held = held(send.queue(), item(send));
-        return new Send(holdingQueue, send.id(), held.content(), held.terms(), true, null, false);
+        QueueSend wrapped = wrapped(send.queue(), item(send));
+        return new Send(
+                holdingQueue, send.id(), wrapped.content(), wrapped.terms(), true, null, false);
     }
 
-    private static QueueSend held(String queue, SendBatch.Item item) {
+    private static QueueSend wrapped(String queue, SendBatch.Item item) {
         byte[] bytes = BinaryWriter.record(out -> item.write(out.text(queue)));
         QueueSend send = item.send();
         return new QueueSend(
@@ -257,15 +258,15 @@ public final class OrderedSender implements OrderedSends {
                 known != null && known.queue == queue ? known : new SendForwarder(queue, workers);
         forwarding.put(name, forwarder);
         return forwarder
-                .forward(new HoldingQueueRoute(successor))
+                .forward(new ArrivalRoute(successor))
                 .thenApply(SendForwarder.Round::removed);
     }
 
     /** The way of held messages to their queue, or to another holding queue. */
-    private final class HoldingQueueRoute implements SendForwarder.Route {
+    private final class ArrivalRoute implements SendForwarder.Route {
         private final Optional<String> successor;
 
-        HoldingQueueRoute(Optional<String> successor) {
+        ArrivalRoute(Optional<String> successor) {
             this.successor = successor;
         }
 
@@ -281,7 +282,7 @@ public final class OrderedSender implements OrderedSends {
                                     .map(
                                             item ->
                                                     new SendBatch.Item(
-                                                            held(queue, item), item.repeat()))
+                                                            wrapped(queue, item), item.repeat()))
                                     .toList());
         }
 

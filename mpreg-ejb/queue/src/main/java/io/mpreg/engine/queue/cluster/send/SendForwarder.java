@@ -81,7 +81,7 @@ final class SendForwarder {
 
     /** Returns the position behind the newest message. */
     long end() {
-        return queue.call(held -> forwarded.get() + QueueContents.depth(held));
+        return queue.call(state -> forwarded.get() + QueueContents.depth(state));
     }
 
     /** Forwards one batch. */
@@ -101,7 +101,7 @@ final class SendForwarder {
     private List<WrappedSend> oldest() {
         List<WrappedSend> batch = new ArrayList<>();
         long bytes = 0;
-        for (Copy copy : queue.call(held -> QueueContents.oldest(held, limit))) {
+        for (Copy copy : queue.call(state -> QueueContents.oldest(state, limit))) {
             batch.add(
                     WrappedSend.in(
                             queue.name(),
@@ -167,8 +167,8 @@ final class SendForwarder {
         WriteResult removed = new WriteResult();
         queue.call(
                 removed,
-                held -> {
-                    QueueContents.removeOldest(held, count);
+                state -> {
+                    QueueContents.removeOldest(state, count);
                     return forwarded.addAndGet(count);
                 });
         route.removing();

@@ -179,7 +179,7 @@ final class SendIntake {
         if (repeats.isEmpty()) {
             return Map.of();
         }
-        Set<Ulid> held = queue.call(state -> QueueContents.refs(state, repeats)).keySet();
+        Set<Ulid> waiting = queue.call(state -> QueueContents.refs(state, repeats)).keySet();
         Map<Ulid, Long> retained =
                 queue.stream()
                         .map(stream -> StreamTail.find(stream.store(), repeats))
@@ -189,7 +189,7 @@ final class SendIntake {
             Long offset = retained.get(id);
             if (offset != null) {
                 known.put(id, OptionalLong.of(offset));
-            } else if (held.contains(id) || isRecent(fingerprint(id))) {
+            } else if (waiting.contains(id) || isRecent(fingerprint(id))) {
                 known.put(id, OptionalLong.empty());
             }
         }

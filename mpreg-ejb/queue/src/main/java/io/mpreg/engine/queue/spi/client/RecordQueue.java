@@ -41,8 +41,8 @@ public interface RecordQueue {
      */
     record Quarantine(Optional<String> reason, CompletionStage<?> end) {}
 
-    /** Returns the hold on the work that was stored at a time, in milliseconds since 1970. */
-    Optional<Quarantine> hold(long since);
+    /** Returns the quarantine of the work that was stored at a time, in milliseconds since 1970. */
+    Optional<Quarantine> quarantine(long since);
 
     /**
      * Stores a record, and yields its reference, which is above 0, once it is durable. It never
