@@ -179,9 +179,9 @@ final class ClientSends {
     }
 
     /*
-     * If an additional copy does not fit, its temporary queue is deleted and the sender sees no
-     * refusal. So a message from another cluster can go straight there, without the holding queue
-     * that keeps refused ones.
+     * A copy that does not fit ends its temporary queue, and is never offered again. So a message
+     * from another cluster goes straight to that queue, and not through federation's holding queue,
+     * which exists to retry refused messages.
      */
     private CompletableFuture<SendReceipt> sendAdditional(
             String queue, QueueMessage message, QueueSend copy) {
@@ -269,7 +269,10 @@ final class ClientSends {
                 drive);
     }
 
-    /* Applies the defaults for applications, and federation's guarantee for a message from another cluster. The node's own messages take neither. */
+    /*
+     * Applies the send defaults for applications. A message from another cluster also gets the park
+     * option and the guarantee that federation needs. The node's own messages stay unchanged.
+     */
     private QueueMessage withEffectiveTerms(QueueMessage message) {
         if (context.caller().origin() == Caller.Origin.NODE) {
             return message;
@@ -277,7 +280,7 @@ final class ClientSends {
         return exported.port().arriving(context.caller(), shared.settings.sends().applyTo(message));
     }
 
-    /* Returns the queue itself, or the link queue for its cluster. */
+    /* Returns the given queue, or a link queue if the message has to go to another cluster. */
     private String destination(String queue, QueueMessage message) {
         return exported.destination(context.caller(), queue, message);
     }
@@ -370,7 +373,10 @@ final class ClientSends {
         content(message.topic(), message);
     }
 
-    /* Checks that a queue exists on any node, and creates it first if the settings allow that. */
+    /*
+     * Throws unless the queue exists on some node. A missing queue is created if the settings allow
+     * that, but a temporary queue never is.
+     */
     private void require(String queue) {
         if (placement.exists(queue)) {
             return;

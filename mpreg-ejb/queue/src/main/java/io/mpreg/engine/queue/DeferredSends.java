@@ -211,7 +211,10 @@ public final class DeferredSends {
         return sends(context).checkSendVia(message, strategy);
     }
 
-    /* The node's own queues do not depend on a default that is meant for applications. */
+    /*
+     * Applies the configured send defaults. They are meant for applications, so a message for one
+     * of the node's reserved queues stays unchanged.
+     */
     private QueueMessage withDefaults(String queue, QueueMessage message) {
         return QueueKind.of(queue).isReserved()
                 ? message
@@ -345,8 +348,9 @@ public final class DeferredSends {
     }
 
     /*
-     * Drops a message whose temporary queue has ended. In a cluster, pinDestination returns a
-     * parking queue until the node is sure of that end, so the message is kept meanwhile.
+     * Drops a message whose temporary queue has ended. Only a node without a cluster finds that out
+     * here. A member gets a parking queue from pinDestination instead, and ParkedMessages drops the
+     * message once the end of its queue is certain.
      */
     private boolean dropIfEnded(Reservation reservation, Map<String, LiveQueue> pinned) {
         boolean ended =
@@ -359,7 +363,10 @@ public final class DeferredSends {
         return ended;
     }
 
-    /* Returns false for an additional copy that does not fit, which ends its queue. */
+    /*
+     * Takes the room of a publication's copy for a temporary queue, which has no reservation before
+     * the commit. Returns false if the copy does not fit: it is then left out, and its queue ends.
+     */
     private boolean makeRoom(Reservation reservation, Map<String, LiveQueue> pinned) {
         if (!reservation.additional || reservation.queue != null) {
             return true;

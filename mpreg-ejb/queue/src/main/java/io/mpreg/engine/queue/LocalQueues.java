@@ -448,7 +448,11 @@ final class LocalQueues implements NodeQueueClient {
         return owner.run(OwnerOperation.DELETE_GROUP, queue, group);
     }
 
-    /* Of the queues below "mpreg.", a client uses only its own temporary ones. */
+    /*
+     * Checks that the client may use a queue. Its own temporary queues need no check. Any other
+     * temporary queue is reported as ended unless this node serves it, and the gate decides the
+     * rest.
+     */
     private void admit(String queue) {
         if (temporaries.has(queue)) {
             return;

@@ -82,7 +82,8 @@ final class QueueSelector {
     }
 
     /*
-     * Picks the queue that should drain first, by its load and its acknowledgement rate.
+     * Picks the queue that should drain first, by its load and its acknowledgement rate. The queue
+     * that got the topic's last message keeps the topic until it is busier by the factor AFFINITY.
      */
     private CandidateQueue leastBusy(List<CandidateQueue> candidates, TopicName topic) {
         synchronized (lasts) {

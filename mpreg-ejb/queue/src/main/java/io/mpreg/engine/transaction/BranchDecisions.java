@@ -84,7 +84,9 @@ final class BranchDecisions {
         table.checkOpen();
         Ulid id = TransactionHead.idOf(xid);
         Decision decision = new Decision(caller, id, verb);
-        // A preparation that its transaction manager has given up may still be on its way.
+        // A transaction manager may roll back a branch whose prepare request has timed out and is
+        // still on its way. So a rollback fences the id: a node that does not have the branch
+        // refuses that request if it arrives later.
         boolean fence = verb == Verb.ROLLBACK;
         if (fence) {
             table.fence(id);
@@ -185,7 +187,11 @@ final class BranchDecisions {
                 .toList();
     }
 
-    /* The transaction manager of this node's server would roll back the branches of another. */
+    /*
+     * Lists the branches of this node. A local recovery scan leaves out those that were adopted
+     * from another node. The transaction manager of this node's server has no record of them, and
+     * would roll them back.
+     */
     private List<Branch> pageHere(Listing listing, boolean withAdopted) {
         table.checkOpen();
         List<Branch> lost = deposited(listing, Takeovers::lostHere);

@@ -79,7 +79,11 @@ final class EarlyCommits {
             return declares.equals(Optional.of(EarlyDeclaration.Kind.QUEUE));
         }
 
-        /* A declaration passes messages by topic, or the sends to its queue would wait for them too. */
+        /*
+         * Returns whether this transaction must wait behind an earlier one with a common target. A
+         * declaration does not wait for blocked messages by topic. If it did, its queue would count
+         * as blocked, and direct sends to that queue would wait for those messages too.
+         */
         boolean follows(Set<String> blocked) {
             return targets.stream()
                     .anyMatch(

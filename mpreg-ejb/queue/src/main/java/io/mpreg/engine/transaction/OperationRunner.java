@@ -190,7 +190,10 @@ final class OperationRunner {
             if (RefusalKind.isTransient(e) && !tooManyQueues) {
                 return Optional.empty();
             }
-            // A message for a missing queue is parked, and the second phase reports a publication.
+            // The transaction has committed, so its client can no longer be refused. A send to a
+            // named queue goes on, and in a cluster is parked until that queue exists. A
+            // publication gets no copies in queues, and the second phase reports its refusal. A
+            // send by topic is reported here.
             names = namesItsQueue ? List.of(marked.target()) : List.of();
             if (marked instanceof DeferredOperation.SendVia) {
                 refused.accept(marked, e);
@@ -289,7 +292,8 @@ final class OperationRunner {
 
     /** Runs the second phase of an operation, if it has one. */
     void dispatch(Caller sender, DeferredOperation operation) {
-        // The operation belongs to its sender's timeline, whichever thread carries it out.
+        // This thread may be working for another request. Clear its correlation id, so that the
+        // operation does not appear in that request's timeline.
         Object before = Correlation.enter(null);
         try {
             if (operation instanceof DeferredOperation.Publish publish) {

@@ -112,7 +112,11 @@ final class OutboxDeliveries {
         }
     }
 
-    /* The relay tries again by itself, and its other destinations must not wait for an election. */
+    /*
+     * Admits an operation that has not been delivered before. It is refused at once if a replicated
+     * queue has no leader, or if the queue of an ordered message has no known owner. The outbox
+     * relay tries again by itself, and a wait here would delay its other destinations.
+     */
     private AdmittedOperation admitNew(Caller sender, DeferredOperation operation) {
         AdmittedOperation admitted = runner.admit(sender, operation);
         try {
@@ -130,9 +134,11 @@ final class OutboxDeliveries {
     }
 
     /*
-     * A row stays in its outbox until a majority has its message. With an ordering key it stays
-     * until the owner has it, because other servers send the key's next row when it is gone. Its
-     * return is a duplicate.
+     * Refuses the operations whose messages are still parked on this node, so that their rows stay
+     * in the sender's outbox. A message for a replicated queue must first reach a majority. One
+     * with an ordering key must reach the queue's owner, because other servers send the key's next
+     * row as soon as this row is gone. The relay delivers a refused row again, and the repeat is
+     * recognised as a duplicate.
      */
     private void refuseParked(Collection<DeferredOperation> operations, Refusals refusals) {
         Map<Ulid, String> queues =
@@ -227,8 +233,9 @@ final class OutboxDeliveries {
     }
 
     private void dispatch(Caller sender, List<AdmittedOperation> admitted, Refusals refusals) {
-        // These operations precede the ones that the admission has refused, so they do not wait for
-        // them.
+        // A transient refusal also refuses the later operations for its target. The admitted
+        // operations came before those that the admission has refused, and must not fail because of
+        // them. So this phase collects its refusals separately.
         Refusals late = new Refusals();
         List<Ulid> done = new ArrayList<>();
         for (AdmittedOperation one : admitted) {

@@ -74,7 +74,9 @@ final class OwnDeposit {
      * carried out.
      */
     Optional<Deposit.Decision> claim(Deposit.Decision decision) {
-        // Only the first attempt waits for an election.
+        // Only the first attempt waits for the registry to elect a leader, and only if this node
+        // has joined its cluster. Other attempts fail at once without a leader, and the sweep of
+        // TransactionTable repeats them.
         boolean waits = !asked && services.store().hasJoined();
         asked = true;
         if (!waits && !deposits().hasLeader()) {

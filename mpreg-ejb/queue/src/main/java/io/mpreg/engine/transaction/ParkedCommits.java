@@ -53,7 +53,8 @@ final class ParkedCommits {
         if (parked.isEmpty() || !committed.deposit.isPossible()) {
             return;
         }
-        // Another id, in the same order as that of the commit.
+        // The deposit is a transaction of its own, and needs another id. Flipping this bit keeps
+        // the time in the id, so the deposit sorts beside the commit.
         Ulid id = new Ulid(committed.id.high() ^ 1, committed.id.low());
         Map<Ulid, List<DeferredSends.Reservation>> copies =
                 replicated.stream()

@@ -251,7 +251,9 @@ final class PreparedOperations {
                 continue;
             }
             if (operation instanceof DeferredOperation.Call && services.early().isJoining()) {
-                // The server may join only after the startup code that would wait here.
+                // A call needs the cluster, but must not wait for it here. This thread may run an
+                // application's startup code, and the server may join only after that has returned.
+                // So report a delay, and let the sweep retry.
                 return Optional.of(
                         MpregException.of(
                                 ErrorCode.UNAVAILABLE, "this node has not joined its cluster yet"));

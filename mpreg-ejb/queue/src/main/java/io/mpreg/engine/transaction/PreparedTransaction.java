@@ -203,7 +203,9 @@ final class PreparedTransaction {
         List<HoldPart> parts = services.holds().locate(acknowledgements);
         boolean holds = !parts.isEmpty();
         boolean ready = isBranch() && !holds;
-        // A restart rolls an undecided atomic commit back, so it needs no notes of its sends.
+        // An atomic commit that only sends stores its messages together with its decision, and a
+        // restart before that rolls it back. So it needs no notes of its sends. Early operations do
+        // need notes, because they still wait after the decision.
         boolean direct =
                 !isBranch()
                         && work.operations().stream().allMatch(OperationRunner::isSend)
@@ -212,7 +214,8 @@ final class PreparedTransaction {
         if (!direct || holds) {
             leading.addAll(TransactionNotes.head(head.orElseThrow(), parts, ready));
         }
-        // If the targets tell it in advance, the mark needs no force of its own.
+        // The step DEPOSITED must be on the disk before the deposit is made. If the head's targets
+        // already show that a deposit is needed, write the step with the head, which saves a force.
         boolean depositNoted =
                 (isBranch() || holds) && needsDeposit(head.orElseThrow().targets().stream());
         if (depositNoted) {
@@ -222,7 +225,9 @@ final class PreparedTransaction {
         long weight = leading.stream().mapToLong(one -> TransactionMemory.weight(one.length)).sum();
         services.memory().reserve(sender.owner(), weight);
         bytes = weight;
-        // No hold may be durable before its note. Within one journal, the order ensures that.
+        // A hold must not be durable before the note that names it, or after a crash no transaction
+        // would end it. In this node's own journal the order of records ensures that. For a hold in
+        // another store the notes are forced first, as they are if they include READY or DEPOSITED.
         boolean forced = ready || depositNoted || !parts.stream().allMatch(HoldPart::isOwn);
         notes.addAll(
                 operations.add(
@@ -239,7 +244,8 @@ final class PreparedTransaction {
         if (depositNoted) {
             deposit.noted();
         }
-        // The queue itself takes all messages of an atomic commit that has no other.
+        // An atomic commit that only sends to one queue needs no deposit, because no other queue
+        // depends on its outcome. If its messages stay parked, ParkedCommits deposits them later.
         boolean spans =
                 isBranch()
                         || holds
@@ -447,7 +453,9 @@ final class PreparedTransaction {
         }
         Optional<MpregException> delay = operations.dispatch(age);
         if (delay.isEmpty() && state == State.QUEUED) {
-            // Only the second phase would be repeated if a crash kept the notes.
+            // The removal of the notes needs no force. If a crash keeps them, the restart also
+            // finds the decision that was stored with the messages, and repeats only the second
+            // phase.
             operations.discard(Durability.MEMORY);
             state = State.COMMITTED;
         }
@@ -471,7 +479,12 @@ final class PreparedTransaction {
         return operations.route();
     }
 
-    /* With a head, other queues and a transaction manager act on the decision, so it is forced. */
+    /*
+     * Stores the messages together with the decision. The decision of a branch or an atomic commit
+     * is forced, because other queues and a transaction manager act on it. The exception is an
+     * atomic commit that concerns only this node's own MEMORY queues. A transaction without a head
+     * is forced only if one of its queues asks for that.
+     */
     private void storeDecision(long age) {
         if (deposit.isOpen()) {
             deposit.sending(operations.sends());
@@ -497,7 +510,8 @@ final class PreparedTransaction {
             if (recovered && state == State.PREPARING) {
                 throw e;
             }
-            // The deliveries stay held until the sweep's claim succeeds.
+            // The deposit cannot be claimed now, so another node may still decide otherwise. Roll
+            // back here, but leave the deliveries held until the sweep's claim succeeds.
         }
         if (state == State.ROLLED_BACK) {
             return;
@@ -562,7 +576,9 @@ final class PreparedTransaction {
         services.store().removeNotes(notes, Durability.MEMORY);
         notes.clear();
         if (executed != null) {
-            // Not earlier: newer ids could displace the decision while the head is stored.
+            // Add the decision to the remembered ids only after the head is removed. Newer ids
+            // displace older ones, and a restart that found the head without its decision would
+            // take the committed transaction for undecided.
             services.remember(executed, sender.owner(), id);
             executed = null;
         }

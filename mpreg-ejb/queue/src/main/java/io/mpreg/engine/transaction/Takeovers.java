@@ -187,7 +187,8 @@ final class Takeovers {
         table.checkOpen();
         Set<String> nodes = cluster.standing().nodes();
         if (deposit.isWhole() && !nodes.contains(deposit.holder())) {
-            // One node takes them all, so that their messages keep their order.
+            // The holder is no longer a node of the cluster. Only the registry's leader takes such
+            // deposits over, the oldest first, so that their messages keep their order.
             if (deposits.isLeader()) {
                 deposits.succeed(id, deposit.holder());
                 adopt(id);
@@ -227,7 +228,11 @@ final class Takeovers {
         }
     }
 
-    /* A transaction leaves the table after its release. So the leader is asked after the table. */
+    /*
+     * Takes over a deposit whose transaction is not in the table. Look at the table first, and ask
+     * the registry's leader afterwards. A transaction leaves the table only after its deposit is
+     * released, so in this order one that has just ended is not taken over again.
+     */
     private void adopt(Ulid id) {
         if (!adopting.add(id)) {
             return;

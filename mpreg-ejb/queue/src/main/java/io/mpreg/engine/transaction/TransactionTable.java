@@ -198,7 +198,9 @@ final class TransactionTable {
             if (transaction.isCommitting()) {
                 retryLater(transaction, ErrorCodec.typed(e), RETRIES);
             } else if (transaction.state() == State.PREPARING) {
-                // The queues have refused the only write of an atomic commit's messages.
+                // This atomic commit has no notes of its sends, and the write of its messages was
+                // refused. Nothing is left from which to retry, so roll it back and tell the
+                // client.
                 rollback(transaction);
                 throw BranchForms.rolledBack(ErrorCodec.typed(e));
             }
@@ -245,7 +247,9 @@ final class TransactionTable {
     private boolean deliverEarly(PreparedTransaction transaction) {
         synchronized (transaction) {
             if (transaction.heldBack().isPresent()) {
-                // Later ones pass it. The sweep brings it back once it is released.
+                // The transaction stems from an old data folder, and is held back. Take it off the
+                // waiting list, so that later ones can pass. The sweep goes on with it once an
+                // operator has released the folder's work.
                 return true;
             }
             if (closed || !transaction.route()) {
@@ -383,7 +387,8 @@ final class TransactionTable {
     private void startSweep() {
         try {
             if (services.early().isJoining()) {
-                // A task of its own, because a declaration can wait for the cluster.
+                // Retry the early commits in a task of their own. A declaration can block while it
+                // waits for the cluster, and must not delay the sweep.
                 platform.workers().execute(() -> services.early().retry(this::deliverEarly));
             }
             platform.workers().execute(this::sweep);
@@ -433,7 +438,8 @@ final class TransactionTable {
                     rollback(transaction);
                 }
             } catch (MpregException retried) {
-                // It is logged and has its next attempt; the other transactions must have theirs.
+                // The transaction stays in the table, so a later sweep tries it again. Its failure
+                // must not keep this sweep from the other transactions.
             }
         }
     }

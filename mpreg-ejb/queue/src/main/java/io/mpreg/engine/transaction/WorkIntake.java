@@ -51,7 +51,10 @@ final class WorkIntake {
         String node = services.members().self();
         TransactionHead head = TransactionHead.of(id, sender, clock.millis(), node, xid, work);
         if (repeated && search.here(id).isEmpty()) {
-            // In this order, at least one of two nodes with a repetition sees or fences the other.
+            // Two nodes may get the same request at once. Each first lifts its own fence and then
+            // asks the others, which fence the id if they do not know it. In this order at least
+            // one of the two finds the other's transaction or is fenced, so the work is not done
+            // twice.
             table.unfence(id);
             Optional<TransactionSearch.Place> first = search.elsewhere(id, true);
             if (first.isPresent()) {

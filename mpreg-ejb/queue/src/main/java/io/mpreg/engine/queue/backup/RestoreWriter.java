@@ -221,8 +221,8 @@ final class RestoreWriter {
 
     /*
      * Returns whether the queue has this message already. A message and its state are separate
-     * writes, so an interrupted restore may have left the message without its saved state; that is
-     * refused as a conflict.
+     * writes, so an interrupted restore may have left the message without its saved state. That is
+     * refused as a conflict, except in a merge, which keeps the message as it is.
      */
     private boolean isPresent(SavedMessage one, int savedGroup, int group) {
         StoredHead of = one.message().head();
@@ -253,7 +253,8 @@ final class RestoreWriter {
 
     /*
      * A log has no gaps between offsets, but a backup may lack some messages. Each missing offset
-     * gets a placeholder that has already expired, so later messages keep their offsets.
+     * gets a placeholder that has already expired, so later messages keep their offsets. A merge
+     * gives the messages new offsets anyway, and needs no placeholders.
      */
     private void fillUpTo(long offset, long sentAt, List<CompletableFuture<?>> writes) {
         if (progress.appends()) {

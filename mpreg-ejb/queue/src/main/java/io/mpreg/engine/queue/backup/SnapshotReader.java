@@ -114,7 +114,7 @@ final class SnapshotReader implements AutoCloseable {
     /*
      * Only the deduplication keys of confirmed sends go into a backup. An unfinished send is not in
      * the snapshot, so after a restore its key would make the sender's retry be dropped as a
-     * duplicate.
+     * duplicate. The mark of a message series is saved without this check.
      */
     private static boolean isConfirmed(QueueState state, StoredMark mark) {
         if (mark.isOfSeries()) {
@@ -187,8 +187,9 @@ final class SnapshotReader implements AutoCloseable {
         reached = Math.min(reached, end);
         if (reached - offset > count[0]) {
             lost += reached - offset - count[0];
-            // The retention has removed messages before the backup could read them, so the saved
-            // stream begins after that gap.
+            // Messages are missing, because of damage or of the retention. If the retention has
+            // removed them before the backup could read them, the saved stream begins after that
+            // gap.
             if (log.first() > offset) {
                 first = Math.min(log.first(), end);
             }

@@ -121,9 +121,9 @@ public final class OwnerRequests {
                                         .orElseGet(() -> again(call, since, uncertain));
                             }
                             MpregException why = ErrorCodec.typed(failure);
-                            // Only an unavailable owner is worth another attempt. An error that
-                            // names a queue concerns a different queue, such as the target of a
-                            // redrive, and goes to the caller.
+                            // Only an unavailable owner is worth another attempt. An error with the
+                            // detail "queue" comes from the operation itself, as when a redrive
+                            // cannot reach its target, and goes to the caller.
                             if (why.code() != ErrorCode.UNAVAILABLE
                                     || why.details().containsKey("queue")) {
                                 throw why;
@@ -150,7 +150,12 @@ public final class OwnerRequests {
                 });
     }
 
-    /* The result is empty if this node does not serve the queue. Work that goes on after the call pins the queue itself. */
+    /*
+     * Runs an operation with its queue pinned, so that the queue cannot move meanwhile. The result
+     * is empty if this node does not serve the queue, or if the queue is leaving and
+     * allowWhileLeaving does not cover the question. The pin ends when the call returns, so an
+     * operation that goes on asynchronously must pin the queue itself.
+     */
     private <R> CompletableFuture<Optional<R>> pinned(
             FrameType type, String name, Supplier<CompletableFuture<R>> operation) {
         LiveQueue queue = directory.pin(name);

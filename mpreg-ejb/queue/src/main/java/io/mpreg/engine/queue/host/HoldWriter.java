@@ -100,7 +100,8 @@ public final class HoldWriter {
         }
         // Force the settlement, even for a queue with the durability OS. The coordinator forgets
         // the transaction afterwards, so a hold that came back after a power loss would never end.
-        // In the coordinator's own journal, the order of records ensures this.
+        // Two cases need no force: a MEMORY queue stores no holds, and in the coordinator's own
+        // journal (inOrder) the settlement precedes the removal of the transaction's notes.
         Durability level =
                 inOrder || queue.settings().durability() == Durability.MEMORY
                         ? Durability.MEMORY

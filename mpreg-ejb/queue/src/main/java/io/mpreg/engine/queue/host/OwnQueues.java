@@ -256,7 +256,8 @@ public final class OwnQueues implements AutoCloseable {
         for (LiveQueue queue : all()) {
             for (LocalConsumer consumer : queue.consumers()) {
                 consumer.end(ConsumerEnd.STOPPED);
-                // Unsettled messages are redelivered after the next start.
+                // STOPPED has let the listener finish its deliveries. LOST takes back those that
+                // are still unsettled, which are redelivered after the next start.
                 consumer.end(ConsumerEnd.LOST);
             }
         }

@@ -54,7 +54,8 @@ final class LiveSubscription {
     void admit(PendingSend send) {
         DeliveryTerms message = send.message.head().terms();
         // Limits apply only to new publications. Messages of a backlog or a merge were admitted
-        // elsewhere, and a repeated send may be stored already, so neither may be refused.
+        // elsewhere, and a repeated send to a replicated queue may be stored already, so neither
+        // may be refused.
         boolean checked =
                 message.priority() == QueueSubscription.LIVE
                         && !(send.message.origin().repeat() && queue.settings().replicas() > 1);

@@ -65,7 +65,8 @@ public final class QueueArguments {
 
     /** Returns a queue's settings with those of others that can change. */
     public static QueueSettings changed(QueueSettings wanted, QueueSettings current) {
-        // A stream stays one, and only a queue that can be a stream becomes one.
+        // The wanted retention applies only if it makes a stream and the queue can be one.
+        // Otherwise the present retention stays, so a stream never becomes an ordinary queue again.
         boolean streams =
                 current.type() == QueueType.FIFO && current.durability() != Durability.MEMORY;
         QueueSettings retention = wanted.isStream() && streams ? wanted : current;

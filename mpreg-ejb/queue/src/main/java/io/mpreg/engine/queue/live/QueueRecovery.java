@@ -112,7 +112,10 @@ public final class QueueRecovery implements QueueStore.Recovery {
                 });
     }
 
-    /* Returns the unpinned keys whose window is still open. May read the store. */
+    /*
+     * Returns the deduplication keys of a recovered message that last only for the window; none if
+     * that has passed. A fingerprint is computed from the content, so this may read the store.
+     */
     private static List<DedupeKey> recentKeys(
             LiveQueue queue, long ref, StoredHead head, long age) {
         if (age >= Deadlines.millis(queue.settings().dedupeWindow())) {

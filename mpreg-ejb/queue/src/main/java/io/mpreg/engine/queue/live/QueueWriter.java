@@ -140,7 +140,8 @@ public final class QueueWriter {
 
     /*
      * Stores a deduplication mark in a record of its own. The message's record has the mark too,
-     * but the journal releases that record when the message is acknowledged.
+     * but the journal releases that record when the message is acknowledged. A MEMORY queue needs
+     * no such record, and a replicated queue stores the mark separately with the message's entry.
      */
     private void remember(StoredMark mark) {
         if (durability == Durability.MEMORY || queue.settings().replicas() > 1) {
@@ -168,8 +169,8 @@ public final class QueueWriter {
             checkGuarantee(head.terms().guarantee());
         } else if (head.terms().guarantee() == Guarantee.FIRE_AND_FORGET && subscription == null) {
             // A FIRE_AND_FORGET message is normally delivered at once or dropped. A pull consumer
-            // has no credit between two takes and would miss it, so it is stored for the groups
-            // that have one.
+            // has no credit between two takes and would miss it. So if a pull consumer wants the
+            // message, it is stored for every group that has a consumer for it.
             long keepers = queue.keepers(message);
             return keepers == 0
                     ? sendUrgent(message, keys)
@@ -186,8 +187,9 @@ public final class QueueWriter {
             if (subscription != null) {
                 subscription.admit(pending);
             } else if (message.origin().repeat() && queue.settings().replicas() > 1) {
-                // A repeated send may already be stored, and may be what fills the queue. A refusal
-                // would wrongly tell its sender that it is not, so it passes the limits.
+                // The replicas may already have this repeated send, which may even be what fills
+                // the queue. A refusal would tell the sender that the message is not stored, so the
+                // repeat is exempt from the limits.
                 forceCapacity(pending.size);
             } else if (mode == Mode.BEYOND_LIMITS) {
                 forceCapacity(pending.size);

@@ -54,8 +54,9 @@ final class RecordPeriod implements RecordQueue {
         checkLasts();
         long[] refs = found.getAndSet(null);
         if (refs == null) {
-            // The recovered records are handed out only once in a period. A second caller would see
-            // an empty table, so end this period; the next one lists them again.
+            // The recovered records are handed out only once in a period, so a second call fails. A
+            // replicated queue then begins a new period, which lists them again. A queue of the
+            // node's own store keeps no references, and cannot do that.
             table.renew();
             throw over();
         }

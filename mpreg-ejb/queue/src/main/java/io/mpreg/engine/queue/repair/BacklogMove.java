@@ -153,7 +153,8 @@ public final class BacklogMove extends PacedJob {
 
     /*
      * Withdraws a message for the move. Each gets a new deduplication key, because two different
-     * messages may have the same id.
+     * messages may have the same id. A resumed move takes only the messages of the interrupted one,
+     * and keeps their keys, so that the target recognises those that it has.
      */
     private Optional<Leaving> withdraw(Repairs repairs, Copy copy) {
         Optional<Failures.Move> earlier = repairs.moveOf(copy);
@@ -198,9 +199,10 @@ public final class BacklogMove extends PacedJob {
     }
 
     /*
-     * Repeats of a move are recognised by its key alone. With the repeat flag, the target would
-     * search for the message id, which another message there may share. The key's prefix keeps it
-     * apart from the deduplication ids of senders.
+     * Builds the send to another store. The target recognises a repeat by the move's key alone. The
+     * repeat flag stays off, because it would make the target search for the message id, which
+     * another message there may share. The key's prefix keeps it apart from the deduplication ids
+     * of senders.
      */
     private Send keyed(Leaving one, boolean maybeSent) {
         QueueSend send = sendOf(one);

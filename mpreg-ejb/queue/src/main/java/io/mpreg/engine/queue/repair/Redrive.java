@@ -195,8 +195,9 @@ public final class Redrive extends PacedJob {
             expires = Deadlines.after(now, target.settings().timeToLive().get());
         }
         DeliveryTerms again = terms(copy, 0, expires);
-        // A dead letter that returns to its own queue goes only to the group for which it failed.
-        // The other groups have had the message.
+        // A dead letter that returns to its own queue goes only to the group for which it failed,
+        // because the other groups have had the message. A BROADCAST or QUORUM belongs to no single
+        // group, and goes to all again.
         boolean home = target == queue && copy.group() >= 0;
         long groups = home ? 1L << copy.group() : target.receivers();
         StoredHead head = new StoredHead(target.number(), copy.id(), now, again, groups);

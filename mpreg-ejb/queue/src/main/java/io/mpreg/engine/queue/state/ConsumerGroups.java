@@ -273,9 +273,9 @@ public final class ConsumerGroups {
             return;
         }
         consumer.activity = ConsumerState.Activity.IDLE;
-        // Each new copy wakes one idle consumer. A consumer with a selector might skip that copy
-        // and leave it undelivered, so it stays off the idle list and is woken for every copy
-        // instead.
+        // Each new copy wakes one idle consumer. A consumer with a selector, or with messages that
+        // it could not decode, might skip that copy and leave it undelivered. So such a consumer
+        // stays off the idle list, and is woken for every copy instead.
         if (isActive(consumer) && !consumer.skips) {
             consumer.group.idle.addLast(consumer);
         }

@@ -163,8 +163,8 @@ public final class Deduplication {
             if (key instanceof DedupeKey.InSeries place) {
                 series().add(place, first, !lasting.isEmpty());
             } else if (lasting.contains(key)) {
-                // A dead letter does not hold its keys, so another message may have taken this one.
-                // That message keeps it.
+                // A redriven dead letter pins its keys again. They were free while it was dead, so
+                // another message may have pinned this key meanwhile, and then keeps it.
                 pinned.putIfAbsent(key, first);
             } else {
                 add(key, first, Deadlines.after(now, window), now);
@@ -238,7 +238,10 @@ public final class Deduplication {
         }
     }
 
-    /* Returns the keys that any mode pins, because the mode may have changed since the send. */
+    /*
+     * Returns every key that the message may have pinned. The queue's deduplication mode may have
+     * changed since the send, so the present mode cannot tell which of them it has.
+     */
     private static List<DedupeKey> pinnable(DeliveryTerms terms, Ulid id) {
         return terms.guarantee() == Guarantee.EXACTLY_ONCE
                 ? List.of(new DedupeKey.MessageId(id), terms.givenKey(id))

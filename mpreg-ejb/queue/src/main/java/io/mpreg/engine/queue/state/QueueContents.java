@@ -295,8 +295,9 @@ public record QueueContents(List<Message> messages, List<StoredMark> marks) {
         }
 
         /*
-         * Only messages with a record in the store belong to the snapshot. A FIRE_AND_FORGET
-         * delivery has none, and a stream's messages are in its log.
+         * Only copies whose message has a record in the store belong to the snapshot. A copy that
+         * was loaded from a stream has a negative reference, and its message is read from the
+         * stream's log instead.
          */
         private void add(Copy copy) {
             if (copy.ref > 0) {

@@ -429,8 +429,9 @@ public final class QueueReadings {
                         oldest[0] =
                                 Math.max(
                                         oldest[0], copy.age(state.step.now(), state.step.millis()));
-        // To find the oldest message, measure only the first ready copy of each line. They are in
-        // the order of sending, apart from formerly delayed ones.
+        // Measure only the first ready copy of each line, so that a deep queue costs no more. In a
+        // FIFO queue that is the oldest one, apart from formerly delayed copies. In a priority
+        // queue, older copies with a lower priority are not seen.
         state.groups.forEachReady(
                 ready ->
                         ready.forEach(

@@ -353,7 +353,10 @@ public final class QueueState {
         }
     }
 
-    /* A closed consumer, a transaction or an operator is still working on one of the group's copies. */
+    /*
+     * Returns whether a closed consumer, a transaction or an operator is still working on one of
+     * the group's copies. The group must not be removed meanwhile.
+     */
     private boolean isInUse(ConsumerGroup group) {
         return !deliveries.of(group).isEmpty() || holds.hasAny(group) || repairs.hasAny(group);
     }

@@ -223,8 +223,9 @@ public final class StreamFeeds {
         step.effects().storeCursors();
         groups.wakeToLoad(group);
         if (group.name != null) {
-            // A group without consumers misses messages at each trim of the retention. Report only
-            // the first time.
+            // A group without consumers misses messages at each trim of the retention. Warn the
+            // first time on this node, and again only after settled deliveries have reported all
+            // earlier missed messages.
             if (feed.untold() == count || group.missedHere == 0) {
                 step.effects().stream().report(group.name);
             }

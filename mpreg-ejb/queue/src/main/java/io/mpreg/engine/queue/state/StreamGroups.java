@@ -333,8 +333,8 @@ public final class StreamGroups {
         // Read the log's bounds only now that the cursors are in place. Earlier, the groups stood
         // at offset 0 and would have counted the trimmed messages as missed.
         feeds.refresh();
-        // Every stored cursor has the highest epoch so far. Store an empty one, so that epochs are
-        // not reused even if no group has moved here.
+        // The stream's highest epoch is stored only as a part of each cursor. So store a cursor
+        // that belongs to no group, or epochs could be reused if no group has moved here.
         markDeleted(StreamStore.OWN_CURSOR, Optional.empty());
     }
 }

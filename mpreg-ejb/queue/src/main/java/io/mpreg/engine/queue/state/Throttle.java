@@ -304,7 +304,12 @@ final class Throttle {
                 Math.min(oldestMs, longest));
     }
 
-    /* A group that waits only for the rate is not stuck, however low the rate is. */
+    /*
+     * Returns the milliseconds for which a group with waiting messages has had no delivery. It is
+     * Long.MAX_VALUE if the queue is paused, if nobody consumes, or if the group has never been
+     * served. A group that waits only for the rate is not stuck, however low the rate is, and gets
+     * 0.
+     */
     private long standstill(ConsumerGroup group) {
         if (groups.isPaused() || group.consumers.isEmpty()) {
             return groups.isPaused() || group.hasWork() || groups.consumers().isEmpty()

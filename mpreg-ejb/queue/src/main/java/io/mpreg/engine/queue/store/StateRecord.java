@@ -20,7 +20,8 @@ import java.util.Optional;
 /** The record format for the states of a message's copies. */
 final class StateRecord {
 
-    // Each version adds to the one before it. A record has the lowest one that holds it, from 2 on.
+    // Each version adds fields to the one before it. A record is written in the lowest version that
+    // has all its fields, so that older releases can read it. Version 1 is only read.
     private static final int FIRST = 1;
     private static final int WITH_ACKNOWLEDGEMENTS = 2;
     private static final int WITH_DEPARTURES = 3;

@@ -50,8 +50,9 @@ final class GapNotices {
     }
 
     /*
-     * Announces a gap when a lost member is back. In a pair whose other node has restarted there is
-     * no gap, because nobody confirmed messages while that node was down.
+     * Announces a gap when a member joins after this node had lost the majority, because the others
+     * may have confirmed publications meanwhile. The exception is a pair whose other node has
+     * restarted: nobody confirmed anything while that node was down.
      */
     private void joined(Member member) {
         Member before = missed.getAndSet(null);

@@ -143,12 +143,12 @@ final class BatchImport {
     /*
      * Finds the messages of the batch that this queue has already. If the receiver of an earlier
      * move crashed between storing and confirming a batch, both nodes have that batch. It lies at
-     * one end of the queue, so only the first and last batch need the search.
+     * one end of the queue, so the first batch is searched, and in a merge also the last.
      */
     private Map<Ulid, List<QueueContents.Message>> present() {
         boolean atAnEnd = batch.first() || (batch.last() && !batch.handOver());
-        // Both parts of a persistent name may have collected the same publications, so each of
-        // their batches is searched.
+        // A durable name may have had a queue on each side of a partition, and both may have
+        // collected the same publications. So every batch of their merge is searched.
         if (!(atAnEnd || isMergeOfSubscription())) {
             return Map.of();
         }

@@ -165,8 +165,9 @@ public final class QueueMoves {
             String name = names.next();
 
             if (relocations.isRunning(name)) {
-                // A relocation of this queue is still running. It will end at its next step, so
-                // look again shortly.
+                // A relocation of this queue is still running, and a merge must not overlap it. If
+                // the home has changed, the relocation is called off at its next step, so look
+                // again shortly.
                 loop.wakeAfter(Scheduler.POLL);
                 continue;
             }

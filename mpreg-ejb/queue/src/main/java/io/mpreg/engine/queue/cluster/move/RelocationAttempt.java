@@ -249,8 +249,9 @@ final class RelocationAttempt {
     }
 
     /*
-     * Reopens the queue after a failed attempt. If the switch was never proposed, the home cannot
-     * change, so the seal is removed at once. Otherwise it stays until the registry has decided.
+     * Rebuilds the closed queue when the attempt has ended, whether it has failed or not. If the
+     * switch was never proposed, the home cannot change, so the seal is removed at once. Otherwise
+     * the queue stays sealed, and TransitRules carry out the registry's decision.
      */
     private void reopen() {
         if (contents == null) {

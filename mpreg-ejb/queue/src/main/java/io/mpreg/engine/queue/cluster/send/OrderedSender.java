@@ -101,8 +101,8 @@ public final class OrderedSender implements OrderedSends {
         try {
             return own == null ? null : write(own, send);
         } catch (MpregException refused) {
-            // The short path has failed. The caller falls back to an offer, which reports the
-            // reason.
+            // The local queue has refused the direct write. Null makes the caller send the message
+            // through offer, which reports the reason.
             return null;
         }
     }

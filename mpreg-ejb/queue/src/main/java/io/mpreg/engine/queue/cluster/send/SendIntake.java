@@ -168,7 +168,11 @@ final class SendIntake {
         }
     }
 
-    /* Returns the repeats that are stored, with their offsets in a stream. After a restart or a move, only the messages in the queue can tell. */
+    /*
+     * Returns the ids of the batch's repeated sends that are already stored, each with its offset
+     * if it is in a stream. The fingerprints of recent sends do not survive a restart or a move, so
+     * the queue's messages and the newest part of a stream's log are searched too.
+     */
     private Map<Ulid, OptionalLong> storedBefore(SendBatch batch) {
         Set<Ulid> repeats = new HashSet<>();
         for (SendBatch.Item item : batch.items()) {

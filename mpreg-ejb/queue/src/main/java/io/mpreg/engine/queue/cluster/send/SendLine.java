@@ -199,8 +199,9 @@ final class SendLine {
             sends.park(queue, waiting.remove());
             return true;
         }
-        // An overdue send fails only if its owner is gone or has changed. If the same owner still
-        // confirms batches, it is just slow, and the send keeps waiting.
+        // An overdue send fails only if its owner is gone or has changed, or if this node is
+        // stopping. If the queue is still at the same owner, that owner is taken to be slow, and
+        // the send keeps waiting.
         if (overdue && (sends.isClosed() || to == null || !to.equals(owner))) {
             sends.refused.increment();
             sends.fail(waiting.remove(), location.refusal(queue, oldest.uncertain));
