@@ -4,8 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.mpreg.api.Guarantee;
-import io.mpreg.api.Headers;
-import io.mpreg.api.MpregClient;
 import io.mpreg.api.MpregLimitException;
 import io.mpreg.api.MpregSystem;
 import io.mpreg.api.Registration;
@@ -202,39 +200,6 @@ class CallsAndTopicsTest extends ClusterFixture {
         assertThat(nodes.client("d").monitor().metrics().get("rpc.triggers.lost"))
                 .asString()
                 .matches("7(.0)?");
-    }
-
-    @Test
-    void messagesFromFunctionsWaitWithinTheMemoryBudgetAndGoFirst() {
-        keys.put("mpreg.rpc.durable-calls", "1");
-        keys.put("mpreg.node.memory", "24MiB");
-        nodes.start("d");
-        hold("d", F.topics("in"));
-        MpregClient client = nodes.client("d");
-        Publication plain = Publication.on("in").guarantee(Guarantee.AT_LEAST_ONCE);
-        Publication chained =
-                plain.payload("x".repeat(1_500_000)).header(Headers.CHAIN, "before g");
-        int taken = 0;
-        for (int i = 0; i < 12; i++) {
-            taken +=
-                    nodes.await(
-                            client.topics()
-                                    .publishAsync(chained)
-                                    .handle((receipt, refusal) -> refusal == null ? 1 : 0));
-        }
-        assertThat(taken).isBetween(3, 9);
-        assertThatThrownBy(() -> nodes.await(client.topics().publishAsync(plain)))
-                .hasMessageContaining("messages from functions wait");
-
-        for (int i = 0; i <= taken; i++) {
-            for (int seconds = 0; held.size() == i && seconds < 70; seconds++) {
-                pass(1000);
-            }
-            held.get(i).result().complete(0);
-        }
-        assertThat(client.monitor().metrics().get("rpc.triggers.retryBytes"))
-                .asString()
-                .matches("0(.0)?");
     }
 
     @ParameterizedTest

@@ -1,5 +1,6 @@
 package io.mpreg.engine.rpc.history;
 
+import io.mpreg.api.Headers;
 import io.mpreg.api.Ulid;
 import io.mpreg.api.rpc.RpcRequest;
 import java.nio.charset.StandardCharsets;
@@ -31,5 +32,14 @@ public final class TriggeredCalls {
         return request.commands().size() == 1
                 && id.length() == LENGTH
                 && id.startsWith(suffix(request.commands().get(0).function()), MESSAGE_ID_LENGTH);
+    }
+
+    /**
+     * Returns whether a request is such a call, and its message comes from another function. Its
+     * {@link Headers#CHAIN} then has several entries.
+     */
+    public static boolean continuesChain(RpcRequest request) {
+        return request.headers().values().getOrDefault(Headers.CHAIN, "").contains(" ")
+                && includes(request);
     }
 }

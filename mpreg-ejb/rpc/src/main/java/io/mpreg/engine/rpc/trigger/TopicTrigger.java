@@ -259,11 +259,7 @@ final class TopicTrigger implements StoringListener {
 
     // ---- durable calls
 
-    /**
-     * Stores the call. The publisher hears of a refusal that its repetition can resolve. A function
-     * does so only without memory for a retry, because its own call may hold the room that this one
-     * needs.
-     */
+    /** Stores the call. The publisher hears of a refusal that its repetition can resolve. */
     @Override
     public CompletionStage<?> store(UnifiedMessage message) {
         if (circles.stops(message)) {
@@ -279,16 +275,12 @@ final class TopicTrigger implements StoringListener {
 
     /** Keeps the message for a retry if there is room, and throws what its publisher must hear. */
     private void notStored(UnifiedMessage message, MpregException why) {
-        boolean fromFunction = isFromFunction(message);
-        boolean kept =
-                mayRetry(why) && triggers.retries.reserve(MessageWeight.of(message), fromFunction);
-        if (kept) {
+        if (mayRetry(why) && triggers.retries.reserve(MessageWeight.of(message))) {
             retryLater(message, 0);
         } else {
             lost(message, why);
         }
-        boolean taken = kept && fromFunction && why.code() == ErrorCode.LIMIT_REACHED;
-        if (!taken && !isFinal(why)) {
+        if (!isFinal(why)) {
             throw why;
         }
     }
@@ -306,17 +298,7 @@ final class TopicTrigger implements StoringListener {
         return !isClosed() && !isFinal(why);
     }
 
-    private static boolean isFromFunction(UnifiedMessage message) {
-        return message.headers().values().containsKey(Headers.CHAIN);
-    }
-
     private CompletionStage<String> submit(UnifiedMessage message) {
-        if (triggers.retries.isCongested() && !isFromFunction(message)) {
-            return CompletableFuture.failedFuture(
-                    MpregException.of(
-                            ErrorCode.LIMIT_REACHED,
-                            "messages from functions wait for room among the stored calls (mpreg.rpc.durable-calls); try again later"));
-        }
         Optional<ResultPublication> publication =
                 descriptor
                         .spec()
@@ -338,7 +320,6 @@ final class TopicTrigger implements StoringListener {
     }
 
     private void retryLater(UnifiedMessage message, int tries) {
-
         host.platform()
                 .timers()
                 .schedule(
@@ -362,7 +343,7 @@ final class TopicTrigger implements StoringListener {
     }
 
     private void release(UnifiedMessage message) {
-        triggers.retries.release(MessageWeight.of(message), isFromFunction(message));
+        triggers.retries.release(MessageWeight.of(message));
     }
 
     private String id(UnifiedMessage message) {

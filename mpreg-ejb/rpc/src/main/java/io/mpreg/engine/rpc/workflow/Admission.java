@@ -14,6 +14,11 @@ import org.jspecify.annotations.Nullable;
  * The open requests of one store by id, within the limits of their number, their bytes and the
  * heap.
  *
+ * <p>A triggered function keeps its place here until the calls that its own messages trigger are
+ * stored. If these were refused at the limit, a full store could never drain. So such chained calls
+ * have a reserve beyond the limits, and do not count against a user's share. While the reserve is in
+ * use, no new chain begins.
+ *
  * <p><b>Threads.</b> Thread-safe.
  */
 final class Admission {
@@ -24,6 +29,9 @@ final class Admission {
     private static final int JOURNAL_PART = 4;
 
     private static final int SIGNALS_PART = 10;
+
+    /** The reserve of chained calls: this number, and half of the limit of bytes. */
+    private static final int CHAINED_CALLS = 100_000;
 
     private final WorkflowStore store;
     private final ResultIndex results;
@@ -48,8 +56,12 @@ final class Admission {
 
     /** Refuses a further request of this size. */
     void check(int size) {
+        check(size, false);
+    }
+
+    private void check(int size, boolean chained) {
         int limit = services.settings().maxCalls();
-        if (open.size() >= limit) {
+        if (open.size() - (chained ? CHAINED_CALLS : 0) >= limit) {
             throw MpregLimitException.of(
                     limit
                             + " durable requests are waiting, which is the limit (mpreg.rpc.durable-calls); try again later",
@@ -61,7 +73,7 @@ final class Admission {
                         Math.max(
                                 0,
                                 store.records.journalBytes() / JOURNAL_PART - results.bytes() / 2));
-        if (bytes.get() + size > capacity) {
+        if (bytes.get() + size - (chained ? capacity / 2 : 0) > capacity) {
             throw MpregLimitException.of(
                     "the durable requests would have more than "
                             + capacity
@@ -76,7 +88,7 @@ final class Admission {
      * @param extra the heap that it needs besides, and that others book
      */
     void admit(WorkflowHandle resident, long extra, UserLimits limits) {
-        check(resident.size);
+        check(resident.size, resident.chained);
         int maxSignals = Math.max(1, services.settings().maxCalls() / SIGNALS_PART);
         if (resident.signal != null && signals.count() >= maxSignals) {
             throw MpregLimitException.of(
@@ -90,7 +102,7 @@ final class Admission {
             throw services.host().memory().refusal("request '" + resident.id + "'");
         }
         services.memory().release(resident.bytes() + extra);
-        if (limits.apply()) {
+        if (limits.apply() && !resident.chained) {
             limits.acquire(UserLimits.Resource.DURABLE_CALLS, services.settings().maxCalls());
             resident.limits = limits;
         }

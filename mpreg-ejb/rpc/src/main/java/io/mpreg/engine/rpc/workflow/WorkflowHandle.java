@@ -6,6 +6,7 @@ import io.mpreg.api.workflow.WorkflowState;
 import io.mpreg.engine.gate.UserLimits;
 import io.mpreg.engine.rpc.history.Origin;
 import io.mpreg.engine.rpc.history.StoredCall;
+import io.mpreg.engine.rpc.history.TriggeredCalls;
 import io.mpreg.engine.rpc.history.Waits;
 import java.util.Arrays;
 import java.util.HexFormat;
@@ -35,6 +36,9 @@ final class WorkflowHandle {
 
     /** The line of the signal that it carries; null for any other request. */
     final KeptSignals.@Nullable Line signal;
+
+    /** Whether a function has triggered it, by publishing a message. */
+    final boolean chained;
 
     /** The size of the request's record. */
     final int size;
@@ -107,6 +111,7 @@ final class WorkflowHandle {
         this.origin = origin;
         this.signal = KeptSignals.Line.of(call);
         this.priority = call.request().priority();
+        this.chained = TriggeredCalls.continuesChain(call.request());
         this.size = call.payload().size();
     }
 
