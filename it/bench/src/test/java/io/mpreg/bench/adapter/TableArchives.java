@@ -25,6 +25,7 @@ final class TableArchives {
             test.port=%d
             table.name=xxx
             mpreg.consumer.xxx.cdi.consumer.concurrency=4
+            mpreg.client.patience=1m
             mpreg.client.transactions=JOIN
             mpreg.client.outbox=java:app/jdbc/table
             mpreg.client.identity=table

@@ -4,22 +4,24 @@ import jakarta.ejb.ActivationConfigProperty;
 import jakarta.ejb.EJBException;
 import jakarta.ejb.MessageDriven;
 import jakarta.inject.Inject;
-import jakarta.jms.JMSDestinationDefinition;
 import jakarta.jms.JMSException;
 import jakarta.jms.Message;
 import jakarta.jms.MessageListener;
 import org.eclipse.microprofile.faulttolerance.CircuitBreaker;
 
-/** The message-driven bean. */
-@JMSDestinationDefinition(
-        name = "java:app/jms/driven",
-        interfaceName = "jakarta.jms.Queue",
-        destinationName = "xxx.ejb.driven")
+/**
+ * The message-driven bean. Its queue comes from the server's configuration: when Open Liberty
+ * redeploys an application with a {@code JMSDestinationDefinition}, the removal of that destination
+ * may restart the application again, any number of times.
+ */
 @MessageDriven(
         activationConfig = {
             @ActivationConfigProperty(
                     propertyName = "destinationLookup",
-                    propertyValue = "java:app/jms/driven"),
+                    propertyValue = "jms/xxx.ejb.driven"),
+            @ActivationConfigProperty(
+                    propertyName = "destinationType",
+                    propertyValue = "jakarta.jms.Queue"),
             @ActivationConfigProperty(propertyName = "maxConcurrency", propertyValue = "4")
         })
 public class Driven implements MessageListener {
