@@ -67,7 +67,8 @@ import java.util.function.Function;
  *
  * <p>A single node and a cluster store the same things, the cluster with three replicas. The user
  * {@code ann} is the author. The folders are packed while the nodes run, as a crash leaves them.
- * Each archive also has a backup and a definitions file, in {@code exports}.
+ * Each archive also has a backup and a definitions file, in {@code exports}. States that would
+ * disturb the others, such as a node that has not joined, have archives of their own.
  */
 final class DataRecorder {
 
@@ -81,8 +82,8 @@ final class DataRecorder {
     static final BranchId PREPARED = BranchId.parse("7:00ff:01");
     static final BranchId HEURISTIC = BranchId.parse("7:00ff:02");
     static final Ulid EXECUTED = Ulid.parse("01ARZ3NDEKTSV4RRFFQ69G5FP1");
+    static final Duration HOUR = Duration.ofHours(1);
 
-    private static final Duration HOUR = Duration.ofHours(1);
     private static final String DEFINITIONS =
             """
             {
@@ -93,8 +94,7 @@ final class DataRecorder {
             }
             """;
 
-    private final DeferredOperations operations =
-            new DeferredOperations(Codecs.plain(), Clock.fixed(START, ZoneOffset.UTC));
+    private final DeferredOperations operations = operations();
     private final NodesOnFiles nodes;
     private final MpregClient ann;
     private final QueueClient queues;
@@ -110,12 +110,16 @@ final class DataRecorder {
         record(NODE, target.resolve("node.zip"));
         record(CLUSTER, target.resolve("cluster.zip"));
         FederationRecorder.record(target.resolve("federation.zip"));
+        DepositRecorder.record(target.resolve("deposits.zip"));
+        EarlyCommitRecorder.record(target.resolve("early-commits.zip"));
+        IncidentRecorder.poison(target.resolve("poisoned-node.zip"));
+        IncidentRecorder.oldCopies(target.resolve("old-copies.zip"));
+        IncidentRecorder.move(target.resolve("workflow-move.zip"));
     }
 
     /** Starts secured nodes with the configuration of the recording. */
     static NodesOnFiles start(Path data, List<String> ids, Instant now) {
-        NodesOnFiles nodes = new NodesOnFiles(data, now);
-        nodes.set("mpreg.transport.secured", "true");
+        NodesOnFiles nodes = secured(data, now);
         if (ids.equals(NODE)) {
             nodes.start(new NodeIdentity("a", "lab"), "a", false);
         } else {
@@ -123,6 +127,22 @@ final class DataRecorder {
             nodes.startAll(ids);
         }
         return nodes;
+    }
+
+    /** Returns secured nodes, of which none has started. */
+    static NodesOnFiles secured(Path data, Instant now) {
+        NodesOnFiles nodes = new NodesOnFiles(data, now);
+        nodes.set("mpreg.transport.secured", "true");
+        return nodes;
+    }
+
+    /** Starts a member of the cluster without waiting for the others. */
+    static void launch(NodesOnFiles nodes, String id) {
+        nodes.start(new NodeIdentity(id, "lab"), id, true);
+    }
+
+    static DeferredOperations operations() {
+        return new DeferredOperations(Codecs.plain(), Clock.fixed(START, ZoneOffset.UTC));
     }
 
     static MpregClient user(NodesOnFiles nodes, String node, String name) {
@@ -138,6 +158,7 @@ final class DataRecorder {
     private static void record(List<String> ids, Path archive) throws IOException {
         Path data = Files.createTempDirectory("mpreg-release");
         try (NodesOnFiles nodes = start(data, ids, START)) {
+            Path exports = Files.createDirectory(data.resolve("exports"));
             DataRecorder recorder = new DataRecorder(nodes);
             recorder.definitions();
             nodes.run(recorder::queues);
@@ -145,17 +166,18 @@ final class DataRecorder {
             nodes.run(recorder::stream);
             nodes.run(recorder::subscriptions);
             nodes.run(recorder::workflows);
+            SignalRecorder.record(nodes, recorder.operations, exports);
             nodes.run(recorder::schedules);
             // The replicas take snapshots meanwhile. Later changes are only in their logs.
             nodes.idle(Duration.ofSeconds(70));
             nodes.run(recorder::lastMessages);
             nodes.run(recorder::locksAndCounters);
             nodes.run(recorder::branches);
-            recorder.transactions(Files.createDirectory(data.resolve("exports")));
+            recorder.transactions(exports);
             if (ids.equals(CLUSTER)) {
                 nodes.run(recorder::queueOfC);
             }
-            recorder.export(data.resolve("exports"));
+            recorder.export(exports);
             if (ids.equals(CLUSTER)) {
                 nodes.kill("c");
                 nodes.idle(Duration.ofSeconds(10));
@@ -305,6 +327,13 @@ final class DataRecorder {
                                 .missed(MissedPolicy.ALL));
         ann.schedules().put(ScheduleSpec.of("resting").every(HOUR).queue("reports"));
         ann.schedules().pause("resting");
+        queues.create(QueueSpec.named("monthly"));
+        ann.schedules()
+                .put(
+                        ScheduleSpec.of("monthly")
+                                .cron("2 1 * * FRI#1")
+                                .queue("monthly")
+                                .payload("first Friday"));
     }
 
     private void lastMessages() {

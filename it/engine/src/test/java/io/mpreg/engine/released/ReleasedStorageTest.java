@@ -4,7 +4,6 @@ import static io.mpreg.engine.released.DataRecorder.CLUSTER;
 import static io.mpreg.engine.released.DataRecorder.EXECUTED;
 import static io.mpreg.engine.released.DataRecorder.HEURISTIC;
 import static io.mpreg.engine.released.DataRecorder.JMS_QUEUE;
-import static io.mpreg.engine.released.DataRecorder.NODE;
 import static io.mpreg.engine.released.DataRecorder.PREPARED;
 import static io.mpreg.engine.released.DataRecorder.START;
 import static io.mpreg.engine.released.DataRecorder.guaranteed;
@@ -13,19 +12,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
 
-import io.mpreg.api.MpregClient;
-import io.mpreg.api.Registration;
 import io.mpreg.api.lock.LockInfo;
 import io.mpreg.api.queue.ConsumerSpec;
 import io.mpreg.api.queue.DeadLetter;
 import io.mpreg.api.queue.Delivery;
-import io.mpreg.api.queue.QueueClient;
 import io.mpreg.api.queue.QueueInfo;
 import io.mpreg.api.queue.QueueMessage;
 import io.mpreg.api.queue.QueueSettings;
 import io.mpreg.api.rpc.FunctionHandler;
 import io.mpreg.api.rpc.FunctionSpec;
-import io.mpreg.api.rpc.RpcResult;
 import io.mpreg.api.schedule.ScheduleClient;
 import io.mpreg.api.stream.StreamPosition;
 import io.mpreg.api.topic.SubscriptionSpec;
@@ -39,24 +34,18 @@ import io.mpreg.api.transaction.UndecidedTransaction;
 import io.mpreg.api.workflow.WorkflowState;
 import io.mpreg.api.workflow.WorkflowStatus;
 import io.mpreg.engine.declaration.Declarations;
-import io.mpreg.engine.node.Archives;
-import io.mpreg.engine.node.NodesOnFiles;
 import io.mpreg.wire.Fields;
 import io.mpreg.wire.json.Json;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -65,29 +54,14 @@ import org.junit.jupiter.params.provider.ValueSource;
  * state and author, and goes on working. Never regenerate an archive.
  */
 @ParameterizedClass
-@ValueSource(strings = {"0.3.0/node", "0.3.0/cluster"})
+@ValueSource(strings = {"0.3.0/node", "0.3.0/cluster", "0.4.0/node", "0.4.0/cluster"})
 @Tag("slow")
-class ReleasedStorageTest {
+class ReleasedStorageTest extends OpenedArchive {
 
-    private static final Duration SOON = Duration.ofMinutes(2);
-    private static final Duration LATER = Duration.ofMinutes(150);
-
-    private final String archive;
-    private final List<String> ids;
     private final List<String> runs = new CopyOnWriteArrayList<>();
-    @TempDir Path data;
-    private NodesOnFiles nodes;
-    private MpregClient ann;
-    private QueueClient queues;
 
     ReleasedStorageTest(String name) {
-        archive = "/released/" + name + ".zip";
-        ids = name.endsWith("node") ? NODE : CLUSTER;
-    }
-
-    @AfterEach
-    void stop() {
-        nodes.close();
+        super(name);
     }
 
     @Test
@@ -237,15 +211,7 @@ class ReleasedStorageTest {
 
     @Test
     void emptyNodesRestoreTheBackup() throws IOException {
-        start(SOON);
-        String restore =
-                "/restores/" + rest("POST", "/restores", exported("mpreg.backup")).text("restore");
-        rest("POST", restore + "/run", new byte[0]);
-        nodes.eventually(
-                () ->
-                        assertThat(rest("GET", restore, new byte[0]).text("phase"))
-                                .isEqualTo("DONE"));
-
+        restore(SOON);
         expectDefinitions();
         expectQueues();
         expectSettledMessages();
@@ -337,32 +303,8 @@ class ReleasedStorageTest {
                 .hasMessageContaining("the rule 'payroll'");
     }
 
-    private void open(Duration age) throws IOException {
-        Archives.unpack(archive, ids, data);
-        start(age);
-    }
-
-    private void start(Duration age) {
-        nodes = DataRecorder.start(data, ids, START.plus(age));
-        // The replica groups elect their leaders.
-        nodes.idle(Duration.ofSeconds(5));
-        ann = DataRecorder.user(nodes, "a", "ann");
-        queues = ann.queues();
-    }
-
-    private byte[] exported(String file) throws IOException {
-        if (Files.notExists(data.resolve("exports"))) {
-            Archives.unpack(archive, List.of("exports"), data);
-        }
-        return Files.readAllBytes(data.resolve("exports").resolve(file));
-    }
-
     private String definitionsFile() throws IOException {
         return new String(exported("mpreg.json"), StandardCharsets.UTF_8);
-    }
-
-    private Fields rest(String method, String path, byte[] body) {
-        return Fields.of(Json.message(nodes.rest("a", method, path, body)));
     }
 
     private QueueInfo info(String queue) {
@@ -379,40 +321,5 @@ class ReleasedStorageTest {
                     return function;
                 };
         nodes.run(() -> ann.rpc().register(FunctionSpec.named(function), handler));
-    }
-
-    private RpcResult result(String id) {
-        nodes.eventually(
-                () -> assertThat(nodes.call(() -> ann.rpc().result(id))).as(id).isPresent());
-        return nodes.call(() -> ann.rpc().result(id)).orElseThrow();
-    }
-
-    private List<Delivery<String>> expect(String queue, String... bodies) {
-        return expect(ConsumerSpec.of(queue), bodies);
-    }
-
-    /** Consumes all that is due, which must be these messages of ann and no more. */
-    private List<Delivery<String>> expect(ConsumerSpec spec, String... bodies) {
-        List<Delivery<String>> received = new CopyOnWriteArrayList<>();
-        Registration consumer =
-                nodes.call(
-                        () ->
-                                queues.<String>consume(
-                                        spec,
-                                        String.class,
-                                        one -> {
-                                            received.add(one);
-                                            one.ack();
-                                        }));
-        nodes.eventually(
-                () ->
-                        assertThat(received)
-                                .as(spec.queue())
-                                .hasSizeGreaterThanOrEqualTo(bodies.length));
-        nodes.idle(Duration.ofMillis(500));
-        nodes.run(consumer::close);
-        assertThat(received).as(spec.queue()).extracting(Delivery::body).containsExactly(bodies);
-        assertThat(received).allSatisfy(one -> assertThat(one.principal()).contains("ann"));
-        return received;
     }
 }
