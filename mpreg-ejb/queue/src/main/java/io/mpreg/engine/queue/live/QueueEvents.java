@@ -259,8 +259,10 @@ public final class QueueEvents {
         long latency = Math.max(1, now - delivery.handedAt());
         Map<String, String> details = delivery.consumer().details;
         if (monitor.watches(MpregSystem.QUEUE)) {
-            // This duration is the consumer's processing time. It goes into the timeline, but not
-            // into the queue's latency statistics.
+            // The duration is the consumer's processing time, not a latency of the queue system. So
+            // count the operation and add the event to the timeline, but do not call record(),
+            // which would add the duration to the monitor's latency figures. QueueStats reports
+            // processing times separately.
             operations.increment();
             monitor.remember(
                     event(

@@ -208,14 +208,15 @@ public final class Redrive extends PacedJob {
             return removing(
                     dead, target.writer().resendOnce(new StoredMessage(head, content), key(dead)));
         }
+        // The new message's record marks the dead letter as replaced, but the store releases that
+        // record when a consumer acknowledges the new message. So the callback discards the dead
+        // letter once the new message is stored, before it can be delivered. Otherwise a crash
+        // between the acknowledgement and the discard would bring the dead letter back.
         StoredMessage.Replaced replaced = new StoredMessage.Replaced(copy.ref(), copy.group());
         CompletableFuture<SendReceipt> sent =
                 target.writer()
                         .resend(
                                 new StoredMessage(head, content, Optional.of(replaced)),
-                                // Discard the dead letter as soon as the new message is stored. If
-                                // that were acknowledged first, a crash would bring the dead letter
-                                // back.
                                 () -> queue.run(state -> state.discardDead(copy)));
         return new Resend(dead, sent, sent);
     }

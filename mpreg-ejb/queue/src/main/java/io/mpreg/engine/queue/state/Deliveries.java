@@ -118,7 +118,9 @@ public final class Deliveries {
         return delivery;
     }
 
-    // Settling. Each command returns false if the delivery is already settled or has no copy.
+    // Settling. A command does nothing if the delivery is already settled, or if it has no Copy
+    // (the queue's entry for the message, which only a FIRE_AND_FORGET delivery can lack). A
+    // command with a boolean result then returns false.
 
     /**
      * Acknowledges a delivery.

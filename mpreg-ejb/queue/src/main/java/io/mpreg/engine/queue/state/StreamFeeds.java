@@ -60,7 +60,10 @@ public final class StreamFeeds {
 
     // Following the first and next offset of the stream's log
 
-    /** Counts an appended message, and wakes a consumer of each group for it. */
+    /**
+     * Counts an appended message, and makes it available to every group. An idle consumer is woken
+     * for it only in a group that had nothing to load before.
+     */
     public void appended(long offset) {
         counters.sent(step.now());
         extendTo(offset + 1);

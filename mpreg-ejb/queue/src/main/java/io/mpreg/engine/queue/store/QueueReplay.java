@@ -226,7 +226,9 @@ final class QueueReplay implements ReplayListener {
         try {
             work.marks.write(List.copyOf(missing), SyncLevel.DISK);
         } catch (MpregException full) {
-            // A full journal must still open. The marks remain in their messages' records for now.
+            // The journal has no room for the records of the deduplication marks. The node must
+            // start anyway, so go on. The marks still apply from memory, and the next start finds
+            // them again if their messages are still in the journal.
             LOG.log(Logger.Level.DEBUG, "the keys of moved messages are not stored", full);
         }
     }

@@ -250,8 +250,10 @@ public final class RoamingConsumer implements NodeConsumer {
     }
 
     private void supervise(OwnerAttachment at, QueueLocation location) {
-        // Read the acceptance before noting rank and start. Those arrive first, so an accepted
-        // attachment is then sure to have them.
+        // Ahead of the acceptance, the owner sends the consumer's rank (its place in the order
+        // of the queue's consumers) and, for a stream, the start offset. So read the acceptance
+        // first, and let note() copy the two values afterwards. In the other order, the consumer
+        // could count as started without its rank and start offset.
         boolean accepted = at.isAccepted();
         note(at);
         if (accepted) {

@@ -43,8 +43,10 @@ final class GapNotices {
         if (minority) {
             missed.set(member);
         } else if (cluster.members().contains(member) && !cluster.standing().isCurrent()) {
-            // The member is still there but this node is behind, so the others had excluded this
-            // node, as after a long pause. Its temporary queues may have missed messages.
+            // A member that is reported as lost while it is still in the view had excluded this
+            // node. If this node is also out of date with the cluster's definitions, assume that
+            // the others went on without it, as after a long pause. They may have confirmed
+            // publications that its temporary queues never got, so send these queues a gap notice.
             announce();
         }
     }
