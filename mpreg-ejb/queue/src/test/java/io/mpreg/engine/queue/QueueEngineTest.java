@@ -105,6 +105,18 @@ class QueueEngineTest {
     }
 
     @Test
+    void aStarvedMessageIsTheOldestOfAPriorityQueue() {
+        create(QueueSpec.builder("q").type(QueueType.PRIORITY));
+        world.client.send("q", QueueMessage.of("starved").priority(0));
+        world.passMillis(5_000);
+        world.client.send("q", QueueMessage.of("low").priority(-1));
+        world.client.send("q", QueueMessage.of("high").priority(9));
+        world.passMillis(1_000);
+        assertThat(world.stats("q").oldestAgeMs()).isEqualTo(6_000);
+        assertThat(world.engine.gauges().get("q").oldestMs()).isEqualTo(6_000);
+    }
+
+    @Test
     void aDelayedMessageComesWhenItIsDue() {
         create(QueueSpec.builder("q").type(QueueType.DELAY));
         world.client.send("q", QueueMessage.of("late").delay(Duration.ofMillis(300)));

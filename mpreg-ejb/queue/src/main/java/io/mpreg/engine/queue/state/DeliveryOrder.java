@@ -2,9 +2,11 @@ package io.mpreg.engine.queue.state;
 
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -37,6 +39,9 @@ abstract sealed class DeliveryOrder implements CopyLine.Order<Copy> {
 
     /** Visits the copies in order, including ended ones, until the sink returns false. */
     abstract boolean forEach(Predicate<Copy> sink);
+
+    /** Visits the first ready copy of each priority. An order without priorities visits none. */
+    void forEachPriorityHead(Consumer<Copy> sink) {}
 
     /** The receiver of copies and packed blocks, which it shares with the queue. */
     interface Sink {
@@ -345,6 +350,10 @@ abstract sealed class DeliveryOrder implements CopyLine.Order<Copy> {
 
     /** Higher priority first. Its copies are never packed. */
     private static final class ByPriority extends DeliveryOrder {
+
+        /** The bound of the work under the queue's lock if every message has its own priority. */
+        private static final int MAX_HEADS = 1024;
+
         private final TreeMap<Integer, ByOrder> levels = new TreeMap<>(Comparator.reverseOrder());
 
         /** The level that became empty last, for the next new one. */
@@ -407,6 +416,25 @@ abstract sealed class DeliveryOrder implements CopyLine.Order<Copy> {
         @Override
         boolean forEach(Predicate<Copy> sink) {
             return show(CopyPosition.START, sink);
+        }
+
+        /*
+         * Visits at most MAX_HEADS priorities. It begins with the lowest, because their messages
+         * are the ones that starve, and so are likely to be the oldest.
+         */
+        @Override
+        void forEachPriorityHead(Consumer<Copy> sink) {
+            Predicate<Copy> untilReady =
+                    copy -> {
+                        if (isReady(copy)) {
+                            sink.accept(copy);
+                        }
+                        return !isReady(copy);
+                    };
+            Iterator<ByOrder> lowest = levels.descendingMap().values().iterator();
+            for (int left = MAX_HEADS; left > 0 && lowest.hasNext(); left--) {
+                lowest.next().after(-1, false, untilReady);
+            }
         }
 
         @Override

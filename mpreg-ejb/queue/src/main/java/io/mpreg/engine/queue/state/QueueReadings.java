@@ -120,8 +120,9 @@ public final class QueueReadings {
     /** Lists the next copies that are in flight or held, in the order of their deliveries. */
     public static CopyChunk<Listed> unacknowledged(
             QueueState state, BrowsePosition after, Predicate<Copy> wanted) {
-        // Visiting all deliveries under the lock is affordable, because the consumers' credit
-        // bounds their number, however deep the queue is.
+        // This visits all deliveries in flight and all held copies under the lock. The consumers'
+        // credit bounds the former and the open transactions the latter, so the cost does not grow
+        // with the queue's depth.
         TreeMap<BrowsePosition, Supplier<Listed>> next = new TreeMap<>();
         BiConsumer<BrowsePosition, Supplier<Listed>> sink =
                 (position, copy) -> {
@@ -325,7 +326,7 @@ public final class QueueReadings {
     /** Returns the gauges of a queue, whose records count as some more ready messages. */
     public static QueueGauges gauges(QueueState state, long more) {
         List<Copy> next = new ArrayList<>();
-        state.groups.forEachReady(ready -> ready.forEach(first -> !next.add(first)));
+        state.groups.forEachReady(ready -> ready.forEachOldest(next::add));
         if (!state.copies.unclaimed.isEmpty()) {
             next.add(state.copies.unclaimed.iterator().next());
         }
@@ -429,16 +430,7 @@ public final class QueueReadings {
                         oldest[0] =
                                 Math.max(
                                         oldest[0], copy.age(state.step.now(), state.step.millis()));
-        // Measure only the first ready copy of each line, so that a deep queue costs no more. In a
-        // FIFO queue that is the oldest one, apart from formerly delayed copies. In a priority
-        // queue, older copies with a lower priority are not seen.
-        state.groups.forEachReady(
-                ready ->
-                        ready.forEach(
-                                copy -> {
-                                    measure.accept(copy);
-                                    return false;
-                                }));
+        state.groups.forEachReady(ready -> ready.forEachOldest(measure));
         state.copies.schedule.forEachDelayed(measure);
         state.copies.unclaimed.forEach(measure);
         state.copies.away.all().forEach(measure);

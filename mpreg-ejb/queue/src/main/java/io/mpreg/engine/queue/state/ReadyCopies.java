@@ -11,6 +11,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -229,6 +230,19 @@ final class ReadyCopies {
                 }
             }
         }
+    }
+
+    /**
+     * Visits the copies that may be the oldest: the first, and the first of each priority. Those
+     * behind them were sent later, apart from formerly delayed ones, so a deep queue costs no more.
+     */
+    void forEachOldest(Consumer<Copy> sink) {
+        forEach(
+                first -> {
+                    sink.accept(first);
+                    return false;
+                });
+        ready.forEachPriorityHead(sink);
     }
 
     /**
