@@ -11,7 +11,7 @@ public enum Guarantee {
     /** Redelivery until one receiver acknowledges. */
     AT_LEAST_ONCE,
     /**
-     * Delivery to all receivers registered at the time of sending; complete when all have
+     * Delivery to all receivers that are registered when the message is due; complete when all have
      * acknowledged.
      */
     BROADCAST,
@@ -21,8 +21,8 @@ public enum Guarantee {
      */
     QUORUM,
     /**
-     * At-least-once delivery with deduplication on the receiving side: a message that was
-     * acknowledged before is dropped.
+     * At-least-once delivery without duplicate sends: the node drops a repeated send within its
+     * deduplication window. A receiver that fails before it acknowledges gets the message again.
      */
     EXACTLY_ONCE
 }

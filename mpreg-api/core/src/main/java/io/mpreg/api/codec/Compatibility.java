@@ -20,7 +20,7 @@ public enum Compatibility {
     /** The behaviour of 0.1.0 and 0.2.0. */
     V0_2;
 
-    /** The configuration key, and outside a server the system property. */
+    /** The release whose behaviour the client keeps, also as a system property outside a server. */
     public static final String KEY = "mpreg.client.compatibility";
 
     /**

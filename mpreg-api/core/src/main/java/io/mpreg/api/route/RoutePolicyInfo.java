@@ -16,7 +16,7 @@ public record RoutePolicyInfo(RoutePolicy policy, Source source, long applied) {
     public enum Source {
         /** The node's configuration; the policy returns after a restart. */
         CONFIGURATION,
-        /** An operator; the policy lasts until the last node of the cluster stops. */
+        /** An operator; the policy is stored, and survives restarts. */
         OPERATION
     }
 

@@ -31,7 +31,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "backup",
         description =
-                "Saves the queues, counters and definitions of the running cluster in a file.")
+                "Saves the queues, workflows, counters and definitions of a cluster in a file.")
 public final class BackupCommand extends BaseCommand implements Callable<Integer> {
 
     /** The exit code of a backup that lacks queues. */
