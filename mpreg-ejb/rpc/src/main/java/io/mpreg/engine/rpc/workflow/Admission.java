@@ -16,8 +16,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A triggered function keeps its place here until the calls that its own messages trigger are
  * stored. If these were refused at the limit, a full store could never drain. So such chained calls
- * have a reserve beyond the limits, and do not count against a user's share. While the reserve is in
- * use, no new chain begins.
+ * have a reserve beyond the limits, and do not count against a user's share. While the reserve is
+ * in use, no new chain begins.
  *
  * <p><b>Threads.</b> Thread-safe.
  */
