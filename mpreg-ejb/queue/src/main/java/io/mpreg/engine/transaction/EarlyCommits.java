@@ -80,9 +80,10 @@ final class EarlyCommits {
         }
 
         /*
-         * Returns whether this transaction must wait behind an earlier one with a common target. A
-         * declaration does not wait for blocked messages by topic. If it did, its queue would count
-         * as blocked, and direct sends to that queue would wait for those messages too.
+         * Returns whether this transaction must wait behind an earlier one with a common target.
+         * All messages that are routed by topic share the target TOPICS, and a declaration (of a
+         * binding, for example) does not wait for them. If it did, the queue that it names would
+         * count as blocked, and direct sends to that queue would wait for those messages too.
          */
         boolean follows(Set<String> blocked) {
             return targets.stream()

@@ -190,10 +190,10 @@ final class OperationRunner {
             if (RefusalKind.isTransient(e) && !tooManyQueues) {
                 return Optional.empty();
             }
-            // The transaction has committed, so its client can no longer be refused. A send to a
-            // named queue goes on, and in a cluster is parked until that queue exists. A
-            // publication gets no copies in queues, and the second phase reports its refusal. A
-            // send by topic is reported here.
+            // The transaction has committed, so the refusal can no longer go to its client. A send
+            // to a named queue is kept, and in a cluster waits on this node until that queue
+            // exists. A publication is put into no queue, and its refusal is reported when it is
+            // published to the topic. A send that is routed by topic is dropped and reported here.
             names = namesItsQueue ? List.of(marked.target()) : List.of();
             if (marked instanceof DeferredOperation.SendVia) {
                 refused.accept(marked, e);

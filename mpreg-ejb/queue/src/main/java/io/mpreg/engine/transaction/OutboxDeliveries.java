@@ -233,9 +233,9 @@ final class OutboxDeliveries {
     }
 
     private void dispatch(Caller sender, List<AdmittedOperation> admitted, Refusals refusals) {
-        // A transient refusal also refuses the later operations for its target. The admitted
-        // operations came before those that the admission has refused, and must not fail because of
-        // them. So this phase collects its refusals separately.
+        // After a transient refusal, Refusals rejects every further operation for the same target,
+        // to keep their order. The operations here precede those refused at admission, and must not
+        // fail because of them. So collect the refusals of the dispatch separately.
         Refusals late = new Refusals();
         List<Ulid> done = new ArrayList<>();
         for (AdmittedOperation one : admitted) {

@@ -53,8 +53,9 @@ final class ParkedCommits {
         if (parked.isEmpty() || !committed.deposit.isPossible()) {
             return;
         }
-        // The deposit is a transaction of its own, and needs another id. Flipping this bit keeps
-        // the time in the id, so the deposit sorts beside the commit.
+        // The parked messages are stored in the cluster registry as a transaction of their own,
+        // which needs an id other than the commit's. Flipping this bit leaves the id's timestamp
+        // unchanged, so the new id sorts beside the commit's.
         Ulid id = new Ulid(committed.id.high() ^ 1, committed.id.low());
         Map<Ulid, List<DeferredSends.Reservation>> copies =
                 replicated.stream()

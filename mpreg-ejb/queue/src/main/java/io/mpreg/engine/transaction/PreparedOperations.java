@@ -251,9 +251,9 @@ final class PreparedOperations {
                 continue;
             }
             if (operation instanceof DeferredOperation.Call && services.early().isJoining()) {
-                // A call needs the cluster, but must not wait for it here. This thread may run an
-                // application's startup code, and the server may join only after that has returned.
-                // So report a delay, and let the sweep retry.
+                // A service call needs the cluster, but must not wait for it here. This thread may
+                // be running an application's startup code, and the node may join only after that
+                // code has returned. So report a delay, and let TransactionTable retry later.
                 return Optional.of(
                         MpregException.of(
                                 ErrorCode.UNAVAILABLE, "this node has not joined its cluster yet"));

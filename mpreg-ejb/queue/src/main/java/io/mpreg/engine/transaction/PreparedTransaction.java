@@ -203,9 +203,10 @@ final class PreparedTransaction {
         List<HoldPart> parts = services.holds().locate(acknowledgements);
         boolean holds = !parts.isEmpty();
         boolean ready = isBranch() && !holds;
-        // An atomic commit that only sends stores its messages together with its decision, and a
-        // restart before that rolls it back. So it needs no notes of its sends. Early operations do
-        // need notes, because they still wait after the decision.
+        // An atomic commit that only sends stores its messages in one write with its decision, and
+        // a restart before that write rolls it back. So its sends need no journal notes for
+        // recovery. Early operations, made before the node has joined its cluster, do need notes,
+        // because their messages are stored only some time after the decision.
         boolean direct =
                 !isBranch()
                         && work.operations().stream().allMatch(OperationRunner::isSend)
@@ -214,8 +215,9 @@ final class PreparedTransaction {
         if (!direct || holds) {
             leading.addAll(TransactionNotes.head(head.orElseThrow(), parts, ready));
         }
-        // The step DEPOSITED must be on the disk before the deposit is made. If the head's targets
-        // already show that a deposit is needed, write the step with the head, which saves a force.
+        // The journal note DEPOSITED tells a restart that the cluster registry may have a copy of
+        // this transaction, so it must be on disk before that copy is made. If the targets already
+        // show that a copy is needed, add the note to the first write, which saves a disk sync.
         boolean depositNoted =
                 (isBranch() || holds) && needsDeposit(head.orElseThrow().targets().stream());
         if (depositNoted) {
@@ -225,9 +227,10 @@ final class PreparedTransaction {
         long weight = leading.stream().mapToLong(one -> TransactionMemory.weight(one.length)).sum();
         services.memory().reserve(sender.owner(), weight);
         bytes = weight;
-        // A hold must not be durable before the note that names it, or after a crash no transaction
-        // would end it. In this node's own journal the order of records ensures that. For a hold in
-        // another store the notes are forced first, as they are if they include READY or DEPOSITED.
+        // A hold reserves a consumed message for this transaction. It must not be durable before
+        // the transaction's note of it, or after a crash nothing would release the message. In this
+        // node's own journal the order of records ensures that; for a hold elsewhere the notes are
+        // forced to disk first. Notes with the step READY or DEPOSITED are always forced.
         boolean forced = ready || depositNoted || !parts.stream().allMatch(HoldPart::isOwn);
         notes.addAll(
                 operations.add(
@@ -244,8 +247,10 @@ final class PreparedTransaction {
         if (depositNoted) {
             deposit.noted();
         }
-        // An atomic commit that only sends to one queue needs no deposit, because no other queue
-        // depends on its outcome. If its messages stay parked, ParkedCommits deposits them later.
+        // A deposit is a copy of the transaction in the cluster registry, from which another node
+        // can finish it. An atomic commit that only sends to one queue needs none, because no other
+        // queue depends on its outcome. If that queue cannot take the messages yet, ParkedCommits
+        // deposits them after the commit.
         boolean spans =
                 isBranch()
                         || holds
@@ -453,9 +458,9 @@ final class PreparedTransaction {
         }
         Optional<MpregException> delay = operations.dispatch(age);
         if (delay.isEmpty() && state == State.QUEUED) {
-            // The removal of the notes needs no force. If a crash keeps them, the restart also
-            // finds the decision that was stored with the messages, and repeats only the second
-            // phase.
+            // Removing the operations' journal notes needs no disk sync. If they survive a crash,
+            // the restart also finds the commit decision, so it does not store the messages again.
+            // It repeats only the dispatch of the other operations, such as publications.
             operations.discard(Durability.MEMORY);
             state = State.COMMITTED;
         }
@@ -480,10 +485,10 @@ final class PreparedTransaction {
     }
 
     /*
-     * Stores the messages together with the decision. The decision of a branch or an atomic commit
-     * is forced, because other queues and a transaction manager act on it. The exception is an
-     * atomic commit that concerns only this node's own MEMORY queues. A transaction without a head
-     * is forced only if one of its queues asks for that.
+     * Stores the messages together with the commit decision. For an XA branch or an atomic commit
+     * the write is forced to disk, because other queues and a transaction manager act on it. The
+     * exception is an atomic commit that concerns only this node's own MEMORY queues. For any other
+     * transaction the write is forced only if one of its queues requires that.
      */
     private void storeDecision(long age) {
         if (deposit.isOpen()) {
@@ -510,8 +515,9 @@ final class PreparedTransaction {
             if (recovered && state == State.PREPARING) {
                 throw e;
             }
-            // The deposit cannot be claimed now, so another node may still decide otherwise. Roll
-            // back here, but leave the deliveries held until the sweep's claim succeeds.
+            // The deposit, the transaction's record in the cluster registry, cannot be claimed for
+            // the rollback now, so another node may still commit it. Roll back here, but do not
+            // release the consumed messages until a retry by TransactionTable has made the claim.
         }
         if (state == State.ROLLED_BACK) {
             return;
@@ -576,9 +582,10 @@ final class PreparedTransaction {
         services.store().removeNotes(notes, Durability.MEMORY);
         notes.clear();
         if (executed != null) {
-            // Add the decision to the remembered ids only after the head is removed. Newer ids
-            // displace older ones, and a restart that found the head without its decision would
-            // take the committed transaction for undecided.
+            // The decision record now joins the bounded history of committed ids, from which newer
+            // ones evict it. That must follow the removal of the transaction's other notes. A
+            // restart that found those notes without the decision would take the transaction for
+            // undecided.
             services.remember(executed, sender.owner(), id);
             executed = null;
         }

@@ -187,8 +187,9 @@ final class Takeovers {
         table.checkOpen();
         Set<String> nodes = cluster.standing().nodes();
         if (deposit.isWhole() && !nodes.contains(deposit.holder())) {
-            // The holder is no longer a node of the cluster. Only the registry's leader takes such
-            // deposits over, the oldest first, so that their messages keep their order.
+            // The node responsible for this transaction has been removed from the cluster. Only the
+            // registry's leader takes such transactions over, the oldest first, so that their
+            // messages keep their order.
             if (deposits.isLeader()) {
                 deposits.succeed(id, deposit.holder());
                 adopt(id);
@@ -229,9 +230,10 @@ final class Takeovers {
     }
 
     /*
-     * Takes over a deposit whose transaction is not in the table. Look at the table first, and ask
-     * the registry's leader afterwards. A transaction leaves the table only after its deposit is
-     * released, so in this order one that has just ended is not taken over again.
+     * Takes over a transaction that is deposited in the cluster registry but is not in this node's
+     * table. Check the table first, and read the deposit afterwards. A transaction leaves the table
+     * only after its deposit is released, so in this order one that has just ended here is not
+     * carried out again.
      */
     private void adopt(Ulid id) {
         if (!adopting.add(id)) {

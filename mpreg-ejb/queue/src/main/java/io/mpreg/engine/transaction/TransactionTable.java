@@ -198,9 +198,9 @@ final class TransactionTable {
             if (transaction.isCommitting()) {
                 retryLater(transaction, ErrorCodec.typed(e), RETRIES);
             } else if (transaction.state() == State.PREPARING) {
-                // This atomic commit has no notes of its sends, and the write of its messages was
-                // refused. Nothing is left from which to retry, so roll it back and tell the
-                // client.
+                // This atomic commit keeps no separate record of its sends, and the store has
+                // refused the write of its messages. No stored record exists from which to retry,
+                // so roll it back and tell the client.
                 rollback(transaction);
                 throw BranchForms.rolledBack(ErrorCodec.typed(e));
             }
@@ -247,9 +247,10 @@ final class TransactionTable {
     private boolean deliverEarly(PreparedTransaction transaction) {
         synchronized (transaction) {
             if (transaction.heldBack().isPresent()) {
-                // The transaction stems from an old data folder, and is held back. Take it off the
-                // waiting list, so that later ones can pass. The sweep goes on with it once an
-                // operator has released the folder's work.
+                // The transaction comes from an outdated copy of the data folder and may already
+                // have had its effect, so it must not run until an operator allows it. Take it off
+                // the waiting list, so that later ones can pass. The periodic sweep resumes it
+                // then.
                 return true;
             }
             if (closed || !transaction.route()) {
@@ -387,8 +388,9 @@ final class TransactionTable {
     private void startSweep() {
         try {
             if (services.early().isJoining()) {
-                // Retry the early commits in a task of their own. A declaration can block while it
-                // waits for the cluster, and must not delay the sweep.
+                // Retry the commits that wait for this node to join its cluster in a task of their
+                // own. One that declares a queue can block on the cluster, and must not delay the
+                // sweep, which retries all other transactions.
                 platform.workers().execute(() -> services.early().retry(this::deliverEarly));
             }
             platform.workers().execute(this::sweep);

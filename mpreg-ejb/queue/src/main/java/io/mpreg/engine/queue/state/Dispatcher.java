@@ -208,8 +208,9 @@ public final class Dispatcher {
         }
         Copy copy = line(consumer, next.source()).take(next.position());
         if (copy.terms.orderingKey().isPresent()) {
-            // Taking this copy may make the next one with its ordering key deliverable. No scan has
-            // examined that one, so earlier scan results must not let a later copy pass it.
+            // Taking this copy may make the next one with its ordering key deliverable. The
+            // consumer's selector has not examined that one yet. So mark the earlier scans as
+            // outdated, or a match that they found further back in the queue would overtake it.
             consumer.choice.outdateScans();
             if (consumer.keys != null && next.source() != Source.OWN) {
                 shared.lend(copy, consumer.keys);

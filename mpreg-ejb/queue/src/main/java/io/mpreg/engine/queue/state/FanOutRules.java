@@ -288,9 +288,10 @@ final class FanOutRules {
     }
 
     /*
-     * A consumer's name normally includes its owner, so that users cannot take each other's
-     * messages. The plain name is used only if there is no owner, or if messages wait under it and
-     * none under the owned name.
+     * Returns the name under which messages wait for a consumer. It normally includes the owner,
+     * the client's identity, so that users cannot take each other's messages. The name as given is
+     * used if there is no owner. It is also used if messages wait only under that name, as after
+     * security was switched on, so that the consumer still gets them.
      */
     ConsumerName nameFor(ConsumerName given, String owner) {
         boolean plain = given.plainId().equals(given.id());

@@ -123,9 +123,9 @@ public final class GroupFeed {
             return false;
         }
         int rest = window + cursor.failures.size() * USUAL_FAILURE_BYTES;
-        // The stored cursor has a size limit, and each loaded message may add a range to it.
-        // Offsets that the cursor already tracks were counted when they were first loaded, so they
-        // may always be loaded again.
+        // The stored cursor has a size limit, and settling a loaded message out of order may add a
+        // range of offsets to it. So load only while the cursor has room. Offsets below untouched()
+        // passed this check when they were first loaded, and may always be reloaded.
         return rest + cursor.open.ranges() * MAX_RANGE_BYTES < CURSOR_BYTES
                 || nextToLoad() < cursor.untouched()
                 || rest + cursor.open.writtenBytes() < CURSOR_BYTES;

@@ -118,8 +118,9 @@ public final class HeldCopies {
             }
         }
         for (DeliveryState delivery : found.values()) {
-            // A watched delivery has stored a raised crash count. Do not take it back here: the
-            // write that ends the hold replaces it.
+            // Before a delivery that may crash the node, the store gets a raised crash count, which
+            // settling normally lowers again. Clear the watch to skip that extra write: the count
+            // is replaced anyway when the transaction's outcome for this copy is stored.
             delivery.watch = DeliveryState.Watch.NONE;
             deliveries.settle(delivery);
             // Keep a bare stand-in for the delivery. The listener's own object would keep the
@@ -211,9 +212,9 @@ public final class HeldCopies {
     /** Plans the end of a hold, and changes nothing. */
     public Settlement settlement(Entry entry, HoldOutcome outcome) {
         Copy copy = entry.copy;
-        // One write can remove the whole message only if it has no other copies and no
-        // deduplication keys. Otherwise only this copy is finished now, and the rest follows when
-        // the settlement is applied.
+        // A commit can remove the whole message in one write only if no other group or consumer has
+        // a copy and no deduplication keys must outlive it. Otherwise that write finishes only this
+        // copy, and apply() does the rest as for an ordinary acknowledgement.
         boolean alone = copy.siblings == null && !copies.deduplication.givesKeys(copy.terms);
         return new Settlement(
                 entry,

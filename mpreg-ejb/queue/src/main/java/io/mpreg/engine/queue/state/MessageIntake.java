@@ -139,8 +139,9 @@ public final class MessageIntake {
             return;
         }
         long dead = stored.deadGroups();
-        // A group may hold a message that it had inherited, and that was not addressed to it. Its
-        // copy is restored in any case, so that the transaction finds its hold.
+        // An open transaction may have consumed the message in a group that it was not sent to,
+        // because the first group inherits messages whose own groups were deleted. Restore that
+        // group's copy in any case, so that the transaction can still commit or roll it back.
         long held = stored.heldGroups() & groups.mask();
         long alive = (groups.receivers(head.groups(), stored.finished()) | held) & ~dead;
         int count = Long.bitCount(alive | dead);
@@ -160,8 +161,9 @@ public final class MessageIntake {
                 copy.failed = (short) failures.count();
                 holds.found(copy, stored.hold(group).orElseThrow());
             } else if (cause == null) {
-                // A copy that may have been delivered before is flagged as redelivered. A group's
-                // name is stored before its first delivery, so a group without a name has had none.
+                // A copy that may have been delivered before is flagged as redelivered. A queue's
+                // first group has no name until a consumer joins it, and the name is stored before
+                // the first delivery. So a group without a name has had no deliveries.
                 copy.flag(Copy.SEEN, offered && groups.at(group).name != null);
                 start(copy, content, failures);
                 if (copies.subscription != null) {

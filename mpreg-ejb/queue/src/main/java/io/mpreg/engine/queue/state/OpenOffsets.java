@@ -90,7 +90,9 @@ final class OpenOffsets {
     void close(long from, long to) {
         int before = boundsUpTo(from - 1);
         int after = boundsUpTo(to);
-        // An odd number of bounds up to an offset means that the offset is open.
+        // The bounds alternate between starts and ends of open ranges, so an odd count means that
+        // the offset lies in an open range. Each edge of the closed interval that cuts such a range
+        // needs a new bound.
         int added = before % 2 + after % 2;
         int newSize = before + added + size - after;
         if (newSize > bounds.length) {

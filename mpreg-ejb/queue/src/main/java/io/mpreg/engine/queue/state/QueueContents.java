@@ -106,8 +106,9 @@ public record QueueContents(List<Message> messages, List<StoredMark> marks) {
                 progress = progress.failed(one.getKey(), one.getValue());
             }
         } else if ((groups & state.groups.mask()) == 0) {
-            // This is the dead letter of a deleted group. Recovery gives a message without groups
-            // to the first group, so record it as finished there.
+            // Only dead letters of deleted groups remain of this message. Recovery gives a message
+            // whose groups are all gone to the first group, unless some group has finished it. So
+            // record it as finished there, or it would be delivered again.
             progress = progress.finished(state.groups.all().get(0).bit);
         }
         return new Message(

@@ -371,9 +371,9 @@ final class ReadyCopies {
         Copy next = loan.next();
         Owner owner = loan.owner;
         if (!loan.lent.isEmpty() || (next != null && owner != null)) {
-            // A key's next copy is offered to its owner only if no later copy of that key is in
-            // flight. A rejected copy thus waits until the later ones are settled or returned, and
-            // then comes first.
+            // With key affinity, one consumer owns the key and may have several of its copies in
+            // flight. It is offered the next copy only if no later one is in flight. So a rejected
+            // copy waits until the later ones are settled or returned, and is then delivered first.
             boolean due =
                     next != null
                             && next.state == Copy.State.READY

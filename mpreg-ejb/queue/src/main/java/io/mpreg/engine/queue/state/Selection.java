@@ -48,9 +48,9 @@ final class Selection {
     /** Notes a copy that has become deliverable. */
     void entered(CopyPosition position, boolean newest) {
         if (!matches.contains(position)) {
-            // For a copy at the end of the line, the unseen range extends to the end of its
-            // priority. Later arrivals fall into the same range, so a busy consumer does not
-            // accumulate ranges.
+            // Record that the selector has yet to examine this copy. If it is the newest, also
+            // cover all later positions of its priority. Further arrivals then fall into the same
+            // range, so a busy consumer does not accumulate one range for each message.
             addUnseen(position, newest ? position.endOfPriority() : position.next());
         }
     }

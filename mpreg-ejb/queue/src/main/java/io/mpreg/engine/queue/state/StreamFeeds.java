@@ -154,9 +154,9 @@ public final class StreamFeeds {
     /** Begins the load that {@link Dispatcher#take} has asked for, unless it is no longer due. */
     public Optional<Load> beginLoad(ConsumerState consumer) {
         GroupFeed feed = consumer.group.feed;
-        // Loading pauses during an import, and while there are far too many dead letters. An
-        // ordinary queue refuses sends then, but a stream would still make dead letters of the
-        // messages that it retains.
+        // Loading pauses while a merge imports messages, and while the dead letters are at twice
+        // their limit. An ordinary queue bounds its dead letters by refusing sends. That is not
+        // enough for a stream, whose retained messages could still fail and add more.
         if (feed != null && (imports > 0 || copies.dead.isTwiceTheLimit())) {
             feed.rest();
         }
@@ -182,8 +182,9 @@ public final class StreamFeeds {
             LoadedMessage message = messages.get(i);
             if (message.offset() > feed.nextToLoad()) {
                 if (feed.window() > before) {
-                    // Some offsets are missing before this message. End the load here, so that the
-                    // gap is reported with the message after it, and not with one before it.
+                    // The stream has lost the offsets before this message. Consumers learn of a gap
+                    // with a delivery, which should be the first one after the gap. This load has
+                    // already added earlier messages, so leave the gap to the next load.
                     break;
                 }
                 countMissed(group, feed, feed.missUpTo(message.offset()));
@@ -226,9 +227,9 @@ public final class StreamFeeds {
         step.effects().storeCursors();
         groups.wakeToLoad(group);
         if (group.name != null) {
-            // A group without consumers misses messages at each trim of the retention. Warn the
-            // first time on this node, and again only after settled deliveries have reported all
-            // earlier missed messages.
+            // A group without consumers misses messages each time the retention trims the stream.
+            // To avoid a flood of warnings, warn the first time on this node, and again only after
+            // consumers have settled the deliveries that told them of all earlier losses.
             if (feed.untold() == count || group.missedHere == 0) {
                 step.effects().stream().report(group.name);
             }

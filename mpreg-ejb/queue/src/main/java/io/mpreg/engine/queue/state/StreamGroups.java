@@ -276,8 +276,9 @@ public final class StreamGroups {
             deleted.put(number, new GroupFeed(cursor, 0, true));
             return;
         }
-        // The stored definition may be older than the cursors, and list this name under the number
-        // of a deleted group. The cursor is right, so take the name from that group.
+        // The stored queue definition may be older than the cursors. If a group was deleted and
+        // created again, the definition may list its name under the old number. The cursor is
+        // authoritative, so remove the name from the group with the old number.
         named.filter(group -> group.bit != number)
                 .ifPresent(
                         group -> {
@@ -294,8 +295,8 @@ public final class StreamGroups {
     }
 
     /*
-     * After a move or restart, any open message may have been delivered before. So all are flagged
-     * as redelivered, unless the group has never had a consumer.
+     * After a restart or a move to this node, any unsettled message may have been delivered before.
+     * So all are flagged as redelivered, unless the group has never had a consumer.
      */
     private void markSeen(ConsumerGroup group) {
         if (group.feed != null && group.feed.cursor().standing() == Standing.CLAIMED) {
@@ -333,8 +334,9 @@ public final class StreamGroups {
         // Read the log's bounds only now that the cursors are in place. Earlier, the groups stood
         // at offset 0 and would have counted the trimmed messages as missed.
         feeds.refresh();
-        // The stream's highest epoch is stored only as a part of each cursor. So store a cursor
-        // that belongs to no group, or epochs could be reused if no group has moved here.
+        // Each new or repositioned cursor gets the next epoch number, and no number may be used
+        // twice. The highest one is stored only as a field of each cursor. So store a cursor that
+        // belongs to no group, or a restart would lose the number if no group has moved here.
         markDeleted(StreamStore.OWN_CURSOR, Optional.empty());
     }
 }

@@ -295,8 +295,9 @@ public final class SubscriptionRules {
         }
         rivals.forEach(rival -> end(rival, taken(consumer, rival)));
         if (!hasConsumer()) {
-            // The new consumer is told how many messages wait for it. Forget their keys, so that no
-            // newer message replaces one of them and makes that number wrong.
+            // The new consumer is told how many messages wait for it. A new message normally
+            // replaces a waiting one with the same ordering key, which would make that number
+            // wrong. So forget the keys of the messages that wait now.
             byKey.clear();
             keysLeftOut = true;
             beginBacklog();

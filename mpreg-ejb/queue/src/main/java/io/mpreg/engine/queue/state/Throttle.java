@@ -103,8 +103,8 @@ final class Throttle {
     private boolean hasDeliverable(ConsumerState consumer) {
         boolean active = groups.isActive(consumer);
         Choice.Next next = consumer.next(active);
-        // Only a known match counts as deliverable. Scanning for one delivers nothing, so it is not
-        // throttled.
+        // For a consumer with a selector, only a copy that is known to match counts as deliverable.
+        // The search for a match delivers nothing, so the throttle does not limit it.
         boolean copy =
                 consumer.choice != null
                         ? next != null && next.seen()

@@ -219,9 +219,10 @@ final class BatchWriter {
         }
 
         /*
-         * Undoes a failed batch in reverse order, so that a crash at any point is safe: the notes,
-         * which say that the messages exist, then the messages, and last the intent, which voids
-         * whatever remains.
+         * Undoes a failed batch in reverse order, so that a crash at any point is safe. The
+         * transaction notes go first, because they claim that the messages exist. The intent record
+         * goes last, because a restart discards the rest of a batch as long as it finds that
+         * record.
          */
         void discard() {
             while (count > 0) {

@@ -24,8 +24,9 @@ record ClockCorrection(long latest, long now) {
             return head;
         }
         boolean before = head.id().millis() - head.sentAt() < SET_BACK;
-        // A send time in the future proves that the message is from before the clock was set back.
-        // That holds even if its sender chose an id with another time.
+        // Move the message's times back by the clock's jump if its id shows that it was sent before
+        // the jump. A sender may choose its own id, which defeats that test. So a send time in the
+        // future is always moved back at least to the present.
         long back = Math.max(before ? latest - now : 0, head.sentAt() - now);
         return back <= 0 ? head : earlier(head, back);
     }

@@ -199,8 +199,8 @@ public final class JournalStore implements QueueStore {
             AwaitedWrite written = new AwaitedWrite();
             work().release(position, 0, Durability.DISK, written);
             while (work().journal.drive() && !written.isDone()) {
-                // Help the journal to write. One round may end before it reaches this record, so
-                // repeat.
+                // Write the journal's pending records on this thread instead of waiting for its
+                // writer. One call may end before it reaches this record, so repeat.
             }
             written.await();
         }
@@ -441,8 +441,9 @@ public final class JournalStore implements QueueStore {
 
     @Override
     public void edit(long ref, MessageEdit edit, Durability level, Progress progress) {
-        // An edit may have a quarter of a record's size in characters. Each may take three bytes,
-        // and the rest is for the causes of dead letters.
+        // The edit is stored inside the message's state record, which must fit into one journal
+        // record. Limit the edit to a quarter of that size: its text is counted in characters,
+        // which take up to three bytes each, and the record also holds the dead-letter causes.
         change(
                 ref,
                 states -> states.edited(edit),

@@ -38,7 +38,7 @@ final class OpenJournal {
             Journal journal, MovedRecords moves, JournalStore.LogFolder logs, Platform platform) {
         this.journal = journal;
         this.moves = moves;
-        // A write that the workers refuse is repeated on the timer's thread.
+        // If the worker pool rejects the retry of a write, it runs on the timer's thread instead.
         Scheduler retries = new Scheduler(platform.workers(), platform, () -> true);
         this.states = new StateWriter(this, moves, retries);
         this.marks = new MarkWriter(this, journal, platform);

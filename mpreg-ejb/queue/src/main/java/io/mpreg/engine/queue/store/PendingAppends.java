@@ -131,7 +131,10 @@ final class PendingAppends {
         }
     }
 
-    /* The journal may confirm a record before its append returns, so the message is listed first. */
+    /*
+     * Assigns the next offset and adds the message to the waiting list. This must precede the
+     * append, because the journal may confirm the record before the append returns.
+     */
     private void number(Pending one) {
         one.offset = next++;
         StreamRecords.setOffset(one.record, one.offset);

@@ -120,7 +120,10 @@ final class QueueReplay implements ReplayListener {
         }
     }
 
-    /* Sorts the marks of a queue by their ends, and removes those that it would forget. */
+    /*
+     * Sorts a queue's deduplication marks by expiry, and keeps only the MAX_PER_QUEUE that expire
+     * last.
+     */
     private static void keepLast(List<StoredMark> ofQueue) {
         ofQueue.sort(Comparator.comparingLong(StoredMark::until));
         ofQueue.subList(0, Math.max(0, ofQueue.size() - StoredMark.MAX_PER_QUEUE)).clear();
@@ -206,8 +209,9 @@ final class QueueReplay implements ReplayListener {
                 recovery.note(note.stored);
             }
         }
-        // Discard the intents last. If a crash left members of an unfinished batch without their
-        // intent, the next start would take them for committed.
+        // An intent record marks its batch as uncommitted, so discard the intents last. If a crash
+        // left a batch's records without their intent, the next start would take them for
+        // committed.
         intents.values().forEach(intent -> supersede(intent.position));
         for (Long position : superseded) {
             work.discard(position);

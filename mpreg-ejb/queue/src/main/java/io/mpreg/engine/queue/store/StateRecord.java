@@ -72,8 +72,9 @@ final class StateRecord {
     }
 
     /*
-     * Errors and notes of moves come last. Earlier releases stop reading before them, so they need
-     * no new version of the record.
+     * Writes each group's last error text and any unfinished move of the message to another queue.
+     * These fields come last in the record. Earlier releases stop reading before them, so the
+     * fields need no new format version.
      */
     private static void notes(FieldWriter out, Map<Integer, Failures> failed) {
         failed.forEach(

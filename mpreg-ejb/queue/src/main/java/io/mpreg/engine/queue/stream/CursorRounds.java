@@ -70,8 +70,10 @@ final class CursorRounds {
                 waiting = new ArrayList<>();
             }
             try {
-                // If an earlier round is unfinished, write all cursors. This round may confirm a
-                // change that the earlier one has taken but not yet stored.
+                // If an earlier round of writes is unfinished, write the unchanged cursors too.
+                // That round has cleared their change flags but may not have stored them yet, and
+                // this round's callers must not be told that their changes are stored before they
+                // are.
                 round.begin(queue.call(state -> state.streamGroups().takeChanged(overlaps)));
             } finally {
                 synchronized (this) {

@@ -165,8 +165,9 @@ final class LetterWriter {
     }
 
     /*
-     * Stores the cause of a dead letter. That fails only if the store has closed; the offset then
-     * stays open, and the next owner delivers the message again.
+     * Registers a stored message as a dead letter and stores its cause. That fails only if the
+     * store has closed. The offset then stays unsettled, and the node that next opens the stream
+     * delivers the message again.
      */
     private void list(Letter letter, long ref, StoredMessage message) {
         synchronized (this) {
