@@ -33,8 +33,8 @@ record DefinitionMerge(QueueSettings defaults) implements DefinitionKind.Merger 
         QueueDefinition one = QueueDefinition.of(present.value());
         QueueDefinition other = QueueDefinition.of(arriving.value());
         if (!Collections.disjoint(present.ids(), arriving.ids())) {
-            // The definitions share an id, so they are two versions of one queue. Neither is known
-            // to be newer, so they are joined without ranking.
+            // The definitions share an id, so they are two versions of one queue, and neither is
+            // known to be newer. Combine them, and let the present one win any conflict.
             return join(one, other, false)
                     .asTentative(one.tentative() && other.tentative())
                     .toBytes();

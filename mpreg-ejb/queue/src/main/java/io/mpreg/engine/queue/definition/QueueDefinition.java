@@ -40,7 +40,8 @@ public record QueueDefinition(
         Optional<QueueSubscription> subscription,
         boolean tentative,
         ReplicaChange change) {
-    // The kinds of home, as stored.
+    // The stored codes for where a queue's messages are: on one node, in a replica group, or in a
+    // replica group with a tentative definition (see the parameter above).
     private static final int AT_NODE = 0;
     private static final int AT_GROUP = 1;
     private static final int TENTATIVELY_AT_GROUP = 2;

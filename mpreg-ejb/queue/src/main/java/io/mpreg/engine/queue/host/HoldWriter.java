@@ -98,10 +98,11 @@ public final class HoldWriter {
             // leader may have it, so confirm the leadership before reporting success.
             return write(store::confirmLead).thenCompose(confirmed -> DONE);
         }
-        // Force the settlement, even for a queue with the durability OS. The coordinator forgets
-        // the transaction afterwards, so a hold that came back after a power loss would never end.
-        // Two cases need no force: a MEMORY queue stores no holds, and in the coordinator's own
-        // journal (inOrder) the settlement precedes the removal of the transaction's notes.
+        // Force the commit or rollback to disk, even if the queue's durability is only OS. The
+        // coordinator forgets the transaction afterwards, so messages that were held again after a
+        // power loss would stay held forever. Two cases need no force. A MEMORY queue stores no
+        // holds. With inOrder, the queue shares the coordinator's journal, so this write reaches
+        // the disk before the one that forgets the transaction.
         Durability level =
                 inOrder || queue.settings().durability() == Durability.MEMORY
                         ? Durability.MEMORY

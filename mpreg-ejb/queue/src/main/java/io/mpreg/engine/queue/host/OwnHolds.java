@@ -133,8 +133,9 @@ public record OwnHolds(ServedQueues served, HoldWriter writer) implements QueueH
         try {
             own.checkOpen();
             LiveQueue queue = own.find(name);
-            // Refuse while the queue's deletion is not yet stored. A crash would bring the queue
-            // back with its holds, after the coordinator has forgotten them.
+            // Refuse while the queue's deletion is not yet stored. After a success the coordinator
+            // would forget the transaction. A crash could then bring back the queue with the
+            // messages that the transaction holds, and nobody would release them.
             own.checkNotDeleting(name);
             return request.runIn(queue, writer, inOrder);
         } catch (MpregException e) {

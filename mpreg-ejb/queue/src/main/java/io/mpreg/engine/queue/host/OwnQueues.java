@@ -84,8 +84,9 @@ public final class OwnQueues implements AutoCloseable {
     public synchronized List<Integer> unlistForeign() {
         List<Integer> foreign = new ArrayList<>();
         for (LiveQueue queue : all()) {
-            // A queue that has moved to another node is removed only if it is empty. This node may
-            // have run alone since the move and stored new messages in it.
+            // The definition says that another node has the queue. Still, remove it only if it is
+            // empty here: this node may since have run outside the cluster and stored messages in
+            // it, which would be lost.
             if (!queue.definition().movedTo().isEmpty() && queue.call(QueueContents::isEmpty)) {
                 foreign.add(queue.number());
                 unlist(queue);
@@ -150,8 +151,8 @@ public final class OwnQueues implements AutoCloseable {
             log.install(wanted.numbered(number));
             create(wanted, null);
         } catch (MpregException e) {
-            // The log may already be installed under this number. Use the number up, so that no
-            // later queue finds these messages.
+            // The stream's log may already be on disk under this queue number. Mark the number as
+            // used, or the next new queue would get it and find these messages.
             numbers = number;
             shared.store.drop(number, new long[0]);
             throw e;
@@ -256,8 +257,9 @@ public final class OwnQueues implements AutoCloseable {
         for (LiveQueue queue : all()) {
             for (LocalConsumer consumer : queue.consumers()) {
                 consumer.end(ConsumerEnd.STOPPED);
-                // STOPPED has let the listener finish its deliveries. LOST takes back those that
-                // are still unsettled, which are redelivered after the next start.
+                // The call above has waited a limited time for the listener to settle its
+                // deliveries. Now take back the unsettled ones, which are redelivered after the
+                // next start.
                 consumer.end(ConsumerEnd.LOST);
             }
         }

@@ -153,8 +153,10 @@ final class DeliveryTask implements CooperativeTask {
     }
 
     /*
-     * Stores the crash count of a watched delivery before its listener runs. The wait for that
-     * write is limited, so that a full disk does not stop the deliveries.
+     * For a message that may crash this node, stores a raised crash count before the listener runs,
+     * because a crash leaves no time for that (see Crashes). Returns a future to wait for, or null
+     * to deliver at once. The wait for the write is limited, so that a full disk does not stop the
+     * deliveries.
      */
     private @Nullable CompletableFuture<?> admit(LocalDelivery delivery) {
         WriteResult stored = new WriteResult();
@@ -223,9 +225,9 @@ final class DeliveryTask implements CooperativeTask {
         }
         delivery.handed(live.shared().platform.clock().nanos());
         if (consumer.isGone() || !live.shared().store.mayDeliver()) {
-            // The consumer has ended or the lease is lost. The delivery already counts as handed
-            // over, so the thread that ended the consumer may have left it to the listener. Release
-            // it here.
+            // The consumer has ended, or this node may no longer be the leader, so the listener
+            // must not run. A closing consumer leaves deliveries that are marked as handed over,
+            // like this one, for its listener to settle. So return the message to the queue here.
             live.run(s -> s.deliveries().release(delivery));
             return;
         }

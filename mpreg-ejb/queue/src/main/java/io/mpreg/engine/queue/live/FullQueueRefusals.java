@@ -37,7 +37,8 @@ final class FullQueueRefusals {
     private volatile long looked;
 
     /*
-     * The refusals left until the next clock read. Races on this field are harmless.
+     * How many more sends get the cached refusal without a check of its age, which saves clock
+     * reads in a flood. A race only changes when that check happens, so no lock is needed.
      */
     private int untimed;
 

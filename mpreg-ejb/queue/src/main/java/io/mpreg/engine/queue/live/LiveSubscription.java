@@ -53,9 +53,10 @@ final class LiveSubscription {
      */
     void admit(PendingSend send) {
         DeliveryTerms message = send.message.head().terms();
-        // Limits apply only to new publications. Messages of a backlog or a merge were admitted
-        // elsewhere, and a repeated send to a replicated queue may be stored already, so neither
-        // may be refused.
+        // Limits apply only to new publications, which have the priority LIVE. Any other message
+        // was accepted earlier and is only transferred here, so a refusal would lose it. A repeated
+        // send to a replicated queue may be stored already, so a refusal could wrongly tell the
+        // sender that it is not.
         boolean checked =
                 message.priority() == QueueSubscription.LIVE
                         && !(send.message.origin().repeat() && queue.settings().replicas() > 1);
@@ -89,8 +90,9 @@ final class LiveSubscription {
 
     /** Returns the level at which an admitted send has to be stored. */
     Durability level(PendingSend send) {
-        // A message of a backlog or a merge is always forced, because its source is deleted as soon
-        // as this write is confirmed.
+        // A priority other than LIVE marks an older message that is transferred here, from the
+        // subscription's earlier backlog or from a merged queue. It is always forced to disk,
+        // because its source is deleted as soon as this write is confirmed.
         boolean live = send.message.head().terms().priority() == QueueSubscription.LIVE;
         if (live
                 && !send.reserved

@@ -65,8 +65,9 @@ public final class QueueArguments {
 
     /** Returns a queue's settings with those of others that can change. */
     public static QueueSettings changed(QueueSettings wanted, QueueSettings current) {
-        // The wanted retention applies only if it makes a stream and the queue can be one.
-        // Otherwise the present retention stays, so a stream never becomes an ordinary queue again.
+        // Retention limits are what makes a queue a stream. Take the wanted ones only if they are
+        // set and the queue can be a stream (FIFO, and not MEMORY). Otherwise keep the current
+        // ones, so that a stream never becomes an ordinary queue again.
         boolean streams =
                 current.type() == QueueType.FIFO && current.durability() != Durability.MEMORY;
         QueueSettings retention = wanted.isStream() && streams ? wanted : current;

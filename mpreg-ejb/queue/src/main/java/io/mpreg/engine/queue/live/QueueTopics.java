@@ -29,9 +29,9 @@ final class QueueTopics {
         this.parking = QueueKind.of(queue) == QueueKind.PARKED;
         this.details = Map.of("queue", queue);
         this.forwardedDetails = Map.of("queue", queue, "forwarded", "true");
-        // Two kinds of queue publish no events. A persistent name could subscribe to the events of
-        // its own queue, which would loop. The name of a temporary queue is secret, because knowing
-        // it is enough to send to it.
+        // Two kinds of queue publish no events. The queue of a durable subscription could match its
+        // own events, and each stored event would cause another. The events of a temporary queue
+        // would reveal its name, which is secret because it is enough to send to the queue.
         Function<TopicName, Topic> events =
                 QueueKind.of(queue).isSubscription() || TemporaryQueue.isTemporary(queue)
                         ? name -> new Topic(name, () -> false)

@@ -116,8 +116,8 @@ public final class QueueWriter {
         List<DedupeKey> keys = new ArrayList<>(lasting(message));
         keys.add(key);
         if (queue.streamOrNull() != null) {
-            // A stream stores all deduplication keys with the append, so the redrive key needs no
-            // mark of its own.
+            // A stream stores all deduplication keys with the appended message, so the redrive key
+            // needs no separate StoredMark to survive a restart.
             return send(message, keys, () -> {}, Mode.PLAIN);
         }
         long until = Deadlines.after(shared.millis(), queue.settings().dedupeWindow());

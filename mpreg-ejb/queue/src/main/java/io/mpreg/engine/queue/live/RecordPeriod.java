@@ -54,9 +54,10 @@ final class RecordPeriod implements RecordQueue {
         checkLasts();
         long[] refs = found.getAndSet(null);
         if (refs == null) {
-            // The recovered records are handed out only once in a period, so a second call fails. A
-            // replicated queue then begins a new period, which lists them again. A queue of the
-            // node's own store keeps no references, and cannot do that.
+            // Each period (one use of the table) returns the recovered records only once, so this
+            // second call fails. For a replicated queue, renew() ends the period, and the caller
+            // can get the records from the next one. An unreplicated queue has not kept their
+            // references, so renew() does nothing there.
             table.renew();
             throw over();
         }

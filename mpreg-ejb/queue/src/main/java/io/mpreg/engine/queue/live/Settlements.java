@@ -177,7 +177,8 @@ public final class Settlements {
             boolean backsOff = shared.settings.hasChosenBackoff(queue.settings());
             return fail(delivery, rollback.get(), backsOff ? Deliveries.DEFAULT_PAUSE : 0, null);
         }
-        // A delay also applies without the action DELAY.
+        // If the consumer has given a delay, it replaces the default pause before the redelivery,
+        // even if the action is not DELAY.
         boolean delayed = refusal.action() == Refusal.Action.DELAY || delay > 0;
         long wait = delayed ? delay : Deliveries.DEFAULT_PAUSE;
         String reason = error.isEmpty() ? "refused" : error;
@@ -214,8 +215,8 @@ public final class Settlements {
         try {
             return UnreadablePayload.isGarbage(delivery.payload());
         } catch (MpregException e) {
-            // The store cannot read the payload, so it cannot be judged here. The next delivery
-            // meets that failure and handles it.
+            // The store cannot read the payload, so assume that some consumer could decode it, and
+            // keep the message. If the read fails again, the next delivery handles that.
             return false;
         }
     }

@@ -246,8 +246,9 @@ public final class BacklogMove extends PacedJob {
                 new StoredMessage.Replaced(one.message.first().ref(), QueueStore.ALL);
         WriteResult removed = new WriteResult();
         return target.writer()
-                // Remove the original as soon as the new message is stored. If the new one were
-                // acknowledged first, a crash would bring the original back.
+                // The new message's record marks the original as replaced, but the store frees that
+                // record once the new message is acknowledged. So remove the original before the
+                // new one can be delivered, or a crash could bring it back.
                 .resend(
                         new StoredMessage(next.head(), next.content(), Optional.of(replaced)),
                         () -> remove(one, removed))
@@ -371,8 +372,9 @@ public final class BacklogMove extends PacedJob {
     }
 
     /*
-     * Ends a failed move. A message that may have reached the target keeps its note of the move, so
-     * it is not delivered here until a repeated send has settled that.
+     * Ends a failed move, and puts the remaining messages back. The first 'doubtful' ones (all, in
+     * a resumed move) may have reached the target, so they stay marked as being moved. That blocks
+     * their delivery here until InterruptedMoves has sent them again.
      */
     private CompletableFuture<?> giveUp(List<Leaving> rest, int doubtful, MpregException why) {
         stop(why, doubtful > 0);

@@ -144,8 +144,10 @@ public abstract class PacedJob implements Runnable, MessageJob {
                 shared.workers.after(Duration.ofNanos(wait), this);
                 return;
             }
-            // During a batch its messages are withdrawn from the queue, and a move of the queue
-            // would miss them. So a move waits for the batch, and no batch begins during a move.
+            // A batch takes its messages out of the queue while it works on them, so a relocation
+            // of the queue to another store would miss them. The pin makes a relocation wait for
+            // the batch. If the queue is already leaving, or this node's leader lease has run out,
+            // the pin fails and the job checks again later.
             if (!queue.pins().beginJob()) {
                 shared.workers.after(Scheduler.POLL, this);
                 return;

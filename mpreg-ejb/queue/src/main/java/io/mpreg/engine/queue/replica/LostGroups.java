@@ -73,8 +73,9 @@ public record LostGroups(ReplicatedQueues replicas) {
     /** Returns whether the best replica has, or has now got, all entries of the damaged ones. */
     boolean salvage(LostGroup group) {
         String origin = replicas.groups().recovery().origin(group.id());
-        // A group that already has a new id is in an interrupted recovery. That recovery was
-        // decided before, so it needs no new salvage.
+        // If the id differs from the origin, an interrupted recovery has already given the group a
+        // new id and only needs to be finished. Copying entries from the damaged stores (the
+        // salvage) comes before that step, so it is not repeated.
         return !origin.equals(group.id())
                 || group.source()
                         .map(survivor -> replicas.groups().salvage().complete(survivor, origin))
@@ -96,8 +97,9 @@ public record LostGroups(ReplicatedQueues replicas) {
                 group.source().isPresent()
                         ? recovery.successorOf(origin)
                         : replicas.chooseGroup(queues.get(0).name(), replicas.sizeOf(group.id()));
-        // Write the new home to the registry before recovering the group. If this node crashes in
-        // between, any other node can see that and complete the recovery.
+        // Assign the queues to the successor group in the cluster's registry before that group is
+        // started. If this node crashes in between, any other node can see the assignment and
+        // complete the recovery.
         replicas.definitions().moveAll(queues, queue -> QueueHome.group(successor));
         group.source().ifPresent(survivor -> recovery.continueAt(survivor, origin, successor));
         LOG.log(

@@ -60,8 +60,9 @@ final class Newcomer {
         List<String> nodes = group.status().nodes();
         String self = cluster.self().node();
         GroupDirectory directory = replicas.groups().directory();
-        // Readiness waits only for groups that have a majority. A group without one cannot fill
-        // this node's replica, and may need an operator, who can only reach a node that is ready.
+        // This node's readiness waits only for replica groups that have a majority. A group without
+        // one cannot bring this node's replica up to date. It may also need an operator's repair,
+        // and an operator can only reach a node that is ready.
         return (group.leader().isPresent()
                         || directory.holders(group.status().id()).size() > nodes.size() / 2)
                 && (nodes.contains(self)

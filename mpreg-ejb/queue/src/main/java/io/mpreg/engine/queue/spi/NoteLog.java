@@ -103,7 +103,10 @@ public final class NoteLog {
         return stored;
     }
 
-    /* Returns the notes that the new one replaces. */
+    /*
+     * Registers a stored note. If it is a snapshot that replaces the log, returns the references of
+     * all earlier notes, which the caller then removes from the store.
+     */
     private synchronized List<Long> add(long ref, boolean replaces) {
         List<Long> replaced = replaces ? List.copyOf(refs) : List.of();
         if (replaces) {

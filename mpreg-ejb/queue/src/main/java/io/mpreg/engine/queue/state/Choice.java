@@ -137,9 +137,10 @@ final class Choice {
             if (verdict == Verdict.SKIPPED) {
                 if (scanned != Source.GROUP && line.has(position)) {
                     skipped.accept(scanned, position);
-                    // Skipping this copy may expose the next one with its ordering key. That copy
-                    // was waiting before the scan began, so it must be examined before any later
-                    // match is delivered.
+                    // Skipping this copy may unblock the next message with its ordering key, which
+                    // no scan has seen. Arrivals during a scan normally do not hold back its
+                    // matches, but this message is older. So require that it is examined before any
+                    // later match is delivered.
                     outdateScans();
                 }
             } else if (line.has(position)) {

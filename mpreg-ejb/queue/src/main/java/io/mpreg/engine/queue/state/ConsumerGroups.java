@@ -127,9 +127,9 @@ public final class ConsumerGroups {
      * untouched message whose groups are all gone.
      */
     long receivers(long bits, long finished) {
-        // If all groups of a message are gone and none had finished it, the first remaining group
-        // inherits it. In a stream, a record without groups is a dead letter whose write was
-        // interrupted, and nobody gets it.
+        // If all consumer groups of a message were deleted and none had finished it, the first
+        // remaining group gets it. The exception is a stream's record that never had a group (bits
+        // == 0): it is a dead letter whose write was interrupted, and nobody gets it.
         if ((bits & mask) == 0 && !(stream && bits == 0)) {
             return finished == 0 ? 1L << all.get(0).bit : 0;
         }
@@ -362,8 +362,8 @@ public final class ConsumerGroups {
 
     /** Joins a group, and throws if a new consumer could not take the place of {@code replaced}. */
     public void admitReplacement(String name, boolean exclusive, ConsumerState replaced) {
-        // A stream's group must be created together with its start position, so it is only looked
-        // up here.
+        // join() creates a missing consumer group. On a stream, a new group needs a start position,
+        // which is not known here, so only an existing group is checked.
         Optional<ConsumerGroup> joined = stream ? find(name) : Optional.of(join(name));
         joined.ifPresent(
                 group ->

@@ -98,7 +98,8 @@ public abstract class ConsumerState {
     /** True if messages addressed to the consumer wait for it after it is gone. */
     boolean mayReturn;
 
-    // Set when the consumer attaches; see Seat.
+    // Set on attaching, from the Seat that a consumer keeps when its queue changes nodes. The key
+    // identifies it in the cluster. The rank is its seniority: the lowest attached first.
     String key = "";
     ConsumerSharing sharing = ConsumerSharing.ORDINARY;
     long rank;

@@ -147,13 +147,15 @@ final class CopyLifecycle {
                             on(WITHDRAWN, POSTPONE, BACKOFF, SET_TIMER),
                             on(WITHDRAWN, ACK, DONE, FREE_KEY, RELEASE, STORE_DONE),
                             on(WITHDRAWN, DISCARD, DONE, FREE_KEY, RELEASE, STORE_DONE),
-                            // Transitions by which a stream's copies leave the heap.
+                            // Streams only: DROP forgets the in-memory copy without storing
+                            // anything. The message itself is in the stream's log, not in the copy.
                             on(SCHEDULED, DROP, DONE, CANCEL_TIMER, RELEASE),
                             on(READY, DROP, DONE, DEQUEUE, RELEASE),
                             on(DELIVERED, DROP, DONE, FREE_KEY, RELEASE),
                             on(BACKOFF, DROP, DONE, CANCEL_TIMER, FREE_KEY, RELEASE),
-                            // BROADCAST and QUORUM only: the copy for an addressee that is away,
-                            // then the original.
+                            // BROADCAST and QUORUM only. The first two rows are for the copy of an
+                            // absent consumer that may return. The rest are for the original, from
+                            // which each consumer gets its copy.
                             on(NEW, AWAIT, AWAY, PARK),
                             on(AWAY, DISCARD, DONE, UNPARK, RELEASE),
                             on(NEW, FAN_OUT, FANNED_OUT, UNLOAD),
@@ -518,7 +520,11 @@ final class CopyLifecycle {
         }
     }
 
-    /* A BROADCAST or QUORUM ends with its original, any other message with its last active copy. */
+    /*
+     * Returns whether the whole message is finished once this copy has ended. A BROADCAST or QUORUM
+     * message ends with its original, not with the copies made from it for each consumer. Any other
+     * message has a copy for each group, and ends when none is waiting or in flight.
+     */
     private static boolean endsMessage(Copy copy) {
         return copy.siblings == null
                 || (copy.terms.isDirected()

@@ -129,8 +129,9 @@ public final class Crashes {
     }
 
     /*
-     * Returns the copy that carries the crash count. For a BROADCAST or QUORUM that is the
-     * original, because a crashed consumer may return under a new name and get a new copy.
+     * Returns the copy that stores the crash count. A BROADCAST or QUORUM message has an original,
+     * from which each consumer gets a copy. The count is kept on the original, because a crashed
+     * consumer may return under a new name and get a new copy.
      */
     private static Copy bearer(Copy copy) {
         return copy.terms.isDirected() ? copy.fanOut().original : copy;

@@ -132,23 +132,25 @@ public final class Deduplication {
         if (find(List.of(key), now) != null) {
             return true;
         }
-        // The span for which a missing key proves that no such send came. Near the limit of keys it
-        // is shorter than the window, because the oldest are dropped. Half the limit counts as
-        // near, since a store may count a key twice.
+        // The absence of a key proves that no send with it arrived within this span. Normally the
+        // span is the deduplication window. Near MAX_KEYS the oldest keys may have been dropped, so
+        // the span is only the age of the oldest key left. That applies from half the limit on,
+        // because the store has the same limit and may count a key twice.
         long span =
                 recent.size() < MAX_KEYS / 2
                         ? window
                         : window - (recent.values().iterator().next().until - now);
-        // The age was measured at the sender, so keep a tenth of the span as a margin for the
-        // transit.
+        // The sender measured ageMs before its request travelled here, so the real age is higher.
+        // Keep a tenth of the span as a margin.
         return ageMs < span / 10 * 9;
     }
 
     /** Returns whether a message from another part of the queue has been in this part too. */
     public boolean hasHad(DeliveryTerms terms, Ulid id, long now) {
         DedupeKey.InSeries place = terms.seriesKey(id);
-        // In a merge, the highest id of a series does not prove that this part has had all lower
-        // ones: some may have gone only to the other part. So ask for this exact place.
+        // The ids of a MessageSeries rise, so normally any id up to the highest one seen is a
+        // duplicate. That does not hold when two queues of one name are merged: a lower id may have
+        // gone only to the other queue. So look for exactly this id.
         return place != null ? series().hasHad(place) : find(lasting(terms, id), now) != null;
     }
 
@@ -163,8 +165,9 @@ public final class Deduplication {
             if (key instanceof DedupeKey.InSeries place) {
                 series().add(place, first, !lasting.isEmpty());
             } else if (lasting.contains(key)) {
-                // A redriven dead letter pins its keys again. They were free while it was dead, so
-                // another message may have pinned this key meanwhile, and then keeps it.
+                // A pinned key blocks duplicates for as long as its message is in the queue. A dead
+                // letter gives up its keys, and pins them again when it is redriven. If another
+                // message has pinned this key meanwhile, that message keeps it.
                 pinned.putIfAbsent(key, first);
             } else {
                 add(key, first, Deadlines.after(now, window), now);
@@ -239,8 +242,9 @@ public final class Deduplication {
     }
 
     /*
-     * Returns every key that the message may have pinned. The queue's deduplication mode may have
-     * changed since the send, so the present mode cannot tell which of them it has.
+     * Returns every deduplication key that the message may have pinned, that is, reserved for as
+     * long as it is in the queue. The deduplication mode may have changed since the send, so the
+     * keys of all modes are returned.
      */
     private static List<DedupeKey> pinnable(DeliveryTerms terms, Ulid id) {
         return terms.guarantee() == Guarantee.EXACTLY_ONCE

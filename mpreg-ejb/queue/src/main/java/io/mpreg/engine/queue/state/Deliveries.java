@@ -67,9 +67,10 @@ public final class Deliveries {
     /** Changes the settings. A delivery in flight keeps at least the time that it was given. */
     void configure(QueueSettings changed, Duration maxBackoff) {
         if (changed.ackTimeout().compareTo(redelivery.ackTimeout()) < 0) {
-            // Deadlines are kept in the order of delivery, which assumes one timeout for all. With
-            // a shorter timeout new deliveries are due first, so move the present ones to the
-            // sorted deadlines.
+            // Deliveries in flight are listed in the order of delivery, and the timeout check stops
+            // at the first that is not due. With a shorter timeout, a new delivery could be due
+            // before older ones and be noticed late. So extend() moves the older ones, with
+            // unchanged deadlines, to a separate set that is sorted by deadline.
             inFlight.select(any -> true).forEach(d -> inFlight.extend(d, d.deadline()));
         }
         redelivery = new RedeliveryPolicy(changed, maxBackoff);

@@ -129,16 +129,17 @@ abstract sealed class DeliveryOrder implements CopyLine.Order<Copy> {
 
         private boolean fillRing() {
             if (ring.size() == 0 && blocks.size() > 0) {
-                // Unpack into a new list. If the block itself referred to the copies, it would keep
-                // them alive from the old generation of the heap long after their delivery.
+                // A packed block is unpacked into a new list, not into its own. The block is
+                // probably in the heap's old generation, where even as garbage it would keep the
+                // new Copy objects alive long after their delivery.
                 blocks.remove(0).unpack().forEach(ring::insert);
             }
             return ring.size() > 0;
         }
 
         /*
-         * Ended copies stay in the line for a while, and may have the same order number as the
-         * ready one that is wanted. So the state is checked too.
+         * A copy that has ended (expired, for example) is removed lazily, and may have the same
+         * order number as the ready copy that is wanted. So the state is checked too.
          */
         @Override
         public @Nullable Copy remove(CopyPosition position) {

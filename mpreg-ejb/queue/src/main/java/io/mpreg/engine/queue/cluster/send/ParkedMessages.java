@@ -243,8 +243,8 @@ final class ParkedMessages implements SendForwarder.Route {
     }
 
     /*
-     * The owner has confirmed the batch, so commits that wait for these messages can go on before
-     * the removal is on the disk.
+     * The target queue has confirmed the forwarded messages. Commits that wait for them can go on
+     * now, without waiting until their removal from this local queue is on disk.
      */
     @Override
     public void removing() {

@@ -52,7 +52,10 @@ record SendBatch(String queue, long epoch, long sequence, boolean parked, List<I
             return new Item(send, true, firstSender, forced);
         }
 
-        /* This encoding is also the stored format of parked messages, so it must stay readable. */
+        /*
+         * Sends that wait on disk for an unreachable queue (parked sends) are stored in this
+         * encoding too. After any change, read() must still accept the old format.
+         */
         void write(BinaryWriter out) {
             out.octet(
                             (send.ownLife() ? OWN_LIFE : 0)

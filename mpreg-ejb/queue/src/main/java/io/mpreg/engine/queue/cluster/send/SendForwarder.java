@@ -116,11 +116,11 @@ final class SendForwarder {
     }
 
     /*
-     * Returns whether to flag a send as a possible repeat. After a restart or a change of leader,
-     * the first batch may or may not have been sent. Flagging it has a price: a replicated queue
-     * accepts repeats even when full. A parking queue pays that price. A holding queue has messages
-     * from another cluster that their target has refused, usually for being full, so it leaves its
-     * EXACTLY_ONCE messages unflagged and lets deduplication catch repeats.
+     * Returns whether to flag a send as a possible repeat, so that its target checks for a
+     * duplicate. After a restart or a change of leader, the first 'inherited' messages may have
+     * been forwarded already. They are flagged, except for EXACTLY_ONCE messages from another
+     * cluster: their target has refused them before, usually for being full, and a replicated queue
+     * accepts flagged sends even when full. Deduplication catches their repeats instead.
      */
     private boolean mayBeStored(int index, QueueSend send) {
         return index < uncertain

@@ -69,8 +69,9 @@ final class SendIntake {
                             ? Map.of()
                             : storedBefore(batch);
         } catch (MpregException unreadable) {
-            // The search for repeats has failed, so take nothing. The sender repeats the batch, and
-            // reports its sends as uncertain if the failure lasts.
+            // The store could not be searched for repeated sends, so accepting the batch could
+            // store duplicates. Answer NOT_TAKEN for every send. The sender tries again, and
+            // reports the outcome as uncertain if the failure lasts.
             endEpoch(batch);
             end(batch, outcomes);
             return CompletableFuture.completedFuture(Arrays.asList(outcomes));
@@ -133,9 +134,10 @@ final class SendIntake {
     }
 
     /*
-     * Accepts a batch only if it follows the previous one. After a refusal the sender begins a new
-     * epoch at sequence 0 and repeats sends; that must wait until the open batches have ended, or
-     * the repeats would go unrecognised.
+     * Accepts a batch only if it is the next in its epoch (a run of consecutively numbered
+     * batches), which keeps the sends in order. After a refusal the sender begins a new epoch at
+     * sequence 0 and repeats its unconfirmed sends. That batch is refused while earlier ones are
+     * still being written, because their messages would not yet be recognised as duplicates.
      */
     private synchronized boolean begin(SendBatch batch) {
         Position at = position(batch);
@@ -170,8 +172,9 @@ final class SendIntake {
 
     /*
      * Returns the ids of the batch's repeated sends that are already stored, each with its offset
-     * if it is in a stream. The fingerprints of recent sends do not survive a restart or a move, so
-     * the queue's messages and the newest part of a stream's log are searched too.
+     * if it is in a stream. The hashes of recently stored ids are only in memory, and are lost in a
+     * restart or a relocation of the queue. So the queue's messages and the newest part of a
+     * stream's log are searched too.
      */
     private Map<Ulid, OptionalLong> storedBefore(SendBatch batch) {
         Set<Ulid> repeats = new HashSet<>();

@@ -92,7 +92,7 @@ final class SendLine {
         }
         if (repeats.isEmpty() && created()) {
             while (!waiting.isEmpty() && advance(sends.directory.locate(queue))) {
-                // Each turn sends a batch, or ends the oldest send.
+                // advance() does the work: it sends a batch, or fails or parks the oldest send.
             }
         }
         if (flights.isEmpty()) {
