@@ -193,8 +193,9 @@ final class ClientSends {
     }
 
     /*
-     * Returns whether the message comes from another cluster. All such messages have the park
-     * option, so testing it first spares ordinary sends the call to federation.
+     * Returns whether the message comes from another cluster. Every such message has the park
+     * option (wait on this node while the queue's owner is unreachable). That cheap test comes
+     * first, so that ordinary sends skip the call to federation.
      */
     private boolean isArrival(QueueMessage message) {
         return message.park() && exported.port().isArrival(context.caller(), message.headers());
@@ -218,7 +219,8 @@ final class ClientSends {
     }
 
     /*
-     * Starts a send that has passed the gate and the early capacity check.
+     * Starts a send. The caller has already checked the permission, and refused the send if its
+     * queue is known to be full.
      */
     private CompletableFuture<SendReceipt> begin(String name, QueueMessage message, boolean drive) {
         DeliveryTerms terms = terms(message);
@@ -239,8 +241,9 @@ final class ClientSends {
     }
 
     /*
-     * A send may go to another cluster because this cluster has no such queue. A node that is
-     * behind the registry cannot be sure of that, so it must catch up before it decides.
+     * Returns whether the send would go to another cluster only because this node knows no such
+     * queue in its own, while the node's copy of the queue registry may be outdated. The queue
+     * might exist after all, so the send must wait until the node has caught up.
      */
     private boolean dependsOnAbsence(String name, QueueMessage message) {
         return !placement.knowsAll()
@@ -419,8 +422,9 @@ final class ClientSends {
     }
 
     /*
-     * Only the node may send messages of a series. A client could otherwise raise the highest id of a series,
-     * and its later messages would be dropped as duplicates.
+     * Only the node itself may send a MessageSeries: messages with rising ids, which a queue
+     * deduplicates by remembering just the highest id. A client could otherwise raise that id, and
+     * the node's later messages of the series would be dropped as duplicates.
      */
     private DeliveryTerms terms(QueueMessage message) {
         DeliveryTerms terms = SendTerms.of(message, shared);

@@ -162,8 +162,9 @@ final class ClusterPlacement implements QueuePlacement {
             return lone.create(spec, by);
         }
         boolean created = cluster.creation.create(name, settings, by);
-        // The program asks for one replica, but mpreg.queue.replicas=auto covers this queue. Only
-        // log that: a refusal would break a program that works without the key.
+        // The application asks for one replica, but the setting mpreg.queue.replicas=auto covers
+        // this queue and overrides that. Only warn: a refusal would break an application that works
+        // without the setting.
         if (created
                 && spec.replicas().orElse(0) == 1
                 && settings.durability() == Durability.DISK
@@ -190,8 +191,9 @@ final class ClusterPlacement implements QueuePlacement {
     @Override
     public LiveQueue restore(String name, QueueSubscription subscription) {
         LiveQueue queue = lone.restore(name, subscription);
-        // Enter the restored queue in the registry now. QueueKeeper would do that in its next
-        // round, but by then the node has told its cluster which queues it has.
+        // This runs before the node joins its cluster. Introduce the restored queue to the registry
+        // now, so that it is among the queues that the node reports on joining. QueueKeeper's
+        // periodic check would introduce it too late for that.
         cluster.context
                 .definitions()
                 .introduce(cluster.context.here(), List.of(queue.definition()));

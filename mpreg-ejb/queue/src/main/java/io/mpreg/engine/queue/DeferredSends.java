@@ -268,9 +268,9 @@ public final class DeferredSends {
         if (message.guaranteeSet()) {
             return message;
         }
-        // The message takes the guarantee of its binding, except FIRE_AND_FORGET for a temporary
-        // queue. That guarantee refuses a message with a delay, and a temporary queue must never
-        // fail somebody else's transaction.
+        // The copy takes the guarantee of its binding, unless that is FIRE_AND_FORGET and the queue
+        // is temporary. A FIRE_AND_FORGET message with a delay is refused, and one client's
+        // temporary queue must never make another client's transaction fail.
         return topics.guarantee(message, queue)
                 .filter(
                         bound ->
@@ -364,8 +364,9 @@ public final class DeferredSends {
     }
 
     /*
-     * Takes the room of a publication's copy for a temporary queue, which has no reservation before
-     * the commit. Returns false if the copy does not fit: it is then left out, and its queue ends.
+     * A temporary queue's copy of a publication reserves no capacity before the commit, so reserve
+     * it now. Returns false if the copy does not fit. The commit then goes on without that copy,
+     * and the temporary queue ends because it has overflowed.
      */
     private boolean makeRoom(Reservation reservation, Map<String, LiveQueue> pinned) {
         if (!reservation.additional || reservation.queue != null) {
@@ -398,8 +399,9 @@ public final class DeferredSends {
                         reservation.content,
                         SendTerms.of(message, shared),
                         message.timeToLive().isPresent());
-        // A reservation that was restored after a restart may be for a queue whose node is still
-        // away. Treat that queue as existing, so that the message is parked for it.
+        // A transaction that was recovered after a restart may send to a queue that this node
+        // cannot see yet, because the queue's node is still down. Treat that queue as existing, so
+        // that the message is kept here for later forwarding (parked) and not dead-lettered.
         boolean exists =
                 !name.equals(NO_QUEUE)
                         && (reservation.restored

@@ -450,8 +450,8 @@ final class LocalQueues implements NodeQueueClient {
 
     /*
      * Checks that the client may use a queue. Its own temporary queues need no check. Any other
-     * temporary queue is reported as ended unless this node serves it, and the gate decides the
-     * rest.
+     * temporary queue is reported as ended unless this node serves it. Finally, admitQueue refuses
+     * applications the node's reserved queues, which include temporary queues of other clients.
      */
     private void admit(String queue) {
         if (temporaries.has(queue)) {

@@ -117,8 +117,9 @@ final class NodeSubscriptionQueues implements SubscriptionQueues {
         while (messages.hasNext()) {
             Entry next = messages.next();
             if (next.terms().expiresAt() > now && stored.merge(next.id(), -1, Integer::sum) < 0) {
-                // Two messages may share an id if the second was published after the deduplication
-                // window. So resend them, which does not deduplicate.
+                // Two distinct messages may share an id, if the second was published after the
+                // deduplication window had closed. Both must be restored, so write with resend(),
+                // which skips deduplication.
                 StoredMessage message = send(next).stamped(queue, SendOrigin.HERE);
                 writes.add(queue.writer().resend(message, () -> {}));
             }
@@ -158,8 +159,9 @@ final class NodeSubscriptionQueues implements SubscriptionQueues {
                 new LocalConsumer.Client(
                                 context, new Completions(context.callbacks(), shared.batches))
                         .at(new Seat("", 0, 0, sharing));
-        // While the queue has no owner, only an exclusive consumer fails to attach. A subscriber
-        // that does not share its name needs an owner's decision, so it attaches as exclusive.
+        // A subscriber that does not share its subscription must not start before the queue's owner
+        // has admitted it. So it attaches as exclusive: while the queue has no owner, an exclusive
+        // consumer fails to attach, whereas any other starts and waits for an owner.
         ConsumerSpec spec = ConsumerSpec.of(queue).exclusive(sharing != ConsumerSharing.SHARED);
         return placement
                 .newConsumerScope()

@@ -100,9 +100,9 @@ final class BackupSessions {
 
     static void authorize(Permissions by, BackupStep step) {
         if (TransitKind.of(step.queue()).isPresent()) {
-            // A queue of messages in transit has messages for many targets. Only the general right
-            // is checked here; the node that runs the backup checks the right for each block's
-            // target.
+            // This internal queue holds messages on their way to many other queues or clusters, so
+            // no single queue's permission applies. Check only the general right to back up or
+            // restore. The node that runs the job checks the right for each destination.
             by.authorize(
                     Action.TRANSPORT,
                     step.verb() == BackupStep.Verb.OPEN

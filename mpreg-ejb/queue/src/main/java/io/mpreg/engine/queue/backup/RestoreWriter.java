@@ -220,9 +220,10 @@ final class RestoreWriter {
     }
 
     /*
-     * Returns whether the queue has this message already. A message and its state are separate
-     * writes, so an interrupted restore may have left the message without its saved state. That is
-     * refused as a conflict, except in a merge, which keeps the message as it is.
+     * Returns whether the queue has this message already. A message and its delivery state (failed
+     * attempts, dead letter) are separate writes, so an interrupted restore may have stored only
+     * the message. That fails with a conflict, unless the restore merges into the queue's contents:
+     * it then keeps the message as it is.
      */
     private boolean isPresent(SavedMessage one, int savedGroup, int group) {
         StoredHead of = one.message().head();

@@ -103,8 +103,9 @@ public final class AbsentOwners {
 
     private CompletableFuture<?> takeOver(KnownQueue queue) {
         if (isSubscription(queue)) {
-            // Use update, which works provisionally without a majority. A move needs one, and the
-            // survivor of two nodes has none, so its subscribers would wait.
+            // Reassign the subscription's queue to this node with update(), which takes effect
+            // provisionally even without a majority. move() needs a majority, which the survivor of
+            // two nodes lacks, so its subscribers would have to wait for the other node.
             return context.definitions()
                     .update(
                             queue,

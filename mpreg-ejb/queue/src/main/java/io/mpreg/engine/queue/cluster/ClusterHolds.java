@@ -42,8 +42,9 @@ import java.util.concurrent.CompletableFuture;
  */
 public final class ClusterHolds implements QueueHolds {
 
-    // Names for the store that holds a part, in addition to HoldPart.OWN. Coordinators write them
-    // to their journals, so they must not change.
+    // Values of HoldPart.store, besides HoldPart.OWN. They name the store that holds a
+    // transaction's acknowledgements. Transaction coordinators write them to their journals, so
+    // they must not change.
     private static final String REPLICAS = "replicas";
     private static final String NODE = HoldPart.NODE;
 
@@ -105,8 +106,9 @@ public final class ClusterHolds implements QueueHolds {
     }
 
     /*
-     * Returns the store that has the queue now. An outdated answer is harmless: the delivery is not
-     * in flight in that store, so it refuses the hold.
+     * Returns the name of the store that has the queue now, where a transaction's acknowledgements
+     * are to be held until it ends. An outdated answer is harmless: that store does not have the
+     * delivery in flight, so it refuses to hold the acknowledgement.
      */
     private String storeOf(String queue) {
         KnownQueue known = directory.find(queue);
@@ -207,8 +209,10 @@ public final class ClusterHolds implements QueueHolds {
                     Map.of("uncertain", false));
         }
         if (known != null && known.provisional() && request.outcome().isEmpty()) {
-            // A provisional queue may lose against another queue of the same name. The settlement
-            // would then go to that queue and never end this hold, so refuse the hold.
+            // A provisional queue was defined without a majority, and may yet be replaced by
+            // another queue of the same name. The transaction's commit or rollback would then go to
+            // that other queue, and the messages here would stay held for ever. So refuse to hold
+            // them.
             throw MpregException.of(
                     ErrorCode.UNAVAILABLE,
                     "the cluster has not agreed on queue '"

@@ -152,9 +152,9 @@ public final class OwnerRequests {
 
     /*
      * Runs an operation with its queue pinned, so that the queue cannot move meanwhile. The result
-     * is empty if this node does not serve the queue, or if the queue is leaving and
-     * allowWhileLeaving does not cover the question. The pin ends when the call returns, so an
-     * operation that goes on asynchronously must pin the queue itself.
+     * is empty if this node does not serve the queue. It is also empty if the queue is moving away,
+     * unless the request type was registered with allowWhileLeaving. The pin ends when the call
+     * returns, so an operation that goes on asynchronously must pin the queue itself.
      */
     private <R> CompletableFuture<Optional<R>> pinned(
             FrameType type, String name, Supplier<CompletableFuture<R>> operation) {

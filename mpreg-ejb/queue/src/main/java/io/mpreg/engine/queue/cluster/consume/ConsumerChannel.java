@@ -16,8 +16,9 @@ import java.util.function.Consumer;
  * <p><b>Threads.</b> Thread-safe.
  */
 final class ConsumerChannel {
-    // To the owner. Each entry begins with the attachment and a ticket, which is 0 if no answer is
-    // wanted.
+    // Entry types from a consumer's node to the queue's owner. Each entry begins with the
+    // attachment number, which identifies the consumer, and a ticket, which matches the answer to
+    // the request. The ticket is 0 if no answer is wanted.
     static final int ATTACH = 1;
     static final int DETACH = 2;
     static final int CREDIT = 3;
@@ -29,7 +30,8 @@ final class ConsumerChannel {
     static final int GRANT = 16;
     static final int DRAIN = 17;
 
-    // To the consumer. Each entry begins with the attachment or the ticket.
+    // Entry types from the queue's owner to the consumer's node. An answer or a failure begins with
+    // the ticket of its request, and an entry about a consumer with its attachment number.
     static final int DELIVERY = 8;
     static final int ENDED = 9;
     static final int ANSWER = 10;

@@ -310,8 +310,9 @@ final class RemoteAttachment implements OwnerAttachment, CooperativeTask {
         Runnable ending = null;
         if (request.client().pulls()) {
             synchronized (this) {
-                // The end of a grant must follow its deliveries. If another run has begun
-                // meanwhile, it may still have some to hand over, so leave the end to that run.
+                // The consumer must get all deliveries of a pull request (grant) before it is told
+                // that the request has ended. If another delivery task has started meanwhile, it
+                // may still have deliveries to pass on, so that task reports the end.
                 if (!running) {
                     ending = afterDeliveries;
                     afterDeliveries = null;

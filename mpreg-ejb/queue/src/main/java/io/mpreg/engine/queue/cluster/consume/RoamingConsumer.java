@@ -171,8 +171,9 @@ public final class RoamingConsumer implements NodeConsumer {
     @Override
     public PullGrant grant(int max) {
         RoamingGrant made = new RoamingGrant(max, context, this::wake);
-        // Publish the grant before placing it. If the attachment is lost in between, the loop then
-        // finds the grant and breaks it off.
+        // A grant is a pull request for up to max deliveries. Set the field before passing the
+        // grant to the queue's owner. If the attachment to the owner is lost in between, the
+        // supervising loop then finds the grant and ends it, so the caller does not wait for ever.
         grant = made;
         if (!made.place(life.present())) {
             wake();
@@ -259,8 +260,9 @@ public final class RoamingConsumer implements NodeConsumer {
         if (accepted) {
             started.complete(true);
         }
-        // Keep the attachment unless it has ended or another owner has taken over. A local one
-        // needs no such check, because a deposed leader ends its local consumers itself.
+        // Keep the attachment to the queue's owner unless it has ended or another owner has taken
+        // over. If this node is the owner, only the first test is needed: a node that loses the
+        // leadership of a queue ends its local attachments itself.
         if (!at.ended().isDone()
                 && (at instanceof OwnerAttachment.Here || !location.supersedes(at.owner()))) {
             return;

@@ -52,9 +52,10 @@ final class GapNotices {
     }
 
     /*
-     * Announces a gap when a member joins after this node had lost the majority, because the others
-     * may have confirmed publications meanwhile. The exception is a pair whose other node has
-     * restarted: nobody confirmed anything while that node was down.
+     * This node was cut off from the majority, and a member joins again. The others may have
+     * confirmed publications that this node's temporary queues never got, so send these queues a
+     * gap notice. None is needed in a cluster of two whose other node has restarted, because that
+     * node confirmed nothing while it was down.
      */
     private void joined(Member member) {
         Member before = missed.getAndSet(null);

@@ -23,8 +23,9 @@ record GroupInheritance(OwnerContext context, LiveQueue queue) {
     /** Joins a group, and gives it the unfinished messages that were sent since a time. */
     void join(String group, long since) {
         if (!queue.definition().groupNames().contains(group)) {
-            // Sends that are being stored were addressed without the new group. Wait for them, so
-            // that the group inherits them too. No new send begins until the queue has the group.
+            // Sends that are still being stored (they pin the queue) do not include the new group.
+            // Wait for them, so that their messages are copied to the group below. No new send
+            // begins meanwhile: the directory admits none until the queue has its new definition.
             context.awaitDone(
                     context.workers().until(() -> !queue.pins().isPinned(), WRITES), WRITES);
         }

@@ -134,8 +134,9 @@ public final class OldFolder {
     }
 
     /*
-     * Returns whether serving this queue from an old data folder could repeat work. That is true
-     * even for an empty stream, which would reuse offsets that it has given out since.
+     * The node may run on an outdated copy of its data folder. Returns whether serving this queue
+     * could then repeat work that was done after the copy was made. That is true even for an empty
+     * stream, which would assign offsets again that it has assigned since then.
      */
     private boolean hasOldWork(LiveQueue queue) {
         if (queue.records().isPresent()) {

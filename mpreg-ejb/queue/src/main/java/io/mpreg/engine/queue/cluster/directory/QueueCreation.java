@@ -135,9 +135,10 @@ public final class QueueCreation {
             return;
         }
         List<String> groups = known.definition().groups();
-        // A further group gets only later messages, so the consumer waits until all nodes know it.
-        // The first group gets everything that the queue has, so it need not wait for an
-        // unreachable registry.
+        // A group that joins beside existing groups gets only the messages sent after it has
+        // joined, so its consumer waits until the registry has the group. The first group gets all
+        // messages in the queue, whenever it joins. So it skips the wait if the registry cannot be
+        // changed now.
         boolean waits =
                 !groups.isEmpty()
                         || context.registry().isWritable()

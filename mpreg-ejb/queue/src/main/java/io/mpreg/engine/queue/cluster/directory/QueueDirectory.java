@@ -139,9 +139,10 @@ public final class QueueDirectory {
     }
 
     /*
-     * Locates a temporary queue that no member has announced. It counts as ended only if this node
-     * is current or acts alone, and has the catalogs of all members. Otherwise the announcement
-     * may just be missing.
+     * Locates a temporary queue that no other member has announced. The announcement may just not
+     * have arrived. So the queue counts as ended only if this node has the announcements (catalogs)
+     * of all members, and is either up to date with the registry or working without a majority.
+     * Otherwise its location is unknown.
      */
     private QueueLocation locateUnannounced(String name) {
         if (temporaries.own(name) != null) {

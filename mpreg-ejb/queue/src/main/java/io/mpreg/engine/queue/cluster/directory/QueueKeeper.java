@@ -257,11 +257,12 @@ public final class QueueKeeper {
      * its name now.
      */
     private boolean remove(HostedQueue hosted) {
-        // While other nodes still import their definitions, a queue that replaces this one may yet
-        // appear. Its absence decides nothing until they have finished.
+        // This queue was deleted, but may have confirmed messages while its node was cut off. Those
+        // are kept for a new queue of the same name, if there is one. While other nodes are still
+        // adding their definitions to the registry, such a queue may yet appear.
         boolean undecided = registry.othersImport();
-        // Ask the registry itself for a replacement, because the decoded definitions lag a moment
-        // behind it.
+        // Check whether a queue of the same name now exists in another place. Ask the registry
+        // itself, because this node's decoded view of the definitions lags a moment behind it.
         boolean replaced =
                 definitions
                         .homeInRegistry(hosted.queue().name())
@@ -331,9 +332,9 @@ public final class QueueKeeper {
     }
 
     /*
-     * Makes a running queue match its definition in the registry. Two facts go the other way,
-     * because only the queue's node has them: that a group was abandoned, and that a first group
-     * attached while the node was behind the registry.
+     * Makes a running queue match its definition in the registry. Two changes are instead reported
+     * to the registry, because only the queue's node knows of them: the queue has dropped a
+     * consumer group, or has gained its first group while the registry could not be changed.
      */
     private void conform(LiveQueue queue, KnownQueue known) {
         String name = known.name();
@@ -352,9 +353,9 @@ public final class QueueKeeper {
             if (heirs.contains(group) && !inherited.getOrDefault(name, List.of()).contains(group)) {
                 new GroupInheritance(context, queue).join(group, Long.MIN_VALUE);
             } else if (!has.contains(group) && !abandoned.contains(group)) {
-                // The group is new to this node. If the node has been cut off from the registry, it
-                // may have confirmed messages after the group was created, so the group inherits
-                // the messages since then.
+                // The group is new to this node. If the node was cut off from the registry, it may
+                // have accepted messages after the group was created, without storing them for the
+                // group. So give the group the waiting messages sent since the cut-off.
                 registry.lapsedAt()
                         .ifPresentOrElse(
                                 since -> new GroupInheritance(context, queue).join(group, since),

@@ -57,7 +57,10 @@ final class TemporaryDirectory {
                 });
     }
 
-    /* The queue is read under the lock, so that no announcement overwrites a later one. */
+    /*
+     * Publishes the present state of a temporary queue to the other members. Reading and publishing
+     * share one lock, so that a slow thread cannot overwrite a newer state with an older one.
+     */
     private synchronized void announce(String name) {
         LiveQueue queue = own(name);
         if (queue == null) {

@@ -142,13 +142,15 @@ final class BatchImport {
 
     /*
      * Finds the messages of the batch that this queue has already. If the receiver of an earlier
-     * move crashed between storing and confirming a batch, both nodes have that batch. It lies at
-     * one end of the queue, so the first batch is searched, and in a merge also the last.
+     * move crashed between storing and confirming a batch, both nodes have those messages. They lie
+     * at one end of the queue. So only the first batch is searched, and also the last one if two
+     * queues are being merged.
      */
     private Map<Ulid, List<QueueContents.Message>> present() {
         boolean atAnEnd = batch.first() || (batch.last() && !batch.handOver());
-        // A durable name may have had a queue on each side of a partition, and both may have
-        // collected the same publications. So every batch of their merge is searched.
+        // A durable subscription may have had a queue on each side of a network partition, and both
+        // may have collected the same publications. Duplicates can then be anywhere, so every batch
+        // is searched when the two queues are merged.
         if (!(atAnEnd || isMergeOfSubscription())) {
             return Map.of();
         }
@@ -223,9 +225,9 @@ final class BatchImport {
     }
 
     /*
-     * In a merge, an EXACTLY_ONCE message is dropped if this queue has had it. The exception is a
-     * queue with several groups in which it still waits, because the arriving one may be for other
-     * groups.
+     * When two queues are merged, an arriving EXACTLY_ONCE message is dropped if this queue's
+     * deduplication remembers it. It is kept, however, if this queue has several consumer groups
+     * and the message still waits here, because the arriving copy may be for other groups.
      */
     private boolean isDuplicate(StoredHead head) {
         return !batch.handOver()

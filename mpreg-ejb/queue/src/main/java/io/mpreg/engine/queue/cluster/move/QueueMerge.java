@@ -104,8 +104,9 @@ final class QueueMerge {
     }
 
     /*
-     * Takes contents and cursors under one hold of the lock. A message that is just becoming a dead
-     * letter could otherwise be missing from both.
+     * Reads the queue's messages and, for a stream, the positions (cursors) of its consumer groups
+     * without releasing the lock in between. Otherwise a stream message that is just becoming a
+     * dead letter could be lost: not yet among the dead letters, but already behind the cursor.
      */
     private QueueContents takeContents(QueueState state) {
         QueueContents all = QueueContents.of(state, queue.number(), context.shared().millis());
@@ -125,8 +126,8 @@ final class QueueMerge {
     }
 
     /*
-     * Goes by the definition that was frozen for the merge. If the queue became a stream after
-     * that, its log is empty and nothing is lost.
+     * Uses the definition that was frozen when the merge began, and not queue.stream(). A queue
+     * that became a stream after that moment has an empty log, so skipping the log loses nothing.
      */
     private boolean isStream() {
         return queue.definition().settings().isStream();

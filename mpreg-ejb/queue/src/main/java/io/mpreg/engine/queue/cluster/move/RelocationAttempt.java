@@ -217,8 +217,9 @@ final class RelocationAttempt {
     }
 
     private QueueContents seal() {
-        // Holds normally prevent the move. A MEMORY queue on a stopping node moves in spite of
-        // them, because it would lose all its messages by staying.
+        // A queue normally does not move while open transactions hold some of its messages:
+        // close(true) then throws. A MEMORY queue on a stopping node moves anyway, because it would
+        // lose all its messages by staying.
         closing.close(
                 isTied()
                         && !(stopping.getAsBoolean()
@@ -236,8 +237,9 @@ final class RelocationAttempt {
                             return listed;
                         });
         contents = all;
-        // The definition is frozen, so this call writes nothing. It waits for a running save, which
-        // would otherwise overwrite the seal.
+        // The stored definition is about to be marked as sealed (closed for the move). First wait
+        // for any save that is still running, which would overwrite that mark. queue.save() does
+        // only that here: the definition is frozen, so it writes nothing.
         queue.save();
         queue.shared().store.save(sealed());
         return all;

@@ -132,9 +132,9 @@ final class RelocationSender {
     }
 
     /*
-     * Returns whether a message can be transferred while the queue still serves. The addressees of
-     * a BROADCAST or QUORUM are stored in its head and can change, so it must wait unless it is a
-     * dead letter.
+     * Returns whether a message can be transferred while the queue still serves. A BROADCAST or
+     * QUORUM message stores in its header which consumers must get it, and that can still change.
+     * So it is transferred only after the queue has closed, unless it is a dead letter.
      */
     private static boolean isStable(QueueContents.Message one) {
         return !one.head().terms().isDirected() || !one.copies().dead().isEmpty();

@@ -221,7 +221,8 @@ final class Relocations {
             watched.remove(name);
             failures.remove(name);
             arrivedAt.remove(name);
-            // New work for this queue may have come after the test above, so check once more.
+            // Another thread may have registered new work for this queue between hasWork() and the
+            // removals above. Check once more, so that the queue is watched again in that case.
             check(name);
         }
     }
@@ -293,8 +294,10 @@ final class Relocations {
     }
 
     /*
-     * A stopping node has no time for a backoff. It repeats an attempt at once if the stop itself,
-     * or the stop of a successor, was the reason for its end.
+     * Returns whether a failed move is repeated without a backoff, for which a stopping node has no
+     * time. That is so if the stop may have caused the failure: the attempt was a change of
+     * replicas and not a move off this node (drains is false), or one of the candidate nodes
+     * (successors) no longer takes queues.
      */
     private boolean repeatsAtOnce(boolean drains, List<Member> successors) {
         return stopping && !(drains && directory.hosts().successors().containsAll(successors));

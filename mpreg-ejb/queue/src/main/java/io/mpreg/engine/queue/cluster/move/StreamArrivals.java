@@ -121,8 +121,9 @@ final class StreamArrivals {
     }
 
     /*
-     * A stream is refused while this node still has a queue of that name. That queue has offsets of
-     * its own, and must first be merged into its home.
+     * Returns whether this node accepts a stream that another node wants to move here. It refuses
+     * while it still stores a queue of that name. That queue has offsets of its own, and must first
+     * be merged into the queue at the node that the registry names as the owner.
      */
     private boolean takes(StoredQueue definition) {
         KnownQueue known = context.definitions().find(definition.name());

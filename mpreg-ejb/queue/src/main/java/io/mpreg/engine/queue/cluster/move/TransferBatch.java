@@ -95,8 +95,9 @@ record TransferBatch(
         boolean first = in.flag();
         boolean last = in.flag();
         boolean retained = in.flag();
-        // Times are normally shifted to this node's clock. Retained messages of a hand-over keep
-        // their times, as they keep their offsets, so that positions by time stay valid.
+        // Message times are normally converted from the sender's clock to this node's. The
+        // exception is the log of a stream that moves here as a whole (a hand-over). Its messages
+        // keep their times and offsets, so a position by time still finds the same one.
         long shift = handOver && retained ? 0 : ahead;
         return new TransferBatch(
                 definition,

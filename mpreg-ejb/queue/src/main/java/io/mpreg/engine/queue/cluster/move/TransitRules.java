@@ -75,8 +75,9 @@ final class TransitRules {
         } else if (!won) {
             open(hosted.queue(), StoredQueue.Transit.NONE);
         } else if (known.orElseThrow().home().equals(hosted.home())) {
-            // The switch had succeeded, but the receiving node was given up and the home is here
-            // again. The receiver will never end the attempt, so this node does.
+            // The registry had assigned the queue to the receiving node, but that node was given up
+            // and the queue is assigned to this one again. The receiver will never report the end
+            // of the move, so report it here, as not arrived. The original then serves again.
             report(known.orElseThrow(), state -> state.ending(attempt, false));
         }
     }
