@@ -165,7 +165,11 @@ final class LocalQueues implements NodeQueueClient {
         return edit(spec.name()).configure(spec);
     }
 
-    /* Waits until other clusters know the queue or binding that the client has made. */
+    /*
+     * Federated clusters send only to receivers that they know. So after a client has created a
+     * queue or binding, wait a limited time for them to learn of it. Otherwise a message sent there
+     * just after the client's call returns could miss the new receiver.
+     */
     private void announce() {
         if (context.caller().origin() != Caller.Origin.NODE) {
             shared.router.otherClusters().ifPresent(others -> others.await(others.announceAll()));

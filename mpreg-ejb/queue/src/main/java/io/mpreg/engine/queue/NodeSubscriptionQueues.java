@@ -108,18 +108,19 @@ final class NodeSubscriptionQueues implements SubscriptionQueues {
     @Override
     public void restore(String name, QueueSubscription subscription, Iterator<Entry> messages) {
         LiveQueue queue = placement.restore(name, subscription);
-        // An earlier restore may have been interrupted, so only the messages that the queue lacks
-        // are written. Expired ones are left out on both sides: the queue may have had them and
-        // dropped them.
+        // The messages are migrated from the pub/sub journal of an earlier release. An interrupted
+        // migration starts over, so write only those that the queue lacks, or they would be stored
+        // twice. Ignore expired messages in both the source and the queue: the queue may lack one
+        // only because it has dropped it.
         long now = shared.millis();
         Map<Ulid, Integer> stored = queue.call(state -> state.subscription().waitingIds(now));
         List<CompletableFuture<SendReceipt>> writes = new ArrayList<>();
         while (messages.hasNext()) {
             Entry next = messages.next();
             if (next.terms().expiresAt() > now && stored.merge(next.id(), -1, Integer::sum) < 0) {
-                // Two distinct messages may share an id, if the second was published after the
-                // deduplication window had closed. Both must be restored, so write with resend(),
-                // which skips deduplication.
+                // The old journal may hold two distinct messages with one id, if the second was
+                // published after the deduplication window had closed. An ordinary send would drop
+                // the second as a duplicate, so use resend(), which does not.
                 StoredMessage message = send(next).stamped(queue, SendOrigin.HERE);
                 writes.add(queue.writer().resend(message, () -> {}));
             }

@@ -177,8 +177,9 @@ public final class Settlements {
             boolean backsOff = shared.settings.hasChosenBackoff(queue.settings());
             return fail(delivery, rollback.get(), backsOff ? Deliveries.DEFAULT_PAUSE : 0, null);
         }
-        // If the consumer has given a delay, it replaces the default pause before the redelivery,
-        // even if the action is not DELAY.
+        // A REQUEUE that comes with a delay is treated like DELAY: the redelivery waits for that
+        // delay instead of the queue's backoff. DEAD_LETTER and RELEASE cannot have one, because
+        // delay() has rejected that.
         boolean delayed = refusal.action() == Refusal.Action.DELAY || delay > 0;
         long wait = delayed ? delay : Deliveries.DEFAULT_PAUSE;
         String reason = error.isEmpty() ? "refused" : error;

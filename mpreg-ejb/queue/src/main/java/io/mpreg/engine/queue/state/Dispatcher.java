@@ -281,8 +281,10 @@ public final class Dispatcher {
     private void skip(ConsumerState consumer, Source source, CopyPosition position) {
         Copy copy = line(consumer, source).at(position);
         if (copy instanceof Copy.Directed directed) {
-            // A broadcast that the consumer could not decode is not declined. It waits for a new
-            // version of the application, or becomes a dead letter.
+            // This is the consumer's own copy of a BROADCAST or QUORUM message. decline() discards
+            // it, so that the message no longer waits for this consumer. But if it is skipped
+            // because the consumer could not decode it, keep it: it waits for an application
+            // version that can, or else becomes a dead letter.
             if (!consumer.unreadable.contains(copy.ref)) {
                 fanOut.decline(directed);
             }

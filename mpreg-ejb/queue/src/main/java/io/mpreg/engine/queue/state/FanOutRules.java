@@ -309,7 +309,12 @@ final class FanOutRules {
         copies.fire(copy, event);
     }
 
-    /* Decides the outcome of a message once its last copy has ended. */
+    /*
+     * Decides what happens to an unfinished message when none of its copies is left. If a copy has
+     * failed for good, the message is given up. A BROADCAST with an acknowledgement is complete.
+     * Any other message still lacks acknowledgements, so it goes to the consumers that have not
+     * acknowledged or declined it, or waits for a new one.
+     */
     private void conclude(FanOutState message) {
         if (message.hasEnded() || message.active() > 0) {
             return;

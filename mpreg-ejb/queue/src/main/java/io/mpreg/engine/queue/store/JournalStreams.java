@@ -70,8 +70,9 @@ final class JournalStreams {
         this.checkpoints = new Scheduler(platform.workers(), platform, () -> closed).loop();
         JournalStatus status = work.journal.status();
         long segment = status.bytes() / Math.max(1, status.segments() + status.spareSegments());
-        // Appends stay in the journal until the next checkpoint. Limit them to a quarter of a
-        // segment, so that they cannot fill a small journal.
+        // A stream's appends occupy the journal until a checkpoint forces them to the stream's own
+        // files. Start a checkpoint at the latest when a stream has appended a quarter of a journal
+        // segment since the last one. A fixed threshold could let the appends fill a small journal.
         this.checkpointBytes = Math.min(MAX_CHECKPOINT_BYTES, segment / 4);
     }
 

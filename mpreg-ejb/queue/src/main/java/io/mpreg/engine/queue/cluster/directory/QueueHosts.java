@@ -112,8 +112,9 @@ public final class QueueHosts {
         leaving = value;
         announce();
         if (value) {
-            // Send the announcement at once, so that members which are stopping too do not choose
-            // this node for their queues.
+            // This node is about to give its queues away, and other members may be doing the same.
+            // Tell them at once that it is leaving, without waiting for their confirmation.
+            // Otherwise they could choose this node for their queues.
             var unused = cluster.catalog().propagated();
         }
     }

@@ -80,8 +80,9 @@ public final class QueueMoves {
         if (limit.isZero() || names.isEmpty() || directory.hosts().successors().isEmpty()) {
             return;
         }
-        // Exchange catalogs with all members first, to learn which of them are stopping too and
-        // cannot take queues.
+        // Other members may be stopping too, and must not be given queues. Wait briefly for all
+        // members to confirm this node's announcement that it is leaving. Any such announcement
+        // that a member has sent arrives before its confirmation, so check the successors again.
         context.awaitDone(context.cluster().catalog().propagated(), ROLL_CALL);
         if (directory.hosts().successors().isEmpty()) {
             return;
@@ -165,8 +166,9 @@ public final class QueueMoves {
             String name = names.next();
 
             if (relocations.isRunning(name)) {
-                // A relocation of this queue is still running, and a merge must not overlap it. If
-                // the home has changed, the relocation is called off at its next step, so look
+                // This node is still copying the queue to another node or replica group, and a
+                // merge must not overlap that. A merge is due only if the registry already places
+                // the queue elsewhere, and then the copying ends soon. So keep the name and look
                 // again shortly.
                 loop.wakeAfter(Scheduler.POLL);
                 continue;
