@@ -219,8 +219,8 @@ final class ClientSends {
     }
 
     /*
-     * Starts a send. The caller has already checked the permission, and refused the send if its
-     * queue is known to be full.
+     * Starts a send. The caller has already checked the permission, and has called refusal(), which
+     * rejects an ordinary send early if its queue on this node is full.
      */
     private CompletableFuture<SendReceipt> begin(String name, QueueMessage message, boolean drive) {
         DeliveryTerms terms = terms(message);
@@ -274,7 +274,8 @@ final class ClientSends {
 
     /*
      * Applies the send defaults for applications. A message from another cluster also gets the park
-     * option and the guarantee that federation needs. The node's own messages stay unchanged.
+     * option and, if it is AT_LEAST_ONCE without a deduplication id, becomes EXACTLY_ONCE. The
+     * node's own messages stay unchanged.
      */
     private QueueMessage withEffectiveTerms(QueueMessage message) {
         if (context.caller().origin() == Caller.Origin.NODE) {
@@ -283,7 +284,10 @@ final class ClientSends {
         return exported.port().arriving(context.caller(), shared.settings.sends().applyTo(message));
     }
 
-    /* Returns the given queue, or a link queue if the message has to go to another cluster. */
+    /*
+     * Returns the given queue or, if the message has to go to another cluster, the internal queue
+     * that holds the outgoing messages for that cluster (its link queue).
+     */
     private String destination(String queue, QueueMessage message) {
         return exported.destination(context.caller(), queue, message);
     }

@@ -162,9 +162,9 @@ final class ClusterPlacement implements QueuePlacement {
             return lone.create(spec, by);
         }
         boolean created = cluster.creation.create(name, settings, by);
-        // The application asks for one replica, but the setting mpreg.queue.replicas=auto covers
-        // this queue and overrides that. Only warn: a refusal would break an application that works
-        // without the setting.
+        // The application asks for one replica and the queue starts with one, but the setting
+        // mpreg.queue.replicas=auto covers it and raises that to three once the cluster allows.
+        // Only warn: a refusal would break an application that works without the setting.
         if (created
                 && spec.replicas().orElse(0) == 1
                 && settings.durability() == Durability.DISK
@@ -191,9 +191,10 @@ final class ClusterPlacement implements QueuePlacement {
     @Override
     public LiveQueue restore(String name, QueueSubscription subscription) {
         LiveQueue queue = lone.restore(name, subscription);
-        // This runs before the node joins its cluster. Introduce the restored queue to the registry
-        // now, so that it is among the queues that the node reports on joining. QueueKeeper's
-        // periodic check would introduce it too late for that.
+        // A subscription is being migrated from an earlier release, before the node joins its
+        // cluster. Introduce its queue to the registry now, so that it is among the queues that the
+        // node reports on joining. QueueKeeper's periodic check would introduce it too late for
+        // that.
         cluster.context
                 .definitions()
                 .introduce(cluster.context.here(), List.of(queue.definition()));

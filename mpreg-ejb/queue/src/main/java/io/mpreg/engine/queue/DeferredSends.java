@@ -365,8 +365,9 @@ public final class DeferredSends {
 
     /*
      * A temporary queue's copy of a publication reserves no capacity before the commit, so reserve
-     * it now. Returns false if the copy does not fit. The commit then goes on without that copy,
-     * and the temporary queue ends because it has overflowed.
+     * it now if the copy goes straight into that queue on this node. Returns false if the copy does
+     * not fit. The commit then goes on without that copy, and the temporary queue ends because it
+     * has overflowed.
      */
     private boolean makeRoom(Reservation reservation, Map<String, LiveQueue> pinned) {
         if (!reservation.additional || reservation.queue != null) {

@@ -140,7 +140,7 @@ public final class MessageAdministration {
     }
 
     /*
-     * Returns a queue whose messages an operator may change. The node's internal queues are
+     * Returns a queue whose messages an operator may edit or move. The node's internal queues are
      * refused, because the node reads their messages back and trusts their content.
      */
     private LiveQueue rewritable(String queue) {

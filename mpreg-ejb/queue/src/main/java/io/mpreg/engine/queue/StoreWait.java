@@ -44,8 +44,8 @@ final class StoreWait {
     }
 
     /*
-     * Returns a new exception with the same content, so that the stack trace shows the waiting
-     * caller.
+     * Wraps a failure in a new exception, so that the stack trace shows the waiting caller. An
+     * MpregException keeps its code, message and details; any other failure becomes INTERNAL.
      */
     static MpregException failure(Throwable cause) {
         Throwable root = Futures.unwrap(cause);

@@ -60,7 +60,8 @@ final class TimedTakes implements NodeTakes {
     }
 
     /*
-     * A delivery from a former owner can arrive after its take has ended or is full. It is
+     * A take is one pull request for up to max deliveries. A delivery from the queue's former owner
+     * can arrive when no take is open, or the open one has its max already. That delivery is
      * released, so that it comes again without counting as an attempt.
      */
     private static void pass(

@@ -103,9 +103,9 @@ final class RestoreWriter {
     }
 
     /*
-     * Returns whether a restore can continue this log with the original offsets. It cannot if a
-     * message was sent to the stream after the backup, because that message has taken the offset of
-     * a saved one.
+     * Returns whether an interrupted restore can go on writing this log with the original offsets.
+     * It cannot if the log has a message that is newer than the backup, or extends beyond the
+     * backup's end: the log then no longer matches the backup offset for offset.
      */
     private static boolean continues(StreamStore log, QueueHead head) {
         return log.next() <= head.next() && log.offsetAt(head.millis() + 1) == log.next();

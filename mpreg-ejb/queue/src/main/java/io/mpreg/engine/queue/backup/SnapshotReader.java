@@ -114,7 +114,8 @@ final class SnapshotReader implements AutoCloseable {
     /*
      * Only the deduplication keys of confirmed sends go into a backup. An unfinished send is not in
      * the snapshot, so after a restore its key would make the sender's retry be dropped as a
-     * duplicate. The mark of a message series is saved without this check.
+     * duplicate. The mark of a MessageSeries, which records the highest id of the series so far, is
+     * saved without this check.
      */
     private static boolean isConfirmed(QueueState state, StoredMark mark) {
         if (mark.isOfSeries()) {

@@ -74,9 +74,10 @@ public final class RoamingConsumers {
         cluster.onLost(
                 member -> {
                     lose(member);
-                    // A node that stops normally detaches its consumers before it leaves. So
-                    // consumers that remain from a departed member have crashed; if it is still a
-                    // member, only frames were lost.
+                    // End that member's consumers of this node's queues. A node that stops normally
+                    // detaches its consumers first, so those of a departed member have crashed,
+                    // which can count against their messages as possible poison messages. If it is
+                    // still a member, only frames were lost, and no crash is counted.
                     boolean present = cluster.members().contains(member);
                     Optional.ofNullable(present ? served.get(member) : served.remove(member))
                             .ifPresent(

@@ -40,7 +40,8 @@ final class ServedConsumer {
     private int sweepAt = MIN_SWEEP;
     private @Nullable LocalConsumer consumer;
 
-    // The latest grant; used only by the loop of the member.
+    // The consumer's latest pull request (grant) and its number. They need no lock, because
+    // ServedMember handles the requests of the consumer's node one at a time.
     private @Nullable PullGrant grant;
     private long grantNumber;
 

@@ -24,8 +24,9 @@ record GroupInheritance(OwnerContext context, LiveQueue queue) {
     void join(String group, long since) {
         if (!queue.definition().groupNames().contains(group)) {
             // Sends that are still being stored (they pin the queue) do not include the new group.
-            // Wait for them, so that their messages are copied to the group below. No new send
-            // begins meanwhile: the directory admits none until the queue has its new definition.
+            // Wait a limited time for them, so that their messages are copied to the group below.
+            // No new send begins meanwhile: the directory admits none until the queue has its new
+            // definition.
             context.awaitDone(
                     context.workers().until(() -> !queue.pins().isPinned(), WRITES), WRITES);
         }

@@ -138,7 +138,7 @@ public final class QueueCreation {
         // A group that joins beside existing groups gets only the messages sent after it has
         // joined, so its consumer waits until the registry has the group. The first group gets all
         // messages in the queue, whenever it joins. So it skips the wait if the registry cannot be
-        // changed now.
+        // changed now, not even provisionally (actsAlone).
         boolean waits =
                 !groups.isEmpty()
                         || context.registry().isWritable()
@@ -246,8 +246,8 @@ public final class QueueCreation {
     }
 
     /*
-     * Stores a new queue at once if its home is this node. QueueKeeper would do that a moment
-     * later, but could not report a full disk to the creator.
+     * Stores a new queue at once if the registry assigns it to this node's own store. QueueKeeper
+     * would do that a moment later, but could not report a full disk to the creator.
      */
     private boolean store(String name) {
         KnownQueue known = definitions.find(name);

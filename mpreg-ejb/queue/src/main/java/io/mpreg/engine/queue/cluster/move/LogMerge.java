@@ -118,8 +118,9 @@ final class LogMerge {
     }
 
     /*
-     * Searches for the end of the messages that both logs share. The first probe is at the last
-     * offset, because usually one log is a prefix of the other and one probe is enough.
+     * Binary search for the end of the prefix that this log shares with the log that it is merged
+     * into. The first probe is at the last offset, because usually one log is a prefix of the other
+     * and one probe is enough.
      */
     private CompletableFuture<Void> compare(long low, long high, long offset) {
         return probe(offset)

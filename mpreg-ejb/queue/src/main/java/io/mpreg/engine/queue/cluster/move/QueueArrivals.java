@@ -94,8 +94,8 @@ final class QueueArrivals {
 
     /** Refuses a request that has had no effect. */
     static <T> CompletableFuture<T> refuse(OwnerContext context) {
-        // Refuse only after the sender has this node's announcement that it is leaving. Otherwise
-        // the sender could choose this node again.
+        // The reason may be that this node is stopping. So refuse only once the sender has this
+        // node's latest announcements. Otherwise the sender could choose this node again.
         return context.cluster()
                 .catalog()
                 .propagated()
@@ -134,8 +134,8 @@ final class QueueArrivals {
     }
 
     /*
-     * Abandons the hand-over of a stream. Its home stays at the sender, which still has the log,
-     * and QueueKeeper merges back whatever has arrived here.
+     * Abandons the hand-over of a stream. The stream stays assigned to the sender, which still has
+     * the log, and QueueKeeper merges whatever has arrived here back into that log.
      */
     private void giveBack(String name, HandOver handOver) {
         if (handOvers.remove(name, handOver)) {
@@ -144,8 +144,8 @@ final class QueueArrivals {
     }
 
     /*
-     * Confirms the hand-over of a stream only once the registry has this node as its home, because
-     * the sender deletes its log after the confirmation.
+     * Confirms the hand-over of a stream only once the registry has assigned the stream to this
+     * node, because the sender deletes its log after the confirmation.
      */
     private CompletableFuture<Void> serveStream(String name, HandOver handOver) {
         KnownQueue known = context.definitions().find(name);

@@ -251,9 +251,10 @@ final class RelocationAttempt {
     }
 
     /*
-     * Rebuilds the closed queue when the attempt has ended, whether it has failed or not. If the
-     * switch was never proposed, the home cannot change, so the seal is removed at once. Otherwise
-     * the queue stays sealed, and TransitRules carry out the registry's decision.
+     * Rebuilds the queue if this attempt has closed it, whether the attempt has failed or not. If
+     * the registry was never asked to assign the queue to the receiver, the queue stays here, so
+     * its mark as closed for the move (the seal) is removed at once. Otherwise it stays sealed, and
+     * TransitRules carry out the registry's decision.
      */
     private void reopen() {
         if (contents == null) {

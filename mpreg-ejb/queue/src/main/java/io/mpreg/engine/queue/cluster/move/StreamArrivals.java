@@ -134,8 +134,10 @@ final class StreamArrivals {
     }
 
     /*
-     * A queue that is itself leaving does not answer a probe. Otherwise two parts of a stream could
-     * each skip messages because the other has them, and both be deleted.
+     * Tells a node that is merging its part of a stream into this one which message this log has at
+     * an offset, so that it can skip the shared messages. A queue that is itself being moved or
+     * merged away refuses. Otherwise two parts of a stream could each skip messages because the
+     * other has them, and both be deleted.
      */
     private CompletableFuture<LogProbe.Answer> answer(LogProbe probe) {
         LiveQueue queue = directory.pin(probe.queue());

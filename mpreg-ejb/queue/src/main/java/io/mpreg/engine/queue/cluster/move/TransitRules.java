@@ -75,9 +75,10 @@ final class TransitRules {
         } else if (!won) {
             open(hosted.queue(), StoredQueue.Transit.NONE);
         } else if (known.orElseThrow().home().equals(hosted.home())) {
-            // The registry had assigned the queue to the receiving node, but that node was given up
-            // and the queue is assigned to this one again. The receiver will never report the end
-            // of the move, so report it here, as not arrived. The original then serves again.
+            // This is the original of a moved queue. The registry had assigned the queue to the
+            // receiver, but has assigned it back here before the receiver confirmed the move, as
+            // after the receiver's loss. No confirmation will come, so report the move as not
+            // arrived. The original then serves again.
             report(known.orElseThrow(), state -> state.ending(attempt, false));
         }
     }
