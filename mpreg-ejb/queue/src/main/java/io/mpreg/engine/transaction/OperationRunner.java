@@ -190,10 +190,11 @@ final class OperationRunner {
             if (RefusalKind.isTransient(e) && !tooManyQueues) {
                 return Optional.empty();
             }
-            // The transaction has committed, so the refusal can no longer go to its client. A send
-            // to a named queue is kept, and in a cluster waits on this node until that queue
-            // exists. A publication is put into no queue, and its refusal is reported when it is
-            // published to the topic. A send that is routed by topic is dropped and reported here.
+            // The transaction has committed, so the refusal can no longer go to its client. A Send,
+            // which names its queue, is kept, and in a cluster waits on this node until that queue
+            // exists. A Publish is put into no queue, and its refusal is reported when dispatch()
+            // publishes it. A SendVia, which goes to the queues that are bound to a topic, is
+            // dropped and reported here.
             names = namesItsQueue ? List.of(marked.target()) : List.of();
             if (marked instanceof DeferredOperation.SendVia) {
                 refused.accept(marked, e);

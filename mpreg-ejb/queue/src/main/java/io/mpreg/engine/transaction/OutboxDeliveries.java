@@ -134,11 +134,11 @@ final class OutboxDeliveries {
     }
 
     /*
-     * Refuses the operations whose messages are still parked on this node, so that their rows stay
-     * in the sender's outbox. A message for a replicated queue must first reach a majority. One
-     * with an ordering key must reach the queue's owner, because other servers send the key's next
-     * row as soon as this row is gone. The relay delivers a refused row again, and the repeat is
-     * recognised as a duplicate.
+     * Refuses an operation whose message still waits on this node to be forwarded, in two cases, so
+     * that its row stays in the sender's outbox. A message for a replicated queue must first reach
+     * a majority. One with an ordering key must reach the queue's owner, because other servers send
+     * the key's next row as soon as this row is gone. The relay delivers a refused row again, and
+     * the repeat is recognised as a duplicate.
      */
     private void refuseParked(Collection<DeferredOperation> operations, Refusals refusals) {
         Map<Ulid, String> queues =

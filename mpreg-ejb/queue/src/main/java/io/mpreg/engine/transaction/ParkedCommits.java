@@ -53,9 +53,10 @@ final class ParkedCommits {
         if (parked.isEmpty() || !committed.deposit.isPossible()) {
             return;
         }
-        // The parked messages are stored in the cluster registry as a transaction of their own,
-        // which needs an id other than the commit's. Flipping this bit leaves the id's timestamp
-        // unchanged, so the new id sorts beside the commit's.
+        // The parked messages, which wait on this node because their queue cannot take them yet,
+        // are stored in the cluster registry as a transaction of their own. That needs an id other
+        // than the commit's. Flipping this bit leaves the id's timestamp unchanged, so the new id
+        // sorts beside the commit's.
         Ulid id = new Ulid(committed.id.high() ^ 1, committed.id.low());
         Map<Ulid, List<DeferredSends.Reservation>> copies =
                 replicated.stream()

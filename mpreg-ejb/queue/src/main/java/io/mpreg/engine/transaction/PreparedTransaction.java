@@ -248,9 +248,9 @@ final class PreparedTransaction {
             deposit.noted();
         }
         // A deposit is a copy of the transaction in the cluster registry, from which another node
-        // can finish it. An atomic commit that only sends to one queue needs none, because no other
-        // queue depends on its outcome. If that queue cannot take the messages yet, ParkedCommits
-        // deposits them after the commit.
+        // can finish it. An atomic commit that only sends, and to a single queue, needs none,
+        // because no other queue depends on its outcome. If that queue is replicated and cannot
+        // take the messages yet, ParkedCommits deposits them after the commit.
         boolean spans =
                 isBranch()
                         || holds
@@ -487,8 +487,9 @@ final class PreparedTransaction {
     /*
      * Stores the messages together with the commit decision. For an XA branch or an atomic commit
      * the write is forced to disk, because other queues and a transaction manager act on it. The
-     * exception is an atomic commit that concerns only this node's own MEMORY queues. For any other
-     * transaction the write is forced only if one of its queues requires that.
+     * exception is an atomic commit that only sends to and consumes from this node's own MEMORY
+     * queues. For any other transaction the write is forced only if one of its queues requires
+     * that.
      */
     private void storeDecision(long age) {
         if (deposit.isOpen()) {

@@ -51,10 +51,11 @@ final class WorkIntake {
         String node = services.members().self();
         TransactionHead head = TransactionHead.of(id, sender, clock.millis(), node, xid, work);
         if (repeated && search.here(id).isEmpty()) {
-            // Two nodes may get the same request at once. A node that is asked about an unknown id
-            // fences it, which means that it refuses to start that transaction. Each node first
-            // lifts its own fence and then asks the others. In this order at least one of the two
-            // finds the other's transaction or is fenced, so the work is not done twice.
+            // The client has repeated this request, so another node may be handling it too. A node
+            // that is asked about an unknown id fences it: it refuses to start that transaction. A
+            // node that gets a repeat first lifts its own fence and then asks the others. In this
+            // order at least one of two nodes finds the other's transaction or is fenced, so the
+            // work is not done twice.
             table.unfence(id);
             Optional<TransactionSearch.Place> first = search.elsewhere(id, true);
             if (first.isPresent()) {

@@ -275,8 +275,9 @@ public final class Dispatcher {
     }
 
     /*
-     * The consumer's selector skips a copy that was reserved for it, by a broadcast or by key
-     * affinity. Give up that reservation, or the copy would wait until the consumer ends.
+     * The consumer skips a copy that was reserved for it, by a broadcast or by key affinity,
+     * because its selector does not match or it cannot decode the copy. Give up the reservation,
+     * with the one exception below, or the copy would wait until the consumer ends.
      */
     private void skip(ConsumerState consumer, Source source, CopyPosition position) {
         Copy copy = line(consumer, source).at(position);

@@ -142,8 +142,8 @@ final class FanOutRules {
         if (!attached.isEmpty() || !away.isEmpty()) {
             copies.fire(original, Event.FAN_OUT);
         } else if (message.addressed && message.isAcknowledgedBroadcast()) {
-            // Every addressee had acknowledged before a restart, but the end of the message was not
-            // stored. Finish it now.
+            // This BROADCAST has an acknowledgement, and no addressee is left to wait for. It was
+            // complete before a restart, but its end was not stored. Finish it now.
             copies.fire(original, Event.FAN_OUT);
             copies.fire(original, Event.ACK);
         } else if (original.state != State.UNCLAIMED) {
@@ -185,8 +185,8 @@ final class FanOutRules {
         if (consumer.mayReturn || consumer.idKind == ConsumerIdKind.NONE) {
             return;
         }
-        // A closed consumer also stops being an addressee of the messages that have not fanned out
-        // yet.
+        // The consumer has closed for good, so messages must not wait for it to come back. Remove
+        // it also from the addressees of the messages that have not fanned out yet.
         pending.forEach(addressees -> addressees.close(consumer.name));
         copies.unclaimed.forEach(original -> leave(original, consumer.name));
         copies.schedule.forEachDelayed(
@@ -290,8 +290,8 @@ final class FanOutRules {
     /*
      * Returns the name under which messages wait for a consumer. It normally includes the owner,
      * the client's identity, so that users cannot take each other's messages. The name as given is
-     * used if there is no owner. It is also used if messages wait only under that name, as after
-     * security was switched on, so that the consumer still gets them.
+     * used if there is no owner, or if messages wait only under that name, as after security was
+     * switched on. But a name that already looks as if it included an owner is never used as given.
      */
     ConsumerName nameFor(ConsumerName given, String owner) {
         boolean plain = given.plainId().equals(given.id());
@@ -311,9 +311,10 @@ final class FanOutRules {
 
     /*
      * Decides what happens to an unfinished message when none of its copies is left. If a copy has
-     * failed for good, the message is given up. A BROADCAST with an acknowledgement is complete.
-     * Any other message still lacks acknowledgements, so it goes to the consumers that have not
-     * acknowledged or declined it, or waits for a new one.
+     * failed for good, the message becomes a dead letter, or is discarded if the queue keeps none.
+     * Otherwise a BROADCAST with at least one acknowledgement is complete. Any other message goes
+     * to the consumers that have neither acknowledged it nor skipped it by their selector, or waits
+     * for a new consumer.
      */
     private void conclude(FanOutState message) {
         if (message.hasEnded() || message.active() > 0) {

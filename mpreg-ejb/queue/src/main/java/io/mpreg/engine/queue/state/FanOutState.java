@@ -125,8 +125,8 @@ final class FanOutState extends Copy.Siblings {
     /** Records that a consumer's selector skips the message. */
     void declined(ConsumerState consumer) {
         done.add(consumer);
-        // A message that every selector declines can wait through any number of consumers. Forget
-        // the ended ones from time to time, so that the set stays small.
+        // A message that no selector matches can outlast any number of consumers, and each is added
+        // to this set. Remove the ended consumers from time to time, so that the set stays small.
         if (done.size() % SWEEP_EVERY == 0) {
             done.removeIf(ConsumerState::isGone);
         }

@@ -91,8 +91,8 @@ final class OpenOffsets {
         int before = boundsUpTo(from - 1);
         int after = boundsUpTo(to);
         // The bounds alternate between starts and ends of open ranges, so an odd count means that
-        // the offset lies in an open range. Each edge of the closed interval that cuts such a range
-        // needs a new bound.
+        // the offset lies in an open range. If from - 1 is open, its range needs a new end at
+        // 'from'. If 'to' is open, its range needs a new start there.
         int added = before % 2 + after % 2;
         int newSize = before + added + size - after;
         if (newSize > bounds.length) {

@@ -34,7 +34,8 @@ public final class StreamFeeds {
     private long first;
     private int imports;
 
-    // The oldest message that a group has yet to load, as it was last read.
+    // The offset and send time of the oldest message that any group has yet to load. The
+    // retention's tick refreshes them, for the age of the backlog. The offset is -1 if unknown.
     private long oldestOffset = -1;
     private long oldestSentAt;
 
@@ -154,9 +155,10 @@ public final class StreamFeeds {
     /** Begins the load that {@link Dispatcher#take} has asked for, unless it is no longer due. */
     public Optional<Load> beginLoad(ConsumerState consumer) {
         GroupFeed feed = consumer.group.feed;
-        // Loading pauses while a merge imports messages, and while the dead letters are at twice
-        // their limit. An ordinary queue bounds its dead letters by refusing sends. That is not
-        // enough for a stream, whose retained messages could still fail and add more.
+        // Loading pauses while a merge appends the messages of another part of this stream (see
+        // beginImport). It also pauses once the dead letters have reached twice their limit. An
+        // ordinary queue bounds its dead letters by refusing sends. That is not enough for a
+        // stream, whose retained messages could still fail and add more.
         if (feed != null && (imports > 0 || copies.dead.isTwiceTheLimit())) {
             feed.rest();
         }

@@ -296,7 +296,7 @@ public final class StreamGroups {
 
     /*
      * After a restart or a move to this node, any unsettled message may have been delivered before.
-     * So all are flagged as redelivered, unless the group has never had a consumer.
+     * So all are flagged as redelivered, unless the group has had neither a consumer nor a seek.
      */
     private void markSeen(ConsumerGroup group) {
         if (group.feed != null && group.feed.cursor().standing() == Standing.CLAIMED) {
@@ -334,9 +334,10 @@ public final class StreamGroups {
         // Read the log's bounds only now that the cursors are in place. Earlier, the groups stood
         // at offset 0 and would have counted the trimmed messages as missed.
         feeds.refresh();
-        // Each new or repositioned cursor gets the next epoch number, and no number may be used
-        // twice. The highest one is stored only as a field of each cursor. So store a cursor that
-        // belongs to no group, or a restart would lose the number if no group has moved here.
+        // Each new or repositioned cursor gets the stream's next epoch number, and no number may be
+        // used twice. The highest one so far is stored only as a field of each cursor. The former
+        // owner may have sent only cursors of deleted groups, which are not kept. So store a cursor
+        // that belongs to no group, or a restart could lose that number.
         markDeleted(StreamStore.OWN_CURSOR, Optional.empty());
     }
 }

@@ -72,12 +72,14 @@ public final class SubscriptionRules {
     /** The facts for the report of a copy that is given up, whose content may be on disk. */
     private final IdentityHashMap<Copy, Label> labels = new IdentityHashMap<>(0);
 
-    // The copies without a guarantee that wait or are in flight.
+    // The number and size of the FIRE_AND_FORGET copies that wait or are in flight.
     private long unguaranteed;
     private long unguaranteedBytes;
 
-    // The size of the backlog that the consumer is working off: the lowest fill of the queue since
-    // it attached, or since older messages were added.
+    // The backlog that the consumer is working off, which does not count against its buffer limit.
+    // It is set to the queue's size when a consumer attaches or is disconnected as too slow, and
+    // when a message is added that is not a new publication, such as a recovered one. In between it
+    // only shrinks with the queue.
     private long backlog;
     private long backlogBytes;
 
@@ -295,8 +297,8 @@ public final class SubscriptionRules {
         }
         rivals.forEach(rival -> end(rival, taken(consumer, rival)));
         if (!hasConsumer()) {
-            // The new consumer is told how many messages wait for it. A new message normally
-            // replaces a waiting one with the same ordering key, which would make that number
+            // The new consumer is told how many messages wait for it. Under the COALESCE policy a
+            // new message replaces a waiting one with the same key, which would make that number
             // wrong. So forget the keys of the messages that wait now.
             byKey.clear();
             keysLeftOut = true;

@@ -125,8 +125,8 @@ final class Throttle {
             return 0;
         }
         leave(consumer);
-        // Restart the latency measurement, so that time spent waiting for the rate limit does not
-        // count as the queue's latency.
+        // Count the consumer as available only from now. Messages sent earlier then give no latency
+        // sample, so the wait for the throttle does not count as the queue's latency.
         consumer.markAvailable(step.now());
         return isAnybodyWaiting()
                 ? 1
@@ -305,10 +305,10 @@ final class Throttle {
     }
 
     /*
-     * Returns the milliseconds for which a group with waiting messages has had no delivery. It is
-     * Long.MAX_VALUE if the queue is paused, if nobody consumes, or if the group has never been
-     * served. A group that waits only for the rate is not stuck, however low the rate is, and gets
-     * 0.
+     * Returns the milliseconds since the last delivery to a group with waiting messages, or
+     * Long.MAX_VALUE if that group has no consumer or has never had a delivery. It is also
+     * Long.MAX_VALUE for every group if the queue is paused or has no consumer at all. Otherwise a
+     * group gets 0 if it has no waiting messages, or waits only for the rate limit, however low.
      */
     private long standstill(ConsumerGroup group) {
         if (groups.isPaused() || group.consumers.isEmpty()) {

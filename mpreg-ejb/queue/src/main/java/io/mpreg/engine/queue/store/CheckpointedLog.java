@@ -240,8 +240,8 @@ final class CheckpointedLog {
         if (!forced.isEmpty()) {
             storeBounds(new Release(forced));
         }
-        // A log without room is checked again too, because only a checkpoint notices that there is
-        // space again.
+        // Schedule another checkpoint also if the log could not write its files, as on a full disk.
+        // Only a checkpoint notices that there is space again.
         if (log.needsForce() || unforcedBytes > 0 || !log.hasRoom()) {
             checkpointLater();
         }

@@ -396,8 +396,8 @@ public final class JournalStore implements QueueStore {
     }
 
     /*
-     * Returns null for a malformed record of a batch read. Its delivery then reads it alone and
-     * reports the error.
+     * Returns null for a malformed record, so that it does not fail a whole batch read. The record
+     * is later read alone, and that read reports the error.
      */
     private static @Nullable MessageContent contentOrNull(
             EditedContents edits, long ref, JournalRecord entry) {

@@ -93,7 +93,8 @@ final class MarkWriter {
     }
 
     /*
-     * Releases the expired records and schedules the next run.
+     * Releases the expired records and, while there are more than MAX_MARKS marks, those that
+     * expire next. Then schedules the next run.
      */
     private void releaseExpired() {
         List<Kept> over = new ArrayList<>(0);

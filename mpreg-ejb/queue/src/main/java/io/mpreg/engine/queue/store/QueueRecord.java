@@ -104,7 +104,7 @@ final class QueueRecord {
                 out.text(binding.selector());
             }
         }
-        // Earlier versions ignore the fields from here on.
+        // Earlier releases stop reading here, so the following fields need no new format version.
         boolean hasTransit = !queue.transit().equals(StoredQueue.Transit.NONE);
         boolean extended =
                 hasTransit

@@ -95,7 +95,7 @@ final class StateWriter {
     }
 
     /*
-     * The caller holds the lock.
+     * The caller holds the lock on byRef.
      */
     private void write(State state, Durability level, List<Progress> callbacks) {
         byte[] record = StateRecord.write(state.sequence, state.states);

@@ -139,8 +139,8 @@ final class LetterWriter {
             if (e.code() != ErrorCode.PAYLOAD_TOO_LARGE) {
                 throw e;
             }
-            // With the added headers the dead letter is too large. Store it without them, because
-            // retrying for ever would block all later ones.
+            // The epoch header makes the dead letter too large. Store it without that header,
+            // because retrying for ever would block all later dead letters.
             put(letter, found.get().head(), content);
         }
     }
