@@ -34,7 +34,8 @@ record DefinitionMerge(QueueSettings defaults) implements DefinitionKind.Merger 
         QueueDefinition other = QueueDefinition.of(arriving.value());
         if (!Collections.disjoint(present.ids(), arriving.ids())) {
             // The definitions share an id, so they are two versions of one queue, and neither is
-            // known to be newer. Combine them, and let the present one win any conflict.
+            // known to be newer. Combine them without ranking: the one that the registry already
+            // has ('present') is passed to join() as the winner.
             return join(one, other, false)
                     .asTentative(one.tentative() && other.tentative())
                     .toBytes();

@@ -94,8 +94,9 @@ public final class HoldWriter {
             LiveQueue queue, List<Settlement> settlements, boolean inOrder) {
         QueueStore store = queue.shared().store;
         if (settlements.isEmpty()) {
-            // No such hold exists here. If this node has been deposed without noticing, the new
-            // leader may have it, so confirm the leadership before reporting success.
+            // The transaction holds none of the requested messages here. If this node has lost the
+            // leadership without noticing, it may hold them at the new leader. So confirm the
+            // leadership before reporting success.
             return write(store::confirmLead).thenCompose(confirmed -> DONE);
         }
         // Force the commit or rollback to disk, even if the queue's durability is only OS. The
@@ -163,8 +164,8 @@ public final class HoldWriter {
     }
 
     /*
-     * Adds a timeout for the caller only. The work goes on, and the next operation on this hold
-     * still waits for its writes.
+     * Fails the caller's future after PATIENCE, without cancelling the work. The next operation of
+     * the same transaction on this queue still waits until the work has ended.
      */
     private static CompletableFuture<Void> bounded(LiveQueue queue, CompletableFuture<Void> work) {
         if (work.isDone()) {

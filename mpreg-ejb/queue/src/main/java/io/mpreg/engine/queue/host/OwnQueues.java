@@ -257,8 +257,8 @@ public final class OwnQueues implements AutoCloseable {
         for (LiveQueue queue : all()) {
             for (LocalConsumer consumer : queue.consumers()) {
                 consumer.end(ConsumerEnd.STOPPED);
-                // The call above has waited a limited time for the listener to settle its
-                // deliveries. Now take back the unsettled ones, which are redelivered after the
+                // The call above has waited a limited time for a running listener to return. Now
+                // take back the deliveries that are still unsettled; they are redelivered after the
                 // next start.
                 consumer.end(ConsumerEnd.LOST);
             }

@@ -172,8 +172,8 @@ public final class TemporaryQueues {
             handles.put(name, handle);
             handle.watch();
             LiveQueue queue = handle.queue;
-            // A temporary queue that overflows is deleted. That runs on a worker, so that the
-            // sender does not wait for it.
+            // A temporary queue is deleted when a message that it gets through a binding does not
+            // fit. That runs on a worker, so that the sender does not wait for it.
             var unused =
                     queue.writer().overflow().thenRunAsync(() -> overflowed(queue), shared.workers);
             changed(name);

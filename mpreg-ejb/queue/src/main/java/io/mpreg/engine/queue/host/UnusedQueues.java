@@ -123,8 +123,8 @@ public final class UnusedQueues {
         LiveQueue queue = lull.queue;
         try {
             Optional<QueueEditor> editor = owner.editor(queue.name());
-            // The editor was looked up by name. Check that the name still belongs to this queue, so
-            // that a newer queue of that name is not deleted.
+            // The QueueEditor, which does the deletion, was looked up by name. Check that the name
+            // still belongs to this queue, so that a newer queue of that name is not deleted.
             if (editor.isPresent()
                     && owner.servedHere(queue.name()) == queue
                     && queue.call(state -> state.beginEnding(lull.version))

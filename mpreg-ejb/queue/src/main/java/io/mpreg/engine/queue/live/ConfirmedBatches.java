@@ -26,8 +26,9 @@ public final class ConfirmedBatches {
             callbacks.run();
             return;
         }
-        // Add the confirmed messages to their queues before the batch closes, so that the wake-ups
-        // of their consumers are combined too.
+        // Call accept(), which adds the confirmed messages to their queues, while the gatherer
+        // still collects wake-ups. The consumers of those messages are then also woken together at
+        // the end.
         gatherer.during(
                 () -> {
                     try {

@@ -85,8 +85,8 @@ final class DeliveryTask implements CooperativeTask {
             context.callbacks().execute(turn);
             return true;
         } catch (RuntimeException e) {
-            // The executor has refused the task. Each server has its own exception for that, so all
-            // are caught.
+            // The executor has refused the task. Each application server throws its own exception
+            // type for that, so all are caught.
             live.refused(consumer);
             return false;
         }
@@ -154,8 +154,9 @@ final class DeliveryTask implements CooperativeTask {
 
     /*
      * For a message that may crash this node, stores a raised crash count before the listener runs,
-     * because a crash leaves no time for that (see Crashes). Returns a future to wait for, or null
-     * to deliver at once. The wait for the write is limited, so that a full disk does not stop the
+     * because a crash leaves no time for that (see Crashes). Returns null to deliver at once, or a
+     * future to wait for: the write, or a pause until the message may get its turn (see
+     * SuspectTurns). The wait for the write is limited, so that a full disk does not stop the
      * deliveries.
      */
     private @Nullable CompletableFuture<?> admit(LocalDelivery delivery) {

@@ -53,8 +53,8 @@ public record QueueSend(
     /** Adds the send time, the consumer groups and the queue's defaults. */
     public StoredMessage stamped(LiveQueue queue, SendOrigin origin) {
         long now = queue.shared().millis();
-        // A stream stores every publication on its topics as an ordinary message, even if the
-        // publisher has asked for a BROADCAST or QUORUM.
+        // A stream stores a message that was published to a topic as AT_LEAST_ONCE if the publisher
+        // has asked for BROADCAST or QUORUM.
         boolean recorded = queue.streamOrNull() != null && content.topic().isPresent();
         DeliveryTerms given = recorded ? terms.undirected() : terms;
         StoredHead head =

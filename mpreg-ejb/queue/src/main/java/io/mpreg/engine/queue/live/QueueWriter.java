@@ -330,7 +330,11 @@ public final class QueueWriter {
         return outcome;
     }
 
-    /* Returns the earlier send with one of the keys, or registers this send and returns null. */
+    /*
+     * Returns the earlier send that has one of this send's deduplication keys, or registers the
+     * keys and returns null. For a redriven or moved message, the EXACTLY_ONCE keys ('lasting') are
+     * not checked, because it could match its own first send.
+     */
     @Nullable FirstSend claim(PendingSend send, boolean redriven) {
         List<DedupeKey> keys = send.keys;
         List<DedupeKey> lasting = lasting(send.message);

@@ -54,10 +54,10 @@ final class RecordPeriod implements RecordQueue {
         checkLasts();
         long[] refs = found.getAndSet(null);
         if (refs == null) {
-            // Each period (one use of the table) returns the recovered records only once, so this
-            // second call fails. For a replicated queue, renew() ends the period, and the caller
-            // can get the records from the next one. An unreplicated queue has not kept their
-            // references, so renew() does nothing there.
+            // A RecordPeriod returns the recovered records only once, so this second call fails.
+            // For a replicated queue, renew() makes the table start a new RecordPeriod, which lists
+            // them again. An unreplicated queue has not kept their references, so renew() does
+            // nothing there.
             table.renew();
             throw over();
         }

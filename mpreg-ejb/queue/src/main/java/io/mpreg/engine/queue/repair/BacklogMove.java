@@ -175,8 +175,9 @@ public final class BacklogMove extends PacedJob {
     }
 
     /*
-     * A moved message keeps its delay and its expiry. If it has no delay, it is made due now, so
-     * that the target's default delay does not apply.
+     * A moved message keeps its expiry time, if it has one, and its due time, if it was still
+     * delayed when the move began. Any other message is due at once: if the target has a default
+     * delay, the due time is set to now, so that this delay does not apply.
      */
     private QueueSend sendOf(Leaving one) {
         Copy copy = one.message.first();

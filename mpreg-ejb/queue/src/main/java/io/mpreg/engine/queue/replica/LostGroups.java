@@ -73,9 +73,10 @@ public record LostGroups(ReplicatedQueues replicas) {
     /** Returns whether the best replica has, or has now got, all entries of the damaged ones. */
     boolean salvage(LostGroup group) {
         String origin = replicas.groups().recovery().origin(group.id());
-        // If the id differs from the origin, an interrupted recovery has already given the group a
-        // new id and only needs to be finished. Copying entries from the damaged stores (the
-        // salvage) comes before that step, so it is not repeated.
+        // If the id differs from 'origin', an interrupted recovery has already assigned the queues
+        // to this successor group, while the replicas still belong to the old group, 'origin'. That
+        // recovery has already tried the salvage (copying entries from the damaged stores), so it
+        // is not repeated.
         return !origin.equals(group.id())
                 || group.source()
                         .map(survivor -> replicas.groups().salvage().complete(survivor, origin))

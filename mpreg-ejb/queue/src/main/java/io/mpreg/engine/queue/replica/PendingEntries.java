@@ -86,8 +86,8 @@ final class PendingEntries {
 
     /** Appends a message to a stream, or throws a refusal. */
     void append(StoredMessage message, List<StoredMark> marks, Progress progress) {
-        // A new leader rebuilds ordinary queues from message headers that replicas keep on the
-        // heap. Streams are read from their logs instead, so no header is kept.
+        // The 0 is the number of header bytes that replicas keep on the heap. A new leader needs
+        // those bytes to rebuild an ordinary queue, but reads a stream from its log.
         Attachment attachment = attachment(message, RecordFormats.header(message, clockOffset), 0);
         List<StoredMark> stored =
                 marks.isEmpty()

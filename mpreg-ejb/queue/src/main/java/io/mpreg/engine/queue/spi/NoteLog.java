@@ -104,8 +104,9 @@ public final class NoteLog {
     }
 
     /*
-     * Registers a stored note. If it is a snapshot that replaces the log, returns the references of
-     * all earlier notes, which the caller then removes from the store.
+     * Registers the store reference of a record of this log. If that record is a snapshot
+     * ('replaces'), returns the references of all earlier ones, which the caller then removes from
+     * the store.
      */
     private synchronized List<Long> add(long ref, boolean replaces) {
         List<Long> replaced = replaces ? List.copyOf(refs) : List.of();

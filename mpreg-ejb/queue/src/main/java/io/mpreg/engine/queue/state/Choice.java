@@ -137,10 +137,11 @@ final class Choice {
             if (verdict == Verdict.SKIPPED) {
                 if (scanned != Source.GROUP && line.has(position)) {
                     skipped.accept(scanned, position);
-                    // Skipping this copy may unblock the next message with its ordering key, which
-                    // no scan has seen. Arrivals during a scan normally do not hold back its
-                    // matches, but this message is older. So require that it is examined before any
-                    // later match is delivered.
+                    // The selector has rejected this copy, and no other consumer could take it.
+                    // Skipping it may unblock the next message with its ordering key. A message
+                    // that becomes deliverable during a scan may normally be overtaken by that
+                    // scan's matches, but this one may be older than they are. So have it examined
+                    // first.
                     outdateScans();
                 }
             } else if (line.has(position)) {

@@ -481,8 +481,8 @@ public final class ConsumerGroups {
         if (consumer.setReadAhead(deliveries) > 0) {
             credited(consumer);
         } else {
-            // The consumer has lost credit. It may have been woken for messages that it can no
-            // longer take, so wake the others.
+            // The consumer's credit may have shrunk. It may have been woken for messages that it
+            // can no longer take, so wake the others.
             wakeAll();
         }
     }

@@ -243,8 +243,8 @@ final class ParkedMessages implements SendForwarder.Route {
     }
 
     /*
-     * The target queue has confirmed the forwarded messages. Commits that wait for them can go on
-     * now, without waiting until their removal from this local queue is on disk.
+     * Forwarded or discarded messages have left this parking queue. A transaction's commit that
+     * waits for them in flush() can go on now, without waiting until their removal is on disk.
      */
     @Override
     public void removing() {

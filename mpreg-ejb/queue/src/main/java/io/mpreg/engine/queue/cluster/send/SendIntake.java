@@ -70,8 +70,8 @@ final class SendIntake {
                             : storedBefore(batch);
         } catch (MpregException unreadable) {
             // The store could not be searched for repeated sends, so accepting the batch could
-            // store duplicates. Answer NOT_TAKEN for every send. The sender tries again, and
-            // reports the outcome as uncertain if the failure lasts.
+            // store duplicates. Answer NOT_TAKEN for every send. The sending node tries again until
+            // the sends are overdue.
             endEpoch(batch);
             end(batch, outcomes);
             return CompletableFuture.completedFuture(Arrays.asList(outcomes));

@@ -199,9 +199,10 @@ final class SendLine {
             sends.park(queue, waiting.remove());
             return true;
         }
-        // An overdue send fails only if its owner is gone or has changed, or if this node is
-        // stopping. If the queue is still at the same owner, that owner is taken to be slow, and
-        // the send keeps waiting.
+        // 'owner' is the node that got the last batch; it is null before the first batch and after
+        // sends were put back for a retry. If that node still has the queue, an overdue send has
+        // only waited behind slow batches, and is still sent. Otherwise, or if this node is
+        // stopping, it fails.
         if (overdue && (sends.isClosed() || to == null || !to.equals(owner))) {
             sends.refused.increment();
             sends.fail(waiting.remove(), location.refusal(queue, oldest.uncertain));
