@@ -161,8 +161,9 @@ final class NodeSubscriptionQueues implements SubscriptionQueues {
                                 context, new Completions(context.callbacks(), shared.batches))
                         .at(new Seat("", 0, 0, sharing));
         // A subscriber that does not share its subscription must not start before the queue's owner
-        // has admitted it. So it attaches as exclusive: while the queue has no owner, an exclusive
-        // consumer fails to attach, whereas any other starts and waits for an owner.
+        // has admitted it, so it attaches as exclusive. Every consumer first waits a limited time
+        // for an owner, unless the owner is known to be away. If none has admitted it by then, an
+        // exclusive consumer fails to attach, whereas any other starts and keeps looking.
         ConsumerSpec spec = ConsumerSpec.of(queue).exclusive(sharing != ConsumerSharing.SHARED);
         return placement
                 .newConsumerScope()

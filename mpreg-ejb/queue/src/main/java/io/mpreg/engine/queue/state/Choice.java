@@ -137,11 +137,12 @@ final class Choice {
             if (verdict == Verdict.SKIPPED) {
                 if (scanned != Source.GROUP && line.has(position)) {
                     skipped.accept(scanned, position);
-                    // The selector has rejected this copy, and no other consumer could take it.
-                    // Skipping it may unblock the next message with its ordering key. A message
-                    // that becomes deliverable during a scan may normally be overtaken by that
-                    // scan's matches, but this one may be older than they are. So have it examined
-                    // first.
+                    // The consumer has just skipped a copy that was reserved for it, which may
+                    // unblock the next message with the same ordering key. The selector has not
+                    // tested that message, and it may be older than the matches in this batch.
+                    // Those matches would normally be delivered without another test of the
+                    // messages before them. outdateScans() forces that test, so that they do not
+                    // overtake the unblocked message.
                     outdateScans();
                 }
             } else if (line.has(position)) {

@@ -89,8 +89,10 @@ final class RelocationArrivals {
     }
 
     /*
-     * A stopping node refuses a queue for its own store, because that queue would have to move
-     * again.
+     * Returns whether a move that has already begun may store its next step here (begin refuses
+     * every new move to a stopping node). If this node has started to stop meanwhile, a move into
+     * its own store is refused, because the queue would have to move again. A move into a
+     * replicated store goes on.
      */
     private boolean takes(RelocationStep step) {
         return step.home().replicated() || !directory.hosts().isLeaving();
