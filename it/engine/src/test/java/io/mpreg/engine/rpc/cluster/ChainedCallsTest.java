@@ -6,14 +6,18 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.mpreg.api.Guarantee;
 import io.mpreg.api.Headers;
 import io.mpreg.api.MpregLimitException;
+import io.mpreg.api.codec.Codecs;
 import io.mpreg.api.rpc.Command;
 import io.mpreg.api.rpc.FunctionSpec;
 import io.mpreg.api.rpc.RpcClient;
 import io.mpreg.api.rpc.RpcRequest;
+import io.mpreg.api.spi.Identity;
 import io.mpreg.api.topic.Publication;
+import io.mpreg.api.topic.TopicClient;
 import io.mpreg.engine.registry.RegistrySteps;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
@@ -98,5 +102,34 @@ class ChainedCallsTest {
                 .hasCauseInstanceOf(MpregLimitException.class);
         assertThatThrownBy(() -> nodes.await(rpc().submitAsync(workflow)))
                 .hasCauseInstanceOf(MpregLimitException.class);
+    }
+
+    @Test
+    void aFullShareOfAUserDoesNotStopAChain() {
+        try (RegistrySteps secured =
+                new RegistrySteps(
+                                1,
+                                "mpreg.transport.secured",
+                                "true",
+                                "mpreg.rpc.durable-calls",
+                                "10",
+                                "mpreg.security.user-share",
+                                "0.1")
+                        .form("a")) {
+            secured.application("a").rpc().register(SECOND, call -> new CompletableFuture<>());
+            secured.pass(1_000);
+            TopicClient ann =
+                    secured.node("a")
+                            .as(new Identity("ann", Set.of("mpreg-client")))
+                            .client("test", Codecs.plain())
+                            .topics();
+            secured.await(ann.publishAsync(NEXT));
+            assertThatThrownBy(() -> secured.await(ann.publishAsync(NEXT)))
+                    .hasCauseInstanceOf(MpregLimitException.class);
+
+            var chained = ann.publishAsync(NEXT.header(Headers.CHAIN, "first"));
+
+            assertThat(secured.await(chained).matched()).isOne();
+        }
     }
 }
