@@ -124,8 +124,9 @@ public enum ErrorCode {
 
     /**
      * A queue is full ("capacity"), the node is short of memory, another limit is reached, or the
-     * breaker of the connection is open ({@code details.breaker}). Nothing was carried out. Or a
-     * {@code DISCONNECT} subscription was too slow.
+     * breaker of the connection is open ({@code details.breaker}). Nothing was carried out, except
+     * that a message by topic may still reach some of its receivers. Or a {@code DISCONNECT}
+     * subscription was too slow.
      *
      * <p>Remedy: Try again after {@code details.retryAfterMs}, consume faster, or raise the limit
      * in the message.
