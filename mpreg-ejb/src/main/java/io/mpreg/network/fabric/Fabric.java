@@ -14,6 +14,7 @@ import io.mpreg.network.fabric.mesh.Mesh;
 import io.mpreg.network.fabric.mesh.MeshContext;
 import io.mpreg.network.fabric.mesh.MeshCounters;
 import io.mpreg.network.fabric.mesh.PeerIdentity;
+import io.mpreg.network.fabric.mesh.PeerReleases;
 import io.mpreg.network.fabric.proof.MemberCredentials;
 import io.mpreg.network.fabric.proof.ProofSettings;
 import io.mpreg.network.fabric.seed.DnsSeeds;
@@ -109,7 +110,8 @@ public final class Fabric implements AutoCloseable {
                         platform,
                         this::execute,
                         counters,
-                        new AtomicReference<>(Greetings.NONE));
+                        new AtomicReference<>(Greetings.NONE),
+                        new PeerReleases());
         mesh = new Mesh(context, sources, settings.redialDelay());
         group = new ChannelGroup(context, mesh);
     }

@@ -93,8 +93,7 @@ class RollingUpgradeTest {
 
         assertThat(heard).containsExactly("7.1", "called", "order");
         assertThat(nodes.client("peer").explain("quakes.peru").receivers()).isNotEmpty();
-        Cluster cluster = nodes.node("this").cluster().orElseThrow();
-        assertThat(cluster.version(cluster.member("peer").orElseThrow())).isEqualTo(2);
+
         assertThat(metric(client, "unknownFrames")).isPositive();
         assertThat(metric(client, "failedFrames")).isZero();
     }

@@ -15,6 +15,7 @@ import io.mpreg.engine.cluster.spi.Lane;
 import io.mpreg.engine.cluster.spi.Member;
 import io.mpreg.engine.cluster.spi.MemberInfo;
 import io.mpreg.engine.cluster.spi.OutboxPolicy;
+import io.mpreg.engine.cluster.spi.ReleaseLevel;
 import io.mpreg.engine.cluster.spi.RequestHandler;
 import io.mpreg.engine.cluster.spi.SendResult;
 import io.mpreg.engine.cluster.spi.Standing;
@@ -63,6 +64,8 @@ public final class Cluster implements AutoCloseable {
     private final Questions questions;
     private final ReplicatedCatalog catalog;
     private final ClockOffsets offsets;
+    private final ReleaseGate releaseGate = new ReleaseGate(this);
+    private final ReleaseAdmission admission;
     private final List<Consumer<Member>> joinListeners = new CopyOnWriteArrayList<>();
     private final List<Consumer<Member>> lossListeners = new CopyOnWriteArrayList<>();
     private final List<Runnable> firstPeerListeners = new CopyOnWriteArrayList<>();
@@ -95,6 +98,7 @@ public final class Cluster implements AutoCloseable {
         questions = new Questions(self, this);
         catalog = new ReplicatedCatalog(self, settings, platform, links, memory);
         offsets = new ClockOffsets(questions, platform.clock());
+        admission = new ReleaseAdmission(this, platform.clock());
         catalog.put(NODE, "version", version.getBytes(StandardCharsets.UTF_8));
     }
 
@@ -102,6 +106,7 @@ public final class Cluster implements AutoCloseable {
     public void start() {
         announceUrl();
         timers.schedule(settings.gossipInterval(), this::round);
+        group.admitBy(admission);
         group.start(
                 new Group.Listener() {
                     @Override
@@ -171,9 +176,21 @@ public final class Cluster implements AutoCloseable {
         return group.discovery();
     }
 
-    /** Returns the protocol version of another member; 0 before its first frame. */
-    public int version(Member member) {
-        return links.version(member);
+    /** Returns the gate for the features that an older release would misread. */
+    public ReleaseGate releaseGate() {
+        return releaseGate;
+    }
+
+    /**
+     * Returns the release of a member, for the registry. A feature asks the {@link #releaseGate}.
+     */
+    public ReleaseLevel release(Member member) {
+        return group.release(member);
+    }
+
+    /** Returns the running nodes that a release keeps apart from this one, each with the remedy. */
+    public Map<String, String> refusedNodes() {
+        return admission.refused();
     }
 
     /** Returns the threads for the work between members; they must run no application code. */

@@ -6,6 +6,7 @@ import io.mpreg.concurrent.Futures;
 import io.mpreg.engine.cluster.Cluster;
 import io.mpreg.engine.cluster.Questions;
 import io.mpreg.engine.cluster.spi.Member;
+import io.mpreg.engine.cluster.spi.ReleaseLevel;
 import io.mpreg.engine.consensus.StoreHealing;
 import io.mpreg.engine.consensus.VotingGroups;
 import io.mpreg.engine.consensus.spi.ReplicaDisk;
@@ -28,6 +29,7 @@ import io.mpreg.engine.registry.spi.SharedRegistry;
 import io.mpreg.engine.registry.spi.Tenure;
 import io.mpreg.engine.registry.state.DefinitionKey;
 import io.mpreg.engine.registry.state.Definitions;
+import io.mpreg.engine.registry.state.LevelRecord;
 import io.mpreg.engine.registry.state.Lineage;
 import io.mpreg.engine.registry.state.NodeRecord;
 import io.mpreg.engine.registry.state.RegistryQuestions;
@@ -122,7 +124,13 @@ public final class ClusterRegistry implements SharedRegistry, AutoCloseable {
         retirement = new Retirement(member);
         repair = new RegistryRepair(member);
         cluster.standing(currency);
+        storedLevel().ifPresent(cluster.releaseGate()::restore);
+        copy.watch(LevelRecord.KIND, key -> storedLevel().ifPresent(cluster.releaseGate()::raise));
         answerAsLeader();
+    }
+
+    private Optional<ReleaseLevel> storedLevel() {
+        return copy.find(LevelRecord.KEY).map(LevelRecord::read);
     }
 
     private void answerAsLeader() {

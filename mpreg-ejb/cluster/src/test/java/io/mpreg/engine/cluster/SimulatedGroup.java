@@ -4,6 +4,8 @@ import io.mpreg.engine.cluster.spi.Discovery;
 import io.mpreg.engine.cluster.spi.Greetings;
 import io.mpreg.engine.cluster.spi.Group;
 import io.mpreg.engine.cluster.spi.Member;
+import io.mpreg.engine.cluster.spi.ReleaseCheck;
+import io.mpreg.engine.cluster.spi.ReleaseLevel;
 import io.mpreg.engine.time.Clock;
 import io.mpreg.engine.time.Platform;
 import io.mpreg.engine.time.Timers;
@@ -30,6 +32,7 @@ public final class SimulatedGroup implements Group {
     volatile @Nullable Listener listener;
     volatile List<Member> view;
     volatile Greetings greetings = Greetings.NONE;
+    volatile ReleaseCheck admission = ReleaseCheck.NONE;
     volatile boolean paused;
     volatile boolean dead;
     volatile long viewNumber;
@@ -113,6 +116,16 @@ public final class SimulatedGroup implements Group {
     @Override
     public void greetWith(Greetings given) {
         greetings = given;
+    }
+
+    @Override
+    public void admitBy(ReleaseCheck check) {
+        admission = check;
+    }
+
+    @Override
+    public ReleaseLevel release(Member member) {
+        return network.release(member);
     }
 
     @Override

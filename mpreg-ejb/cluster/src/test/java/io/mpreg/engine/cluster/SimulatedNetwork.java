@@ -2,12 +2,16 @@ package io.mpreg.engine.cluster;
 
 import io.mpreg.engine.cluster.spi.Discovery;
 import io.mpreg.engine.cluster.spi.Member;
+import io.mpreg.engine.cluster.spi.ReleaseCheck;
+import io.mpreg.engine.cluster.spi.ReleaseLevel;
 import io.mpreg.engine.time.Scheduler;
 import io.mpreg.engine.time.VirtualTime;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -43,6 +47,9 @@ public final class SimulatedNetwork {
     private final Map<String, SimulatedGroup> groups = new LinkedHashMap<>();
     private final Map<List<Member>, Pipe> pipes = new LinkedHashMap<>();
     private final Set<List<String>> cuts = ConcurrentHashMap.newKeySet();
+    private final Map<String, ReleaseLevel> installed = new HashMap<>();
+    private final Map<Member, ReleaseLevel> releases = new ConcurrentHashMap<>();
+    private volatile Set<Set<Member>> refusals = Set.of();
     private Interceptor interceptor = (from, to, message) -> message;
     private List<String> seeds = List.of();
     private UnaryOperator<String> clusterOf = node -> "";
@@ -88,8 +95,48 @@ public final class SimulatedNetwork {
         if (before != null) {
             before.dead = true;
         }
+        releases.put(group.self(), installed.getOrDefault(node, ReleaseLevel.CURRENT));
         groups.put(node, group);
         return group;
+    }
+
+    /** Sets the release that nodes claim from their next start on. They still run this code. */
+    public synchronized void installRelease(ReleaseLevel release, String... nodes) {
+        if (installed.isEmpty()) {
+            watchReleases();
+        }
+        Arrays.stream(nodes).forEach(node -> installed.put(node, release));
+    }
+
+    ReleaseLevel release(Member member) {
+        return releases.getOrDefault(member, ReleaseLevel.CURRENT);
+    }
+
+    private synchronized void watchReleases() {
+        time.schedule(Duration.ofMillis(500), this::watchReleases);
+        if (!findRefusals().equals(refusals)) {
+            agree();
+        }
+    }
+
+    /* Releases before 0.5 refuse nobody. */
+    private Set<Set<Member>> findRefusals() {
+        Set<Set<Member>> found = new HashSet<>();
+        List<SimulatedGroup> running =
+                groups.values().stream().filter(one -> !one.dead && one.listener != null).toList();
+        for (SimulatedGroup judge : running) {
+            for (SimulatedGroup peer : running) {
+                var claim =
+                        new ReleaseCheck.Claim(release(peer.self()), peer.admission.level(), true);
+                if (!judge.equals(peer)
+                        && !release(judge.self()).isBelow(ReleaseLevel.V0_5)
+                        && !cuts.contains(List.of(peer.self().node(), judge.self().node()))
+                        && judge.admission.refusal(peer.self().node(), claim).isPresent()) {
+                    found.add(Set.of(judge.self(), peer.self()));
+                }
+            }
+        }
+        return found;
     }
 
     /** Sets the seeds of all nodes; without any, they are the nodes that have ever started. */
@@ -221,13 +268,16 @@ public final class SimulatedNetwork {
 
     /* Each running member joins the first subgroup with which it is fully connected. */
     private synchronized void agree() {
+        if (!installed.isEmpty()) {
+            refusals = findRefusals();
+        }
         List<List<SimulatedGroup>> subgroups = new ArrayList<>();
         for (SimulatedGroup group : groups.values()) {
             if (!group.dead && !group.paused && group.listener != null) {
                 subgroups.stream()
                         .filter(
                                 all ->
-                                        cuts.isEmpty()
+                                        (cuts.isEmpty() && refusals.isEmpty())
                                                 || all.stream()
                                                         .noneMatch(
                                                                 other ->
@@ -285,7 +335,8 @@ public final class SimulatedNetwork {
     }
 
     private boolean isCut(SimulatedGroup from, SimulatedGroup to) {
-        return !cuts.isEmpty() && cuts.contains(List.of(from.self().node(), to.self().node()));
+        return (!cuts.isEmpty() && cuts.contains(List.of(from.self().node(), to.self().node())))
+                || (!refusals.isEmpty() && refusals.contains(Set.of(from.self(), to.self())));
     }
 
     /** The messages in flight from one member to another. */

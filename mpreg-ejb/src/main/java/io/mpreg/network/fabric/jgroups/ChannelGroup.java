@@ -5,6 +5,8 @@ import io.mpreg.engine.cluster.spi.Discovery;
 import io.mpreg.engine.cluster.spi.Greetings;
 import io.mpreg.engine.cluster.spi.Group;
 import io.mpreg.engine.cluster.spi.Member;
+import io.mpreg.engine.cluster.spi.ReleaseCheck;
+import io.mpreg.engine.cluster.spi.ReleaseLevel;
 import io.mpreg.engine.time.Clock;
 import io.mpreg.executor.WorkerSettings;
 import io.mpreg.network.fabric.mesh.Mesh;
@@ -95,6 +97,16 @@ public final class ChannelGroup implements Group {
     @Override
     public void greetWith(Greetings greetings) {
         context.greetings().set(greetings);
+    }
+
+    @Override
+    public void admitBy(ReleaseCheck check) {
+        context.releases().admitBy(check);
+    }
+
+    @Override
+    public ReleaseLevel release(Member member) {
+        return member.equals(self()) ? ReleaseLevel.CURRENT : context.releases().of(member);
     }
 
     @Override

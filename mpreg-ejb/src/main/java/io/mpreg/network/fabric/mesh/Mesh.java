@@ -199,7 +199,10 @@ public final class Mesh {
         }
         int limit = (int) (context.failureTimeout().toMillis() / TICK.toMillis());
         for (MeshPeer peer : peers.all()) {
-            if (peer.isSilentAfterTick(limit)) {
+            if (context.releases().refusal(peer.identity().member()).isPresent()) {
+                // The next dial of either side logs the reason.
+                peers.remove(peer);
+            } else if (peer.isSilentAfterTick(limit)) {
                 dropSilent(peer);
             } else if (peer.isUnusedAfterTick(limit / 2)) {
                 context.threads().execute(() -> peer.send(new byte[] {MeshCodec.KEEPALIVE}));

@@ -25,7 +25,8 @@ public record MeshContext(
         Platform platform,
         Executor threads,
         MeshCounters counters,
-        AtomicReference<Greetings> greetings) {
+        AtomicReference<Greetings> greetings,
+        PeerReleases releases) {
 
     MeshHandshake handshake(boolean dials) {
         return new MeshHandshake(
@@ -33,6 +34,7 @@ public record MeshContext(
                 credentials.proofs(),
                 platform.clock(),
                 Objects.requireNonNull(greetings.get()),
+                releases,
                 dials);
     }
 }

@@ -2,6 +2,7 @@ package io.mpreg.network.fabric.mesh;
 
 import io.mpreg.engine.cluster.spi.Greetings;
 import io.mpreg.engine.cluster.spi.Member;
+import io.mpreg.engine.cluster.spi.ReleaseCheck;
 import io.mpreg.engine.time.Clock;
 import io.mpreg.network.fabric.proof.MembershipProof;
 import io.mpreg.network.fabric.seed.Seed;
@@ -15,6 +16,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,11 +40,13 @@ final class MeshHandshake {
     private final List<MembershipProof> proofs;
     private final Clock clock;
     private final Greetings greetings;
+    private final PeerReleases releases;
     private final boolean dials;
     private final byte[] ownChallenge;
     private byte @Nullable [] otherChallenge;
+    private Optional<ReleaseCheck.Claim> otherRelease = Optional.empty();
 
-    /** The end of the acceptor's identity, which a node of 0.3.0 neither writes nor reads. */
+    /** The end of the acceptor's identity. */
     private byte[] greeting = {};
 
     /**
@@ -58,8 +62,10 @@ final class MeshHandshake {
             List<MembershipProof> proofs,
             Clock clock,
             Greetings greetings,
+            PeerReleases releases,
             boolean dials) {
         this.greetings = greetings;
+        this.releases = releases;
         this.self = self;
         this.proofs = proofs;
         this.clock = clock;
@@ -73,6 +79,7 @@ final class MeshHandshake {
                             out.writeShort(VERSION);
                             out.writeShort(OLDEST);
                             out.write(nonce);
+                            releases.write(out);
                         });
     }
 
@@ -85,7 +92,7 @@ final class MeshHandshake {
     }
 
     void readChallenge(byte[] frame) throws IOException {
-        DataInput in = MeshCodec.open(MeshCodec.CHALLENGE, frame);
+        DataInputStream in = MeshCodec.open(MeshCodec.CHALLENGE, frame);
         int version = in.readUnsignedShort();
         int oldest = in.readUnsignedShort();
         if (version < OLDEST) {
@@ -104,6 +111,7 @@ final class MeshHandshake {
                             + " have none in common; upgrade one release at a time");
         }
         in.readFully(new byte[NONCE_BYTES]);
+        otherRelease = PeerReleases.read(in);
         otherChallenge = frame;
     }
 
@@ -164,12 +172,25 @@ final class MeshHandshake {
                             + "'; check mpreg.node.cluster and the seeds");
         }
         Proven proven = new Proven(peer, in.readUTF());
+        checkRelease(peer.member(), in.available() > 0);
         if (!dials) {
             greeting = greetings.greet(peer.member());
         } else if (in.available() > 0) {
             greetings.greeted(peer.member(), in.readAllBytes());
         }
         return proven;
+    }
+
+    private void checkRelease(Member peer, boolean greets) throws PeerRefusedException {
+        if (otherRelease.isPresent()) {
+            releases.told(peer, otherRelease.get());
+        } else if (dials) {
+            releases.answered(peer, greets);
+        }
+        Optional<PeerRefusedException> refusal = releases.refusal(peer);
+        if (refusal.isPresent()) {
+            throw refusal.get();
+        }
     }
 
     private void verify(byte[] transcript, DataInput in) throws IOException {

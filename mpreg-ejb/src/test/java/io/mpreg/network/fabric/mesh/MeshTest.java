@@ -94,7 +94,8 @@ class MeshTest {
                                 new Platform(time, time, Runnable::run, Thread::new),
                                 Runnable::run,
                                 new MeshCounters(),
-                                new AtomicReference<>(greetings)),
+                                new AtomicReference<>(greetings),
+                                new PeerReleases()),
                         List.of(),
                         Duration.ofSeconds(5));
         mesh.start(
@@ -114,7 +115,8 @@ class MeshTest {
     private final class Call implements Channel {
         final List<byte[]> answers = new ArrayList<>();
         final MeshHandshake handshake =
-                new MeshHandshake(caller, credentials.proofs(), time, greetings, true);
+                new MeshHandshake(
+                        caller, credentials.proofs(), time, greetings, new PeerReleases(), true);
         final FrameReceiver node = mesh.accept("test", this);
         int closed;
         boolean hasThreads;

@@ -52,7 +52,8 @@ class SeedSurveyTest {
                                 new Platform(time, time, Runnable::run, Thread::new),
                                 Runnable::run,
                                 new MeshCounters(),
-                                new AtomicReference<>(Greetings.NONE)),
+                                new AtomicReference<>(Greetings.NONE),
+                                new PeerReleases()),
                         book,
                         List.of(sources));
     }

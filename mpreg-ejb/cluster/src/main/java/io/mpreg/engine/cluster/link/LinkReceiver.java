@@ -31,7 +31,7 @@ final class LinkReceiver {
     /** The incomplete frame of each lane. */
     private final Map<Integer, ByteArrayOutputStream> partial = new HashMap<>();
 
-    private volatile int version;
+    private int version;
     private int epoch;
     private int sequence;
     private long failures;
@@ -46,11 +46,6 @@ final class LinkReceiver {
         this.context = context;
         this.handlers = handlers;
         this.interrupted = interrupted;
-    }
-
-    /** Returns the sender's protocol version; 0 before its first batch. */
-    int version() {
-        return version;
     }
 
     synchronized void receive(byte[] bytes, int offset, int length) {

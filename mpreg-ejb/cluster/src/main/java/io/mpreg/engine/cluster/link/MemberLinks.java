@@ -160,12 +160,6 @@ public final class MemberLinks {
         }
     }
 
-    /** Returns the protocol version of a member; 0 if it is not known. */
-    public int version(Member member) {
-        Ends link = links.get(member);
-        return link == null ? 0 : link.receiver.version();
-    }
-
     public void increment(LinkCounter counter) {
         context.counter(counter).increment();
     }

@@ -64,6 +64,14 @@ public interface Group extends AutoCloseable {
     /** Sets the greetings, before the start. */
     default void greetWith(Greetings greetings) {}
 
+    /** Sets the test of the peers' releases, before the start. */
+    default void admitBy(ReleaseCheck check) {}
+
+    /** Returns the release of a member, which may be this one. It takes no lock of the engine. */
+    default ReleaseLevel release(Member member) {
+        return ReleaseLevel.CURRENT;
+    }
+
     /** Returns how far the nodes that the configuration names are found. */
     default Discovery discovery() {
         return Discovery.NOBODY;

@@ -1,5 +1,6 @@
 package io.mpreg.engine.cluster.spi;
 
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
@@ -24,6 +25,11 @@ public interface Standing {
 
     /** Returns the ids of all nodes of the cluster, running or not, this one included. */
     Set<String> nodes();
+
+    /** Returns the release that each node in the registry is known to have reached. */
+    default Map<String, ReleaseLevel> releases() {
+        return Map.of();
+    }
 
     /**
      * Returns the nodes of which the cluster needs a majority, running or not; none while this node

@@ -3,10 +3,13 @@ package io.mpreg.engine.registry.local;
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.NodeInfo;
+import io.mpreg.engine.cluster.spi.ReleaseLevel;
 import io.mpreg.engine.journal.spi.StorageDamage;
 import io.mpreg.engine.registry.state.Definitions;
 import io.mpreg.engine.registry.state.Delta;
+import io.mpreg.engine.registry.state.LevelRecord;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
@@ -43,7 +46,25 @@ record StoredRegistry(LocalContent content, long lapsedAt) {
             content.apply(record);
             lapsedAt = record.lapsedAt();
         }
+        content.find(LevelRecord.KEY)
+                .ifPresent(level -> checkLevel(owner, LevelRecord.read(level)));
         return new StoredRegistry(content, lapsedAt);
+    }
+
+    private static void checkLevel(NodeInfo owner, ReleaseLevel level) {
+        if (ReleaseLevel.CURRENT.isBelow(level)) {
+            throw MpregException.of(
+                    ErrorCode.STORAGE_CORRUPT,
+                    "node '"
+                            + owner.node()
+                            + "' runs release "
+                            + ReleaseLevel.CURRENT
+                            + ", which is below the release level "
+                            + level
+                            + " of its data folder; start it with MPREG "
+                            + level,
+                    Map.of(StorageDamage.NEWER, true));
+        }
     }
 
     private static List<byte[]> replay(Optional<RegistryLog> log, boolean shared) {

@@ -2,11 +2,13 @@ package io.mpreg.engine.registry.member;
 
 import io.mpreg.engine.cluster.spi.Discovery;
 import io.mpreg.engine.cluster.spi.Member;
+import io.mpreg.engine.cluster.spi.ReleaseLevel;
 import io.mpreg.engine.consensus.GroupDirectory;
 import io.mpreg.engine.registry.spi.Definition;
 import io.mpreg.engine.registry.state.DefinitionKey;
 import io.mpreg.engine.registry.state.Definitions;
 import io.mpreg.engine.registry.state.Delta;
+import io.mpreg.engine.registry.state.LevelRecord;
 import io.mpreg.engine.registry.state.Lineage;
 import io.mpreg.engine.registry.state.NodeRecord;
 import io.mpreg.engine.registry.voter.RegistryMachine;
@@ -73,7 +75,9 @@ final class Founding {
 
     /** Returns whether this node lets no registry be founded, although most nodes may be here. */
     boolean objects(Discovery found) {
-        return lostRegistry || ((bringsData || found.olderRelease()) && !found.missing().isEmpty());
+        return lostRegistry
+                || !context.cluster.refusedNodes().isEmpty()
+                || ((bringsData || found.olderRelease()) && !found.missing().isEmpty());
     }
 
     boolean mayFound(Discovery found) {
@@ -242,7 +246,13 @@ final class Founding {
                                 context.cluster.self().incarnation(),
                                 false,
                                 true,
-                                NodeRecord.Lease.TIMED)));
+                                NodeRecord.Lease.TIMED,
+                                context.cluster.release(context.cluster.self()))));
+        // A new cluster has all features from its first request on.
+        if (from.lineage().isEmpty()
+                && context.cluster.releaseGate().nodesBelow(ReleaseLevel.CURRENT).isEmpty()) {
+            entries.put(LevelRecord.KEY, Optional.of(LevelRecord.of(ReleaseLevel.CURRENT, index)));
+        }
         Delta whole = new Delta(Optional.of(lineage), index, entries, present.deleted());
         context.copy.follow(whole);
         creation =

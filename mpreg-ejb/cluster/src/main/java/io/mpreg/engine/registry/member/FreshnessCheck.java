@@ -4,6 +4,7 @@ import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.engine.cluster.spi.Discovery;
 import io.mpreg.engine.cluster.spi.Member;
+import io.mpreg.engine.cluster.spi.ReleaseLevel;
 import io.mpreg.engine.cluster.spi.Standing;
 import io.mpreg.engine.cluster.spi.WithoutMajority;
 import io.mpreg.engine.registry.state.Lineage;
@@ -20,6 +21,7 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
 
 /**
  * The check that this node is current.
@@ -141,6 +143,12 @@ public final class FreshnessCheck implements Standing {
     }
 
     @Override
+    public Map<String, ReleaseLevel> releases() {
+        return context.copy.agreed().nodes().entrySet().stream()
+                .collect(Collectors.toMap(Map.Entry::getKey, node -> node.getValue().release()));
+    }
+
+    @Override
     public Set<String> voters() {
         return new TreeSet<>(context.copy.agreed().voters());
     }
@@ -173,7 +181,10 @@ public final class FreshnessCheck implements Standing {
         // A node with an old copy may think its lease unlimited, so it first looks for the others.
         unlimited =
                 context.copy.agreed().node(context.self()).lease() == NodeRecord.Lease.UNLIMITED
-                        && (everCurrent || (!isStarting() && follower.chosen().isEmpty()));
+                        && (everCurrent
+                                || (!isStarting()
+                                        && follower.chosen().isEmpty()
+                                        && !refusesVoter()));
         String found = obstacle(neighbours, now);
         obstacle = found;
         cleared = found.isEmpty() ? neighbours.view() : List.of();
@@ -200,6 +211,11 @@ public final class FreshnessCheck implements Standing {
         } else {
             held.expire(now, this::refusal);
         }
+    }
+
+    /* The other node of a pair then serves alone, and this one must not begin to do the same. */
+    private boolean refusesVoter() {
+        return awayVoters().stream().anyMatch(context.cluster.refusedNodes()::containsKey);
     }
 
     public long refused() {
@@ -245,6 +261,10 @@ public final class FreshnessCheck implements Standing {
         Discovery found = context.cluster.discovery();
         if (found.idTaken()) {
             return "another node has its id; give each its own mpreg.node.id";
+        }
+        Optional<String> refusal = context.cluster.refusedNodes().values().stream().findFirst();
+        if (refusal.isPresent()) {
+            return "it finds no leader of the registry, and " + refusal.get();
         }
         List<String> away = awayVoters();
         if (!away.isEmpty()) {
@@ -299,7 +319,10 @@ public final class FreshnessCheck implements Standing {
 
     private boolean isPair(int known) {
         Discovery found = context.cluster.discovery();
-        return Math.max(known, found.expected()) == 2 && !found.idTaken() && !found.olderRelease();
+        return Math.max(known, found.expected()) == 2
+                && !found.idTaken()
+                && !found.olderRelease()
+                && context.cluster.refusedNodes().isEmpty();
     }
 
     /* Even with an unlimited lease, a node may miss the provisional changes of the other. */

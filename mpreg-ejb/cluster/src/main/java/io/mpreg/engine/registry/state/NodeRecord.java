@@ -1,6 +1,7 @@
 package io.mpreg.engine.registry.state;
 
 import io.mpreg.engine.cluster.spi.Member;
+import io.mpreg.engine.cluster.spi.ReleaseLevel;
 import io.mpreg.wire.bin.BinaryReader;
 import io.mpreg.wire.bin.BinaryWriter;
 
@@ -9,12 +10,15 @@ import io.mpreg.wire.bin.BinaryWriter;
  *
  * @param incarnation the start of the node that has last asked for a lease
  * @param stopping true if that run has announced its stop
+ * @param release the release of that run; 0.4 if a leader before 0.5.0 has written the record
  */
-public record NodeRecord(long incarnation, boolean stopping, boolean voter, Lease lease) {
+public record NodeRecord(
+        long incarnation, boolean stopping, boolean voter, Lease lease, ReleaseLevel release) {
     public static final String KIND = "node";
 
     /** The record of a node that the cluster does not know. */
-    public static final NodeRecord NONE = new NodeRecord(0, false, false, Lease.NONE);
+    public static final NodeRecord NONE =
+            new NodeRecord(0, false, false, Lease.NONE, ReleaseLevel.V0_4);
 
     /** The lease that a node may hold. The ordinals are stored. */
     public enum Lease {
@@ -46,16 +50,30 @@ public record NodeRecord(long incarnation, boolean stopping, boolean voter, Leas
      */
     public NodeRecord inherited() {
         return new NodeRecord(
-                incarnation, stopping, false, lease == Lease.NONE ? Lease.NONE : Lease.TIMED);
+                incarnation,
+                stopping,
+                false,
+                lease == Lease.NONE ? Lease.NONE : Lease.TIMED,
+                release);
     }
 
     public byte[] toBytes() {
         return BinaryWriter.record(
-                out -> out.number(incarnation).flag(stopping).flag(voter).octet(lease.ordinal()));
+                out ->
+                        release.write(
+                                out.number(incarnation)
+                                        .flag(stopping)
+                                        .flag(voter)
+                                        .octet(lease.ordinal())));
     }
 
     static NodeRecord of(byte[] bytes) {
         BinaryReader in = BinaryReader.record(bytes);
-        return new NodeRecord(in.number(), in.flag(), in.flag(), Lease.values()[in.octet()]);
+        return new NodeRecord(
+                in.number(),
+                in.flag(),
+                in.flag(),
+                Lease.values()[in.octet()],
+                in.hasMoreFields() ? ReleaseLevel.read(in) : ReleaseLevel.V0_4);
     }
 }

@@ -2,10 +2,12 @@ package io.mpreg.engine.registry.voter;
 
 import io.mpreg.engine.cluster.Cluster;
 import io.mpreg.engine.cluster.spi.Member;
+import io.mpreg.engine.cluster.spi.ReleaseLevel;
 import io.mpreg.engine.consensus.spi.ElasticMachine;
 import io.mpreg.engine.registry.spi.Definition;
 import io.mpreg.engine.registry.state.DefinitionKey;
 import io.mpreg.engine.registry.state.Definitions;
+import io.mpreg.engine.registry.state.LevelRecord;
 import io.mpreg.engine.registry.state.NodeRecord;
 import io.mpreg.engine.registry.state.Proposal;
 import java.time.Duration;
@@ -22,8 +24,8 @@ import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 
 /**
- * The leader's upkeep of the nodes that the cluster knows: their leases, their seats as voters, and
- * their end.
+ * The leader's upkeep of the nodes that the cluster knows: their leases, their seats as voters,
+ * their end, and the release level that they allow.
  *
  * <p><b>Threads.</b> Guarded by the leader's lock.
  */
@@ -150,7 +152,21 @@ final class NodeKeeper {
                                                         wanted.toBytes()));
                             }
                         });
+        if (writes.isEmpty()) {
+            raisedLevel().ifPresent(level -> writes.put(LevelRecord.KEY, level));
+        }
         return new Proposal(expired.stream().map(node -> definition(node).id()).toList(), writes);
+    }
+
+    /* A member that has no record yet counts too, and so does a node that has gone back since its record. */
+    private Optional<Definition> raisedLevel() {
+        Optional<Definition> present = Optional.ofNullable(state.find(LevelRecord.KEY));
+        return Stream.concat(
+                        state.nodes().values().stream().map(NodeRecord::release),
+                        cluster.members().stream().map(cluster::release))
+                .min(Comparator.naturalOrder())
+                .filter(present.map(LevelRecord::read).orElse(ReleaseLevel.PREVIOUS)::isBelow)
+                .map(lowest -> LevelRecord.of(lowest, present.map(Definition::version).orElse(0L)));
     }
 
     private NodeRecord wanted(String node, ElasticMachine.VoterPlan plan, long now) {
@@ -175,7 +191,8 @@ final class NodeKeeper {
                 holder.map(one -> one.member().incarnation()).orElse(present.incarnation()),
                 holder.map(one -> one.renewal().stopping()).orElse(present.stopping()),
                 voters.contains(node),
-                lease);
+                lease,
+                holder.map(one -> cluster.release(one.member())).orElse(present.release()));
     }
 
     private List<String> expired() {

@@ -11,6 +11,7 @@ import io.mpreg.engine.registry.spi.Definition;
 import io.mpreg.engine.registry.state.DefinitionKey;
 import io.mpreg.engine.registry.state.Definitions;
 import io.mpreg.engine.registry.state.Delta;
+import io.mpreg.engine.registry.state.LevelRecord;
 import io.mpreg.engine.registry.state.NodeRecord;
 import io.mpreg.engine.registry.state.Proposal;
 import io.mpreg.engine.registry.state.Renewal;
@@ -123,6 +124,7 @@ public final class RegistryLeader {
     /** Answers a request for a lease with the changes that the node lacks. */
     public synchronized CompletableFuture<Delta> renew(Member from, Renewal renewal) {
         checkLeading();
+        checkRelease(from);
         long now = now();
         boolean follows =
                 renewal.incarnation() == incarnation() && renewal.index() <= state.index();
@@ -150,6 +152,21 @@ public final class RegistryLeader {
         }
         answerBound();
         return request.reply;
+    }
+
+    /* An old node may have got its links just before a raise. It gets no record and no lease, and then loses the links. */
+    private void checkRelease(Member member) {
+        Definition level =
+                upkeep.writes().getOrDefault(LevelRecord.KEY, state.find(LevelRecord.KEY));
+        if (level != null && cluster.release(member).isBelow(LevelRecord.read(level))) {
+            throw MpregException.of(
+                    ErrorCode.UNAVAILABLE,
+                    "node '"
+                            + member.node()
+                            + "' is below the release level "
+                            + LevelRecord.read(level)
+                            + "; upgrade it");
+        }
     }
 
     /* The next leader must know of every lease, so the node's record comes first. */
