@@ -23,13 +23,21 @@
     <module>billing</module>
     <module>tutorial</module>
     <module>servers</module>
-    <module>bench</module>
+    <module>faults</module>
+    <module>adapters</module>
     <module>contract</module>
     <module>liberty</module>
     <module>wildfly</module>
   </modules>
 
   <profiles>
+    <!-- The benchmarks compile against their peers, which no other build should have to fetch. -->
+    <profile>
+      <id>bench</id>
+      <modules>
+        <module>bench</module>
+      </modules>
+    </profile>
     <profile>
       <id>coverage</id>
       <modules>

@@ -3,7 +3,7 @@ package io.mpreg.bench;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.mpreg.bench.rig.RigPlan;
+import io.mpreg.faults.rig.RigPlan;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -45,11 +45,13 @@ class WorkloadsTest {
                 Pattern.compile(
                         "options\\s*\\.(?:number|seconds|choices?|settings\\(\\)\\s*\\.\\w+)\\(\\s*\"([\\w-]+)\"");
         Set<String> read = new TreeSet<>(Set.of("mpreg.*"));
-        try (Stream<Path> files = Files.walk(Path.of("src/main/java"))) {
-            for (Path file : files.filter(Files::isRegularFile).toList()) {
-                reading.matcher(Files.readString(file))
-                        .results()
-                        .forEach(match -> read.add(match.group(1)));
+        for (String module : List.of("bench", "faults", "servers")) {
+            try (Stream<Path> files = Files.walk(Path.of("..", module, "src/main/java"))) {
+                for (Path file : files.filter(Files::isRegularFile).toList()) {
+                    reading.matcher(Files.readString(file))
+                            .results()
+                            .forEach(match -> read.add(match.group(1)));
+                }
             }
         }
         assertThat(Workloads.ALL.stream().flatMap(spec -> spec.keys().stream()).distinct())

@@ -2,7 +2,7 @@ package io.mpreg.bench.beans;
 
 import io.mpreg.bench.beans.app.Part;
 import io.mpreg.bench.server.NodeSpec;
-import io.mpreg.bench.transactions.Polling;
+import io.mpreg.faults.transactions.Polling;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;

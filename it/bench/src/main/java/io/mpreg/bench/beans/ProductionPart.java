@@ -6,7 +6,7 @@ import io.mpreg.bench.beans.app.Part;
 import io.mpreg.bench.report.Lines;
 import io.mpreg.bench.server.Servers;
 import io.mpreg.bench.server.deploy.Tool;
-import io.mpreg.bench.transactions.DatabaseServer;
+import io.mpreg.faults.transactions.DatabaseServer;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.Connection;

@@ -1,6 +1,6 @@
 /**
- * Workloads between clusters: the cost of a link, and delivery while links are cut. The bench
- * command runs them. Start at {@link io.mpreg.bench.federation.FederationWorkload}.
+ * The cost of a link between clusters. The bench command measures it. Start at {@link
+ * io.mpreg.bench.federation.FederationWorkload}.
  */
 @NullMarked
 package io.mpreg.bench.federation;

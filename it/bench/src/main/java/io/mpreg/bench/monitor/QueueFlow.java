@@ -6,7 +6,7 @@ import io.mpreg.api.queue.ConsumerSpec;
 import io.mpreg.api.queue.QueueClient;
 import io.mpreg.api.queue.QueueMessage;
 import io.mpreg.api.queue.QueueSpec;
-import io.mpreg.bench.queue.EngineNode;
+import io.mpreg.faults.local.EngineNode;
 import java.util.concurrent.Semaphore;
 
 /** Traffic through a durable queue to one consumer that acknowledges each message. */

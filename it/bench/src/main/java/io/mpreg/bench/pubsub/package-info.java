@@ -1,7 +1,4 @@
-/**
- * The workloads {@code pubsub}, {@code pubsub-invm} and {@code fanout}, and the check {@code
- * replay-seam}.
- */
+/** The workloads {@code pubsub}, {@code pubsub-invm} and {@code fanout}. */
 @NullMarked
 package io.mpreg.bench.pubsub;
 

@@ -10,6 +10,7 @@ import io.mpreg.bench.report.Lines;
 import io.mpreg.bench.report.Series;
 import io.mpreg.bench.server.Diagnostics;
 import io.mpreg.bench.server.Servers;
+import io.mpreg.faults.local.EngineNode;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Map;

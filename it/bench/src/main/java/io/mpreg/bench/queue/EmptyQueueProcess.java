@@ -3,6 +3,7 @@ package io.mpreg.bench.queue;
 import io.mpreg.api.queue.QueueClient;
 import io.mpreg.api.queue.QueueSpec;
 import io.mpreg.bench.server.Diagnostics;
+import io.mpreg.faults.local.EngineNode;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

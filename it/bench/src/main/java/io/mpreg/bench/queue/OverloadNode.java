@@ -9,6 +9,7 @@ import io.mpreg.bench.server.Servers;
 import io.mpreg.client.MpregClients;
 import io.mpreg.client.RemoteMpregClient;
 import io.mpreg.client.RemoteOptions;
+import io.mpreg.faults.local.EngineNode;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.Deque;

@@ -17,6 +17,8 @@ import io.mpreg.bench.server.Application;
 import io.mpreg.bench.server.Product;
 import io.mpreg.bench.server.ServerSetup;
 import io.mpreg.bench.server.Servers;
+import io.mpreg.faults.transactions.Polling;
+import io.mpreg.faults.transactions.Testbed;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;

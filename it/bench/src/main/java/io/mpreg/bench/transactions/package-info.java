@@ -1,7 +1,6 @@
 /**
- * The workloads about JTA transactions on real servers. The checks {@code transaction-kill} and
- * {@code transaction-rollback} drive the order desk; {@code transaction-cost} deploys a servlet of
- * its own. All three start from a {@code Testbed}.
+ * The workload {@code transaction-cost}, which measures JTA transactions in a servlet on a real
+ * server. Start at {@link io.mpreg.bench.transactions.CostWorkload}.
  */
 @NullMarked
 package io.mpreg.bench.transactions;

@@ -18,11 +18,11 @@ import java.util.stream.Stream;
  */
 public record BuildTree(Path root) {
 
-    Path liberty() {
+    public Path liberty() {
         return root.resolve("liberty-config/target/wlp");
     }
 
-    Path wildfly() {
+    public Path wildfly() {
         return only(root.resolve("liberty-config/target"), "wildfly-[0-9].*");
     }
 
@@ -74,7 +74,7 @@ public record BuildTree(Path root) {
         return root.resolve("mpreg-api/rar/target/mpreg-jms.rar");
     }
 
-    Path commandLine() {
+    public Path commandLine() {
         return root.resolve("it/cli/mpreg");
     }
 

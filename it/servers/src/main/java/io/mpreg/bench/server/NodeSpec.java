@@ -40,7 +40,7 @@ public record NodeSpec(
     private static final Pattern TCP_ADDRESS =
             Pattern.compile("\\s*(?:\\w+://)?(?:(.*):)?\\s*([1-9]\\d{0,4})/?\\s*");
 
-    static final String SECURED = "mpreg.transport.secured";
+    public static final String SECURED = "mpreg.transport.secured";
 
     public NodeSpec {
         settings = Map.copyOf(settings);

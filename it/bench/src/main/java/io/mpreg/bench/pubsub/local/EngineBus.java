@@ -3,8 +3,8 @@ package io.mpreg.bench.pubsub.local;
 import io.mpreg.api.topic.SlowConsumerPolicy;
 import io.mpreg.api.topic.SubscriptionSpec;
 import io.mpreg.api.topic.TopicClient;
-import io.mpreg.bench.pubsub.LocalPubSub;
 import io.mpreg.engine.pubsub.spi.PubSubSettings;
+import io.mpreg.faults.local.LocalPubSub;
 
 /** The pub/sub of a node, with a wildcard subscriber that blocks the publisher when it is full. */
 final class EngineBus implements LocalBus {

@@ -1,8 +1,0 @@
-/**
- * The workloads that put a cluster of real servers through restarts, faults and upgrades. The
- * command {@code it/bench/bench} runs them. Start at {@link io.mpreg.bench.faults.FaultRun}.
- */
-@NullMarked
-package io.mpreg.bench.faults;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** The check {@code fuzz}: malformed frames must not affect other clients of a running server. */
-@NullMarked
-package io.mpreg.bench.fuzz;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** The check {@code kill}: confirmed messages must survive when a busy node is killed. */
-@NullMarked
-package io.mpreg.bench.kill;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,8 +1,0 @@
-/**
- * Traffic on a rig, of which an audit records every send, confirmation and delivery. The fault
- * checks and the scenarios use it. Start at {@link io.mpreg.bench.load.RecordedLoad}.
- */
-@NullMarked
-package io.mpreg.bench.load;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,9 +1,0 @@
-/**
- * The fault rig: real servers behind proxies, which are started, stopped, killed, paused, wiped and
- * cut one by one. The checks of clusters and federations use it. Start at {@link
- * io.mpreg.bench.rig.Rig}.
- */
-@NullMarked
-package io.mpreg.bench.rig;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,8 +1,0 @@
-/**
- * The check {@code sagas}: scripted sagas through faults of the rig and redeployments of their
- * application. Start at {@link io.mpreg.bench.saga.SagasWorkload}.
- */
-@NullMarked
-package io.mpreg.bench.saga;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,8 +1,0 @@
-/**
- * Scripted situations of a cluster, each with a verdict. The command {@code it/bench/bench
- * scenarios} runs them. Start at {@link io.mpreg.bench.scenario.ScenariosWorkload}.
- */
-@NullMarked
-package io.mpreg.bench.scenario;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,8 +1,0 @@
-/**
- * The check {@code jms-kill}: servers die in the two-phase commit of a message-driven bean. Start
- * with {@link io.mpreg.bench.xa.JmsKillWorkload}; {@code CommitTrap} places the kills.
- */
-@NullMarked
-package io.mpreg.bench.xa;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,9 +1,0 @@
-package io.mpreg.bench.adapter.table;
-
-import io.mpreg.api.rpc.MpregService;
-
-/** The service of {@link CdiReceivers}. */
-@MpregService("${table.name}.cdi")
-public interface CdiService {
-    String provider(String payload);
-}

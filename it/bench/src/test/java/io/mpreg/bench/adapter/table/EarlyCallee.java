@@ -1,9 +1,0 @@
-package io.mpreg.bench.adapter.table;
-
-import jakarta.ejb.Stateless;
-
-/** The EJB of {@link EarlyCaller}. */
-@Stateless
-public class EarlyCallee {
-    public void call() {}
-}

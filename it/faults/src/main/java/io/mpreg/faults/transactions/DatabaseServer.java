@@ -1,0 +1,70 @@
+package io.mpreg.faults.transactions;
+
+import io.mpreg.bench.UsageException;
+import io.mpreg.bench.server.Database;
+import io.mpreg.bench.server.TestUsers;
+import java.io.Closeable;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.sql.SQLException;
+import java.util.Locale;
+import java.util.UUID;
+import org.h2.tools.Server;
+
+/** A database outside the application server, which therefore survives a kill. */
+public record DatabaseServer(Database database, Closeable stop) implements Closeable {
+
+    private static final int NOT_INSTALLED = 3;
+
+    /** Starts {@code h2} in this process, or {@code postgresql} in one of its own. */
+    public static DatabaseServer start(String product, Path root, int port)
+            throws IOException, InterruptedException, SQLException {
+        return switch (product.toLowerCase(Locale.ROOT)) {
+            case "h2" -> h2(port);
+            case "postgresql", "postgres" -> postgresql(root, port);
+            default ->
+                    throw new UsageException(
+                            "--set database takes h2 or postgresql, not '" + product + "'");
+        };
+    }
+
+    private static DatabaseServer h2(int port) throws SQLException {
+        System.setProperty("h2.bindAddress", "127.0.0.1");
+        String name = "mem:" + UUID.randomUUID();
+        new Database("jdbc:h2:" + name + ";DB_CLOSE_DELAY=-1").connect().close();
+        Server server =
+                Server.createTcpServer("-tcpPort", Integer.toString(port), "-tcpDaemon").start();
+        return new DatabaseServer(
+                new Database("jdbc:h2:tcp://127.0.0.1:" + port + "/" + name), server::stop);
+    }
+
+    private static DatabaseServer postgresql(Path root, int port)
+            throws IOException, InterruptedException {
+        Process script =
+                new ProcessBuilder(
+                                root.resolve("it/orders/postgresql").toString(),
+                                Integer.toString(port),
+                                Database.USER,
+                                TestUsers.PASSWORD)
+                        .redirectError(ProcessBuilder.Redirect.INHERIT)
+                        .start();
+        String url = script.inputReader().readLine();
+        if (url == null) {
+            if (script.waitFor() == NOT_INSTALLED) {
+                throw new UsageException("PostgreSQL is not installed; use --set database=h2");
+            }
+            throw new IOException("PostgreSQL did not start");
+        }
+        return new DatabaseServer(
+                new Database(url),
+                () -> {
+                    script.getOutputStream().close();
+                    script.onExit().join();
+                });
+    }
+
+    @Override
+    public void close() throws IOException {
+        stop.close();
+    }
+}
