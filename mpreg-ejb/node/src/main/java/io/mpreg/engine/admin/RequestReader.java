@@ -67,8 +67,8 @@ final class RequestReader {
                 fields.with(name, request.conditions().get(name));
             }
         }
-        // An unset variable in a script must not widen a change or a backup to everything.
-        boolean strict = !request.method().equals("GET") || parameters.containsKey("partial");
+        // An unset variable in a script must not widen a change to everything.
+        boolean strict = !request.method().equals("GET");
         fields.putAll(query(request.query(), parameters, strict));
         for (String name : List.of("lock", "counter")) {
             fields.computeIfPresent(name, (same, given) -> NameGrammar.escape(given.toString()));
@@ -107,7 +107,8 @@ final class RequestReader {
                 fields.with(name, true);
             } else if (parts.length == 2 && !parts[1].isEmpty()) {
                 fields.with(name, convert(name, OpenApi.decode(name, parts[1]), type));
-            } else if (parameter.text("in").equals("path") || (strict && !name.equals("reason"))) {
+            } else if (parameter.text("in").equals("path")
+                    || (strict && !parameter.flag("allowEmptyValue"))) {
                 throw MpregRequestException.field(name, "it is empty");
             }
         }
