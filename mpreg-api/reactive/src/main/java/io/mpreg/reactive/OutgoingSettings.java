@@ -34,9 +34,12 @@ record OutgoingSettings(
         if (isTopic) {
             attributes.check("topic", name, NodeConventions::checkTopic);
         }
-        Optional<Duration> maxWait = attributes.text("max-wait").flatMap(NodeConventions::duration);
-        if (maxWait.isEmpty() && attributes.text("max-wait").isPresent()) {
-            attributes.wrong("max-wait", "use a time above zero with its unit, such as 30s");
+        Optional<String> limit =
+                attributes.text("max-wait").filter(text -> !text.equalsIgnoreCase("unlimited"));
+        Optional<Duration> maxWait = limit.flatMap(NodeConventions::duration);
+        if (maxWait.isEmpty() && limit.isPresent()) {
+            attributes.wrong(
+                    "max-wait", "use a time above zero with its unit, such as 30s, or unlimited");
         }
         OutgoingSettings settings =
                 new OutgoingSettings(

@@ -150,4 +150,11 @@ class AttributesTest {
         assertThat(origin.binding())
                 .contains(QueueBinding.of("my%20shop@system.load", "system.load").all(true));
     }
+
+    @Test
+    void aDefaultThatIsWrittenDownChangesNothing() {
+        assertThat(outgoing("max-wait=unlimited", "max-inflight-messages=1024"))
+                .isEqualTo(outgoing());
+        assertThat(incoming("prefetch=256", "failure-strategy=retry")).isEqualTo(incoming());
+    }
 }
