@@ -12,6 +12,7 @@ import io.mpreg.api.queue.QueueMessage;
 import io.mpreg.api.queue.QueueSpec;
 import io.mpreg.api.queue.Refusal;
 import io.mpreg.api.queue.SendStrategy;
+import io.mpreg.api.rpc.FunctionSpec;
 import io.mpreg.api.topic.Publication;
 import io.mpreg.api.topic.SubscriptionSpec;
 import io.mpreg.api.topic.TopicClient;
@@ -64,7 +65,7 @@ class NoDefaultDropsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"'',1", "1d,0"})
+    @CsvSource({"'',1", "never,1", "1d,0"})
     void aNameKeepsItsMessages(String time, int kept) {
         start("mpreg.pubsub.durable-time", time);
         TopicClient topics = node.client().topics();
@@ -98,6 +99,55 @@ class NoDefaultDropsTest {
         assertThat(consume("weekdays")).containsExactly(1);
         assertThat(queues.info("q").orElseThrow().stats().depth()).isZero();
         assertThat(queues.deadLetters("q", 1)).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"never,0", "1d,1"})
+    void onlyATimeDeletesAGroupWithMessages(String time, int dead) {
+        start("mpreg.queue.group-time", time);
+        queues.create(QueueSpec.named("q"));
+        List.of("absent", "present").forEach(this::consume);
+        queues.consume(
+                ConsumerSpec.of("q").group("present").autoAck(true), Integer.class, delivery -> {});
+        queues.send("q", 1);
+
+        node.advance(WEEKEND);
+
+        assertThat(queues.deadLetters("q", 9)).hasSize(dead);
+        assertThat(consume("absent")).hasSize(1 - dead);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"never,1", "1d,0"})
+    void onlyATimeDropsACallByTopic(String time, int kept) {
+        start("mpreg.rpc.durable-time", time);
+        FunctionSpec bill = FunctionSpec.named("bill").topics("orders.#");
+        List<String> calls = new ArrayList<>();
+        var provider = node.client().rpc().register(bill, call -> calls.add("early"));
+        node.settle();
+        provider.close();
+        node.client()
+                .topics()
+                .publish(
+                        Publication.on("orders.paid")
+                                .payload(1)
+                                .guarantee(Guarantee.AT_LEAST_ONCE));
+
+        node.advance(WEEKEND);
+        node.client().rpc().register(bill, call -> calls.add("late"));
+        node.advance(Duration.ofMinutes(10));
+
+        assertThat(calls).hasSize(kept).doesNotContain("early");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"never,0", "10000,1"})
+    void onlyANumberDeletesTheOldestDeadLetters(String limit, String oldest) {
+        start("mpreg.queue.max-dead-letters", limit);
+
+        rejectAll(QueueSpec.builder("q"), 10_001);
+
+        assertThat(queues.deadLetters("q", 1).get(0).payload().text()).isEqualTo(oldest);
     }
 
     private void rejectAll(QueueSpec.Builder queue, int messages) {
@@ -145,7 +195,7 @@ class NoDefaultDropsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"'',60", "50,50"})
+    @CsvSource({"'',60", "never,60", "50,50"})
     void aSendByTopicReachesEveryQueue(String limit, int reached) {
         start("mpreg.queue.max-fan-out", limit);
         for (int i = 0; i < 60; i++) {

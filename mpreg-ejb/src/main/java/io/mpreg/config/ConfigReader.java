@@ -3,7 +3,6 @@ package io.mpreg.config;
 import io.mpreg.api.MpregConfigException;
 import io.mpreg.api.MpregRequestException;
 import io.mpreg.engine.admin.spi.EffectiveSetting;
-import io.mpreg.wire.DurationText;
 import io.mpreg.wire.SizeText;
 import io.mpreg.wire.text.ListText;
 import io.mpreg.wire.text.MalformedTextException;
@@ -22,7 +21,8 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * Reads configuration keys and collects everything that is wrong with them.
+ * Reads configuration keys and collects everything that is wrong with them. It returns values and
+ * does not tell whether a key is set, because a default that is written down must change nothing.
  *
  * <p><b>Not</b> safe for use by several threads.
  */
@@ -33,6 +33,9 @@ final class ConfigReader {
     private final Set<String> problems = new LinkedHashSet<>();
     private final List<String> notices = new ArrayList<>();
     private final Map<String, String> defaults = new HashMap<>();
+
+    /** The texts of the keys whose values differ from their defaults. */
+    private final Map<String, String> changed = new HashMap<>();
 
     /** Creates a reader over a function that returns the value of a key, if it is set. */
     ConfigReader(Function<String, Optional<String>> source) {
@@ -59,10 +62,16 @@ final class ConfigReader {
         return notices;
     }
 
-    /** Adds a notice that a key has no effect, if it is set. */
+    /** Adds a notice about a key that was read, unless its value equals the default. */
+    void noticeUnlessDefault(String key, String remark) {
+        if (changed.containsKey(key)) {
+            notices.add(key + " = '" + changed.get(key) + "' " + remark);
+        }
+    }
+
+    /** Adds a notice that a key has no effect, unless its value equals the default. */
     void withoutEffect(String key, String reason) {
-        value(key)
-                .ifPresent(text -> notices.add(key + " = '" + text + "' has no effect: " + reason));
+        noticeUnlessDefault(key, "has no effect: " + reason);
     }
 
     /** Returns the keys read so far. Those that are set have an empty source. */
@@ -100,8 +109,7 @@ final class ConfigReader {
     }
 
     String text(String key, String otherwise) {
-        defaults.put(key, otherwise);
-        return value(key).orElse(otherwise);
+        return convert(key, otherwise, "any text", text -> text);
     }
 
     boolean flag(String key, boolean otherwise) {
@@ -126,8 +134,8 @@ final class ConfigReader {
         return convert(
                 key,
                 otherwise,
-                "a whole number from " + min + " to " + max,
-                text -> (int) ValueParser.within(Long.parseLong(text), min, max));
+                ValueParser.numbers(min, max),
+                text -> ValueParser.number(text, min, max));
     }
 
     double fraction(String key, double otherwise) {
@@ -147,13 +155,8 @@ final class ConfigReader {
         return convert(
                 key,
                 otherwise,
-                (min.isZero() ? "0 or " : "")
-                        + "a duration from "
-                        + ValueParser.text(min.isZero() ? Duration.ofMillis(1) : min)
-                        + " to "
-                        + ValueParser.text(max)
-                        + ", such as 500ms, 30s or PT1M",
-                text -> ValueParser.within(DurationText.of(text), min, max));
+                ValueParser.durations(min, max),
+                text -> ValueParser.duration(text, min, max));
     }
 
     long size(String key, long otherwise, long min, long max) {
@@ -235,7 +238,11 @@ final class ConfigReader {
             return otherwise;
         }
         try {
-            return conversion.apply(text.get());
+            T value = conversion.apply(text.get());
+            if (!value.equals(otherwise)) {
+                changed.put(key, text.get());
+            }
+            return value;
         } catch (IllegalArgumentException | ArithmeticException | MpregRequestException e) {
             String cause = e instanceof MalformedTextException ? e.getMessage() + "; " : "";
             problems.add(
@@ -245,11 +252,6 @@ final class ConfigReader {
     }
 
     /** An empty value counts as none, as in MicroProfile Config. */
-    /** Returns whether a key has a value, even one that equals its default. */
-    boolean isSet(String key) {
-        return value(key).isPresent();
-    }
-
     private Optional<String> value(String key) {
         return text(key).filter(text -> !text.isEmpty());
     }

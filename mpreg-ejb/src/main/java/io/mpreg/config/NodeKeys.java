@@ -91,7 +91,10 @@ final class NodeKeys {
     /** A size, or a share of the heap in percent. */
     long memory() {
         long heap = Runtime.getRuntime().maxMemory();
-        return keys.share("mpreg.node.memory", NodeSettings.defaultMemory(), heap);
+        long preset = NodeSettings.defaultMemory();
+        long memory = keys.share("mpreg.node.memory", preset, heap);
+        // The default in percent can round to one byte more.
+        return memory == preset + 1 ? preset : memory;
     }
 
     WorkerSettings workers() {

@@ -35,6 +35,25 @@ final class QueueKeys {
 
     QueueEngineSettings queues(Map<String, QueueSpec> defined) {
         QueueEngineSettings preset = QueueEngineSettings.defaults();
+        Optional<Integer> fanOut =
+                DroppingLimits.number(
+                        keys,
+                        "mpreg.queue.max-fan-out",
+                        MANY,
+                        "drops the copies of a send by topic beyond that number of queues");
+        Optional<Integer> deadLetters =
+                DroppingLimits.number(
+                        keys,
+                        "mpreg.queue.max-dead-letters",
+                        MANY,
+                        "deletes a queue's oldest dead letters beyond that number");
+        Optional<Duration> groupTime =
+                DroppingLimits.duration(
+                        keys,
+                        "mpreg.queue.group-time",
+                        NONE,
+                        YEAR,
+                        "deletes a group that has had no consumer for that time, and gives up its messages and the broadcasts that wait as long for an absent consumer");
         return new QueueEngineSettings(
                 queue(preset.queue()),
                 keys.duration("mpreg.queue.max-backoff", preset.maxBackoff(), NONE, YEAR),
@@ -42,13 +61,13 @@ final class QueueKeys {
                 keys.number("mpreg.queue.max-queues", preset.maxQueues(), 1, MANY),
                 keys.flag("mpreg.queue.auto-create", preset.autoCreate()),
                 keys.number("mpreg.queue.prefetch", preset.prefetch(), 1, MANY),
-                keys.number("mpreg.queue.max-fan-out", preset.maxFanOut(), 1, MANY),
+                fanOut.orElse(preset.maxFanOut()),
                 keys.choice("mpreg.queue.no-match", preset.noMatch()),
                 keys.size("mpreg.queue.memory", preset.cacheBytes(), 0, LARGE),
-                keys.number("mpreg.queue.max-dead-letters", preset.maxDeadLetters(), 1, MANY),
-                keys.isSet("mpreg.queue.max-dead-letters"),
-                keys.duration("mpreg.queue.group-time", preset.groupTime(), NONE, YEAR),
-                keys.isSet("mpreg.queue.group-time"),
+                deadLetters.orElse(preset.maxDeadLetters()),
+                deadLetters.isPresent(),
+                groupTime.orElse(preset.groupTime()),
+                groupTime.isPresent(),
                 keys.duration("mpreg.queue.quiet-time", preset.quietTime(), NONE, DAY),
                 keys.duration("mpreg.queue.unreadable-wait", preset.unreadableWait(), NONE, YEAR),
                 new ReplicaSettings(

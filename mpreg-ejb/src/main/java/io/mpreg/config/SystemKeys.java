@@ -70,21 +70,31 @@ final class SystemKeys {
     }
 
     private DurableSettings durable(DurableSettings preset) {
+        Optional<Duration> lifetime =
+                DroppingLimits.duration(
+                        keys,
+                        "mpreg.rpc.durable-time",
+                        SHORT,
+                        DurableSettings.MAX_LIFETIME,
+                        "drops a confirmed call by topic that has waited that long for a provider");
         return new DurableSettings(
                 keys.number("mpreg.rpc.durable-calls", preset.maxCalls(), 1, MANY),
                 keys.number("mpreg.rpc.durable-results", preset.maxResults(), 1, MANY),
                 keys.number("mpreg.rpc.durable-parallel", preset.parallel(), 1, MANY),
-                keys.duration(
-                        "mpreg.rpc.durable-time",
-                        preset.lifetime(),
-                        SHORT,
-                        DurableSettings.MAX_LIFETIME),
+                lifetime.orElse(preset.lifetime()),
                 keys.duration("mpreg.rpc.durable-result-time", preset.resultTime(), SHORT, YEAR),
-                keys.isSet("mpreg.rpc.durable-time"));
+                lifetime.isPresent());
     }
 
     PubSubSettings pubSub() {
         PubSubSettings preset = PubSubSettings.defaults();
+        Optional<Duration> nameTime =
+                DroppingLimits.duration(
+                        keys,
+                        "mpreg.pubsub.durable-time",
+                        INSTANT,
+                        YEAR,
+                        "deletes a persistent name that has had no listener for that time, with its confirmed messages");
         return new PubSubSettings(
                 keys.number("mpreg.pubsub.max-subscriptions", preset.maxSubscriptions(), 1, MANY),
                 keys.number("mpreg.pubsub.max-patterns", preset.maxPatterns(), 1, 100_000),
@@ -96,8 +106,8 @@ final class SystemKeys {
                 keys.size("mpreg.pubsub.backlog-bytes", preset.backlogBytes(), 0, LARGE),
                 keys.number("mpreg.pubsub.durable-messages", preset.durableMessages(), 1, MANY),
                 keys.size("mpreg.pubsub.durable-bytes", preset.durableBytes(), 1, LARGE),
-                keys.duration("mpreg.pubsub.durable-time", preset.durableTime(), INSTANT, YEAR),
-                keys.isSet("mpreg.pubsub.durable-time"),
+                nameTime.orElse(preset.durableTime()),
+                nameTime.isPresent(),
                 keys.choice("mpreg.pubsub.durability", preset.durability()),
                 keys.number("mpreg.pubsub.drop-ledger", preset.dropLedger(), 1, 1_000_000),
                 keys.duration("mpreg.pubsub.quiet-time", preset.quietTime(), INSTANT, DAY),

@@ -1,5 +1,6 @@
 package io.mpreg.config;
 
+import io.mpreg.wire.DurationText;
 import io.mpreg.wire.SizeText;
 import io.mpreg.wire.text.ListText;
 import java.time.Duration;
@@ -95,6 +96,29 @@ final class ValueParser {
         return text.endsWith("%") || SHARE.matcher(text).matches()
                 ? (long) (whole * fraction(text))
                 : SizeText.of(text);
+    }
+
+    static int number(String text, int min, int max) {
+        return (int) within(Long.parseLong(text), min, max);
+    }
+
+    /** Describes the texts that {@link #number} takes. */
+    static String numbers(int min, int max) {
+        return "a whole number from " + min + " to " + max;
+    }
+
+    static Duration duration(String text, Duration min, Duration max) {
+        return within(DurationText.of(text), min, max);
+    }
+
+    /** Describes the texts that {@link #duration} takes. */
+    static String durations(Duration min, Duration max) {
+        return (min.isZero() ? "0 or " : "")
+                + "a duration from "
+                + text(min.isZero() ? Duration.ofMillis(1) : min)
+                + " to "
+                + text(max)
+                + ", such as 500ms, 30s or PT1M";
     }
 
     static long within(long value, long min, long max) {

@@ -95,7 +95,8 @@ class EveryKeyActsTest {
                 NodeConfiguration other = read(Map.of(key, value));
                 compare(usual, other, changed);
                 if (!changed.isEmpty()) {
-                    return new Effect(changed, !other.notices().isEmpty());
+                    return new Effect(
+                            changed, other.notices().toString().contains("has no effect"));
                 }
             } catch (MpregConfigException notOfThisKind) {
                 // Try the next value.

@@ -7,6 +7,7 @@ import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregConfigException;
 import io.mpreg.api.MpregException;
 import io.mpreg.client.RemoteOptions;
+import io.mpreg.engine.system.NodeSettings;
 import io.mpreg.engine.topic.TopicPattern;
 import io.mpreg.network.tcp.ListenAddress;
 import java.io.IOException;
@@ -41,9 +42,11 @@ class ValuesAsPeopleTypeThemTest {
     @Test
     void theMemoryOfTheNodeIsASizeOrAShare() {
         String key = "mpreg.node.memory";
-        long heap = Runtime.getRuntime().maxMemory();
+
         for (String share : List.of("40%", "40 %", "0.4", ".4", " 40% ")) {
-            assertThat(read(key, share).node().memory()).as(share).isEqualTo((long) (heap * 0.4));
+            assertThat(read(key, share).node().memory())
+                    .as(share)
+                    .isEqualTo(NodeSettings.defaultMemory());
         }
         for (String size :
                 List.of("64m", "64M", "64MiB", "64Mi", "64 mib", "67108864", "0.0625 GiB")) {

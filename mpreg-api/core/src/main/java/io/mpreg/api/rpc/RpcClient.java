@@ -128,9 +128,9 @@ public interface RpcClient {
 
     /**
      * Ends one wait of a workflow for a {@linkplain Ref#signal signal}, and returns when that is
-     * stored. A signal that precedes its workflow is kept for {@code mpreg.rpc.durable-time}, and
-     * then becomes a dead letter of the queue {@code unroutable}. In a transaction it takes effect
-     * with the commit, and a refusal makes it such a dead letter.
+     * stored. A signal that precedes its workflow is kept for a day, or the time in {@code
+     * mpreg.rpc.durable-time}, and then becomes a dead letter of the queue {@code unroutable}. In a
+     * transaction it takes effect with the commit, and a refusal makes it such a dead letter.
      *
      * @return true if a wait has taken it; false if it is kept
      * @throws MpregException {@link ErrorCode#CONFLICT} if the workflow has ended or has no open

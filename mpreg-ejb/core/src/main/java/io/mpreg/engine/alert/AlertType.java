@@ -37,7 +37,10 @@ public enum AlertType {
             1,
             10_000,
             "The messages that groups of stream '{subject}' have missed have grown by {value} in five minutes"),
-    /** A queue's dead letters beyond the default of their limit. */
+    /**
+     * A queue's dead letters beyond 10,000, unless {@code mpreg.queue.max-dead-letters} deletes
+     * them.
+     */
     DEAD_BACKLOG(
             "queue",
             Unit.COUNT,

@@ -21,7 +21,7 @@ import java.util.Map;
  * @param heartbeat {@code mpreg.federation.heartbeat}: the interval of heartbeats, which also paces
  *     connection attempts
  * @param silence {@code mpreg.federation.failure-timeout}: the time after which a silent link is
- *     closed. The minimum is three heartbeats.
+ *     closed. The minimum is three heartbeats, so a longer {@code heartbeat} can raise the default.
  * @param queueDepth {@code mpreg.federation.queue-depth}: the message limit of a link queue or
  *     holding queue. See {@code docs/how-to/federation.md#full-and-absent-queues}.
  * @param bufferBytes {@code mpreg.federation.buffer-bytes}: the send buffer of a link

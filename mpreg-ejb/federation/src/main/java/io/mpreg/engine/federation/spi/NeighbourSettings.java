@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
  *     cluster must log in here. Default: its name.
  * @param allowed {@code mpreg.federation.allow}: the only names that may come in: {@code none}, or
  *     patterns, optionally after {@code topics=}, {@code functions=}, {@code queues=} or {@code
- *     regions=}. Default: all.
+ *     regions=}. Without a value, all names may come in.
  * @param blocked {@code mpreg.federation.block}: the names that cross in neither direction, however
  *     their accents are encoded, in the form of {@code allow}
  * @param ratePerMinute {@code mpreg.federation.rate-per-minute}: the limit of incoming messages per

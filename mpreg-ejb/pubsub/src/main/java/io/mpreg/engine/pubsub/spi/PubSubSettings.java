@@ -29,9 +29,10 @@ import java.time.Duration;
  *     messages.
  * @param durableBytes {@code mpreg.pubsub.durable-bytes}: the approximate size limit of a durable
  *     name's messages
- * @param durableTime {@code mpreg.pubsub.durable-time}: how long a durable name lasts without a
- *     listener. Only if it is set does a persistent name with guaranteed messages go.
- * @param dropsNames whether a user has set that time
+ * @param durableTime {@code mpreg.pubsub.durable-time}: the time after which a durable name without
+ *     a listener is deleted with its messages. With {@code never}, a persistent name stays while it
+ *     has guaranteed messages, and other names are deleted after a day.
+ * @param dropsNames whether that key is a time, not {@code never}
  * @param durability {@code mpreg.pubsub.durability}: how a persistent name stores messages without
  *     a guarantee. With {@code MEMORY}, the node refuses persistent names.
  * @param dropLedger {@code mpreg.pubsub.drop-ledger}: the recent drops that are remembered

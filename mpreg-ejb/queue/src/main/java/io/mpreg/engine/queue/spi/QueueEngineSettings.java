@@ -28,19 +28,21 @@ import java.util.Optional;
  * @param autoCreate {@code mpreg.queue.auto-create}: whether a send creates a missing queue
  * @param prefetch {@code mpreg.queue.prefetch}: the default limit of unsettled deliveries per
  *     consumer. At most 65535 take effect.
- * @param maxFanOut {@code mpreg.queue.max-fan-out}: the limit of queues per topic-routed send. The
- *     others miss the message. Default: no limit
+ * @param maxFanOut {@code mpreg.queue.max-fan-out}: the number of queues beyond which a send by
+ *     topic drops its copies. With {@code never}, it reaches all its queues.
  * @param noMatch {@code mpreg.queue.no-match}: the action for a topic-routed send that reaches no
  *     queue
  * @param cacheBytes {@code mpreg.queue.memory}: the heap for the messages of all queues, plus a
  *     quarter for read-ahead. Other messages are read from disk on delivery.
- * @param maxDeadLetters {@code mpreg.queue.max-dead-letters}: the limit of dead letters per queue.
- *     If it is set, the oldest go first. Otherwise further ones count towards the queue's depth.
- * @param dropsDeadLetters whether a user has set that limit
- * @param groupTime {@code mpreg.queue.group-time}: how long a group without consumers is kept,
- *     unless it is the last. Only if it is set does a group with messages go. A due {@code
- *     BROADCAST} or {@code QUORUM} message then waits only as long for an absent receiver.
- * @param dropsGroups whether a user has set that time
+ * @param maxDeadLetters {@code mpreg.queue.max-dead-letters}: the number of dead letters beyond
+ *     which a queue deletes its oldest. With {@code never}, it keeps all, and those beyond 10,000
+ *     count towards its depth.
+ * @param dropsDeadLetters whether that key is a number, not {@code never}
+ * @param groupTime {@code mpreg.queue.group-time}: the time after which a group without consumers
+ *     is deleted, unless it is the last. Its messages become dead letters, and a due {@code
+ *     BROADCAST} or {@code QUORUM} message waits only as long for an absent receiver. With {@code
+ *     never}, all these messages wait, and only an empty group is deleted, after a day.
+ * @param dropsGroups whether that key is a time, not {@code never}
  * @param quietTime {@code mpreg.queue.quiet-time}: how long a closing consumer or node waits for a
  *     running listener
  * @param unreadableWait {@code mpreg.queue.unreadable-wait}: how long a message waits for a

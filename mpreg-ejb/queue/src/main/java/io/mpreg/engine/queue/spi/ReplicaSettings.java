@@ -13,8 +13,9 @@ import java.util.OptionalInt;
  * @param defaults {@code mpreg.queue.replicas}: the nodes that store a new durable queue,
  *     persistent name or federation queue: 1, 3, 5 or 7; {@code auto} for 3 from three nodes on,
  *     also for existing queues; or rules such as {@code scratch.#=1, orders.#=3}. The first match
- *     applies. See {@code docs/how-to/replication.md}. Default: 1, but 3 for an
- *     {@code @MpregSchedule} queue while three nodes run.
+ *     applies. A queue without a match gets 1, but that of an {@code @MpregSchedule} gets 3 while
+ *     three nodes run. A plain number matches these queues too. See {@code
+ *     docs/how-to/replication.md}.
  * @param replaceAfter {@code mpreg.queue.replace-after}: the time after which a silent node's
  *     replicas move to other nodes, and its unreplicated queues start empty elsewhere. 0 means
  *     never.

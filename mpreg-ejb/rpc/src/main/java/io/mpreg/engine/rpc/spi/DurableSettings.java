@@ -14,10 +14,12 @@ import java.time.Duration;
  *     oldest go first.
  * @param parallel {@code mpreg.rpc.durable-parallel}: the limit of workflows that call one function
  *     at once, not counting waiting ones
- * @param lifetime {@code mpreg.rpc.durable-time}: how long a workflow's command waits for a
- *     provider. Only if it is set does it limit a call by topic.
+ * @param lifetime {@code mpreg.rpc.durable-time}: the time without a provider after which a
+ *     confirmed call by topic is dropped, and a workflow's command fails. It also limits the wait
+ *     of a signal for its workflow. With {@code never}, the call waits without limit, and commands
+ *     and signals wait for a day.
  * @param resultTime {@code mpreg.rpc.durable-result-time}: how long a workflow's result is kept
- * @param dropsTriggered whether the lifetime was set, and so ends the calls of publications too
+ * @param dropsTriggered whether the lifetime ends the calls of publications too
  */
 public record DurableSettings(
         int maxCalls,
