@@ -53,6 +53,7 @@ public final class NodesOnFiles implements AutoCloseable {
     private final Map<String, LocalNode> nodes = new LinkedHashMap<>();
     private final Map<String, Administration> administrations = new HashMap<>();
     private final Map<String, String> keys = new HashMap<>();
+    private final Map<String, Duration> clockLags = new HashMap<>();
     private final List<Thread> threads = new CopyOnWriteArrayList<>();
     private final Path data;
     private final Duration clockOffset;
@@ -73,12 +74,18 @@ public final class NodesOnFiles implements AutoCloseable {
         keys.put(key, value);
     }
 
+    /** Makes the clock of a node that starts afterwards lag behind the others. */
+    public void lag(String id, Duration lag) {
+        clockLags.put(id, lag);
+    }
+
     void start(String id) {
         start(new NodeIdentity(id, "lab"), id, true);
     }
 
     public void start(NodeIdentity identity, String folder, boolean clustered) {
-        SimulatedGroup group = network.group(identity.node()).clockOffset(clockOffset);
+        Duration lag = clockLags.getOrDefault(identity.node(), Duration.ZERO);
+        SimulatedGroup group = network.group(identity.node()).clockOffset(clockOffset.minus(lag));
         set("mpreg.node.id", identity.node());
         set("mpreg.node.cluster", identity.cluster());
         set("mpreg.node.data-dir", data.resolve(folder).toString());

@@ -49,6 +49,7 @@ import io.mpreg.engine.system.NodeIdentity;
 import io.mpreg.wire.Fields;
 import io.mpreg.wire.json.Json;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -58,12 +59,15 @@ import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * The program that records the data folders of a release. Run it on the test class path of the
- * release's commit, with the folder {@code src/test/resources/released/VERSION} as its argument.
+ * release's commit, with the folder {@code src/test/resources/released/VERSION} as its argument. It
+ * adds the archives that the folder lacks.
  *
  * <p>A single node and a cluster store the same things, the cluster with three replicas. The user
  * {@code ann} is the author. The folders are packed while the nodes run, as a crash leaves them.
@@ -94,6 +98,10 @@ final class DataRecorder {
             }
             """;
 
+    private interface Recording {
+        void writeTo(Path archive) throws IOException;
+    }
+
     private final DeferredOperations operations = operations();
     private final NodesOnFiles nodes;
     private final MpregClient ann;
@@ -107,14 +115,42 @@ final class DataRecorder {
 
     public static void main(String[] args) throws IOException {
         Path target = Files.createDirectories(Path.of(args[0]));
-        record(NODE, target.resolve("node.zip"));
-        record(CLUSTER, target.resolve("cluster.zip"));
-        FederationRecorder.record(target.resolve("federation.zip"));
-        DepositRecorder.record(target.resolve("deposits.zip"));
-        EarlyCommitRecorder.record(target.resolve("early-commits.zip"));
-        IncidentRecorder.poison(target.resolve("poisoned-node.zip"));
-        IncidentRecorder.oldCopies(target.resolve("old-copies.zip"));
-        IncidentRecorder.move(target.resolve("workflow-move.zip"));
+        Map<String, Recording> all = new TreeMap<>();
+        all.put("node", archive -> record(NODE, archive));
+        all.put("cluster", archive -> record(CLUSTER, archive));
+        all.put("rare-states-node", archive -> RareStateRecorder.record(NODE, archive));
+        all.put("rare-states-cluster", archive -> RareStateRecorder.record(CLUSTER, archive));
+        all.put("federation", FederationRecorder::record);
+        all.put("deposits", DepositRecorder::record);
+        all.put("large-deposit", DepositRecorder::large);
+        all.put("early-commits", EarlyCommitRecorder::record);
+        all.put("takeover-node", SignalRecorder::takeover);
+        all.put("poisoned-node", IncidentRecorder::poison);
+        all.put("old-copies", IncidentRecorder::oldCopies);
+        all.put("damaged-stores", IncidentRecorder::damagedStores);
+        all.put("provisional", IncidentRecorder::provisional);
+        all.put("workflow-move", IncidentRecorder::move);
+        all.put("workflow-shift", IncidentRecorder::shift);
+        all.put("queue-sealed", archive -> IncidentRecorder.queueMove(archive, "SEALED"));
+        all.put("queue-arrived", archive -> IncidentRecorder.queueMove(archive, "ARRIVED"));
+        for (Map.Entry<String, Recording> one : all.entrySet()) {
+            Path archive = target.resolve(one.getKey() + ".zip");
+            if (Files.notExists(archive)) {
+                one.getValue().writeTo(archive);
+            }
+        }
+    }
+
+    /** Returns whether a journal below a folder has a text, in a live or a released record. */
+    static boolean hasStored(Path folder, String text) throws IOException {
+        try (Stream<Path> files = Files.walk(folder)) {
+            for (Path file : files.filter(one -> one.toString().endsWith(".journal")).toList()) {
+                if (Files.readString(file, StandardCharsets.ISO_8859_1).contains(text)) {
+                    return true;
+                }
+            }
+        }
+        return false;
     }
 
     /** Starts secured nodes with the configuration of the recording. */

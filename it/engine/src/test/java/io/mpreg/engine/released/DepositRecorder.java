@@ -16,6 +16,7 @@ import io.mpreg.api.transaction.Acknowledgement;
 import io.mpreg.api.transaction.BranchClient;
 import io.mpreg.api.transaction.BranchId;
 import io.mpreg.api.transaction.BranchState;
+import io.mpreg.api.transaction.DeferredOperation;
 import io.mpreg.api.transaction.DeferredOperations;
 import io.mpreg.api.transaction.TransactionWork;
 import io.mpreg.engine.node.Archives;
@@ -25,6 +26,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -38,6 +40,12 @@ final class DepositRecorder {
 
     static final BranchId OPEN = BranchId.parse("7:00ff:11");
     static final BranchId ADOPTED = BranchId.parse("7:00ff:12");
+
+    /** The messages of a branch whose deposit has three parts. */
+    static final List<String> LARGE =
+            IntStream.range(10, 40)
+                    .mapToObj(number -> String.valueOf(number).repeat(5000))
+                    .toList();
 
     private final DeferredOperations operations = DataRecorder.operations();
     private final MpregClient ann;
@@ -63,6 +71,25 @@ final class DepositRecorder {
             nodes.idle(Duration.ofSeconds(10));
             BranchClient branches = DataRecorder.user(nodes, "a", "ann").transactions().branches();
             assertThat(nodes.call(() -> branches.commit(ADOPTED))).isEqualTo(BranchState.COMMITTED);
+            nodes.idle(Duration.ofSeconds(2));
+            Archives.pack(data, archive);
+        }
+    }
+
+    /** Records only the branch {@link #OPEN}, which sends the messages {@link #LARGE}. */
+    static void large(Path archive) throws IOException {
+        Path data = Files.createTempDirectory("mpreg-release");
+        try (NodesOnFiles nodes = DataRecorder.start(data, CLUSTER, START)) {
+            MpregClient ann = DataRecorder.user(nodes, "c", "ann");
+            DeferredOperations operations = DataRecorder.operations();
+            List<DeferredOperation> sends =
+                    LARGE.stream()
+                            .<DeferredOperation>map(
+                                    text -> operations.send("output", QueueMessage.of(text)))
+                            .toList();
+            TransactionWork work = new TransactionWork(sends, List.of());
+            nodes.run(() -> ann.queues().create(QueueSpec.named("output")));
+            nodes.run(() -> ann.transactions().branches().prepare(OPEN, work));
             nodes.idle(Duration.ofSeconds(2));
             Archives.pack(data, archive);
         }

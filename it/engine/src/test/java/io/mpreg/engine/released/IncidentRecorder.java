@@ -131,21 +131,101 @@ final class IncidentRecorder {
             nodes.run(moving.onEnd(EndTarget.queue("ended"))::start);
             nodes.run(() -> ann.workflows().signal("moving", APPROVED, "at c"));
             nodes.run(nodes.node("c").departure()::drain);
-            for (int millis = 0; !hasReceipt(data); millis++) {
-                assertThat(millis).isLessThan(10_000);
-                nodes.idle(Duration.ofMillis(1));
-            }
+            awaitStored(nodes, data, "\"receipt\"");
             Archives.pack(data, archive);
         }
     }
 
-    private static boolean hasReceipt(Path data) throws IOException {
-        for (String id : List.of("a", "b")) {
-            Path segment = data.resolve(id).resolve("queues").resolve("0000000000000001.journal");
-            if (Files.readString(segment, StandardCharsets.ISO_8859_1).contains("\"receipt\"")) {
-                return true;
-            }
+    /**
+     * Records a workflow that waits for an hour, and has left a node whose clock lags by half an
+     * hour.
+     */
+    static void shift(Path archive) throws IOException {
+        Path data = Files.createTempDirectory("mpreg-release");
+        try (NodesOnFiles nodes = DataRecorder.secured(data, START)) {
+            nodes.lag("c", Duration.ofMinutes(30));
+            nodes.startAll(CLUSTER);
+            Flow shifted =
+                    DataRecorder.user(nodes, "c", "ann").workflows().define("billing", "shifted");
+            shifted.await(PAID, HOUR, "unpaid");
+            nodes.run(shifted::start);
+            nodes.run(nodes.node("c").departure()::drain);
+            awaitStored(nodes, data, "\"shift\"");
+            nodes.idle(Duration.ofSeconds(5));
+            Archives.pack(data, archive);
         }
-        return false;
+    }
+
+    /**
+     * Records a queue on its move from the leaving node c, as soon as a disk has a stage of the
+     * move.
+     */
+    static void queueMove(Path archive, String stage) throws IOException {
+        Path data = Files.createTempDirectory("mpreg-release");
+        try (NodesOnFiles nodes = DataRecorder.secured(data, START)) {
+            nodes.startAll(CLUSTER);
+            QueueClient queues = DataRecorder.user(nodes, "c", "ann").queues();
+            nodes.run(() -> List.of("1", "2", "3").forEach(text -> queues.send("moving", text)));
+            nodes.run(nodes.node("c").departure()::drain);
+            awaitStored(nodes, data, stage);
+            Archives.pack(data, archive);
+        }
+    }
+
+    private static void awaitStored(NodesOnFiles nodes, Path data, String text) throws IOException {
+        for (int millis = 0; !DataRecorder.hasStored(data, text); millis++) {
+            assertThat(millis).as(text).isLessThan(10_000);
+            nodes.idle(Duration.ofMillis(1));
+        }
+    }
+
+    /**
+     * Records journals that were set aside as damaged. Node c has fetched its registry again. It
+     * then missed a message, which is now only in the damaged replicas of a and b.
+     */
+    static void damagedStores(Path archive) throws IOException {
+        Path data = Files.createTempDirectory("mpreg-release");
+        try (NodesOnFiles nodes = DataRecorder.start(data, CLUSTER, START)) {
+            QueueClient queues = DataRecorder.user(nodes, "a", "ann").queues();
+            nodes.run(() -> queues.send("salvaged", "on all nodes"));
+            nodes.idle(Duration.ofSeconds(2));
+            nodes.kill("c");
+            damage(data.resolve("c/registry"), "salvaged");
+            nodes.startAll(List.of("c"));
+            nodes.idle(Duration.ofSeconds(10));
+            nodes.kill("c");
+            nodes.run(() -> queues.send("salvaged", "missed by c"));
+            List<String> damaged = List.of("a", "b");
+            damaged.forEach(nodes::kill);
+            for (String id : damaged) {
+                damage(data.resolve(id).resolve("replicas"), "on all nodes");
+                DataRecorder.launch(nodes, id);
+            }
+            nodes.idle(Duration.ofSeconds(5));
+            Archives.pack(data, archive);
+        }
+    }
+
+    /** Flips a bit in the first record of a journal that has a text. */
+    private static void damage(Path journal, String text) throws IOException {
+        Path segment = journal.resolve("0000000000000001.journal");
+        byte[] bytes = Files.readAllBytes(segment);
+        bytes[new String(bytes, StandardCharsets.ISO_8859_1).indexOf(text)] ^= 1;
+        Files.write(segment, bytes);
+    }
+
+    /** Records a cluster of two whose survivor, node a, has defined a queue provisionally. */
+    static void provisional(Path archive) throws IOException {
+        Path data = Files.createTempDirectory("mpreg-release");
+        try (NodesOnFiles nodes = DataRecorder.secured(data, START)) {
+            nodes.startAll(List.of("a", "b"));
+            nodes.kill("b");
+            nodes.idle(Duration.ofSeconds(20));
+            QueueClient queues = DataRecorder.user(nodes, "a", "ann").queues();
+            nodes.run(() -> queues.create(QueueSpec.named("alone")));
+            nodes.run(() -> queues.send("alone", "kept"));
+            nodes.idle(Duration.ofSeconds(2));
+            Archives.pack(data, archive);
+        }
     }
 }

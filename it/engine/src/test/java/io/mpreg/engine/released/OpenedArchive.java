@@ -65,6 +65,24 @@ abstract class OpenedArchive {
         start(age);
     }
 
+    void openWithoutC() throws IOException {
+        List<String> survivors = List.of("a", "b");
+        Archives.unpack(archive, survivors, data);
+        nodes = DataRecorder.secured(data, START.plus(SOON));
+        survivors.forEach(id -> DataRecorder.launch(nodes, id));
+        nodes.idle(Duration.ofSeconds(20));
+        logIn();
+    }
+
+    /** Opens the archive of a cluster whose queues and workflows have no replicas by default. */
+    void openWithoutReplicas(Duration age) throws IOException {
+        Archives.unpack(archive, ids, data);
+        nodes = DataRecorder.secured(data, START.plus(age));
+        nodes.startAll(ids);
+        nodes.idle(Duration.ofSeconds(10));
+        logIn();
+    }
+
     void start(Duration age) {
         nodes = DataRecorder.start(data, ids, START.plus(age));
         // The replica groups elect their leaders.

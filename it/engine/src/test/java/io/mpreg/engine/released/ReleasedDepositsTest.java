@@ -1,6 +1,5 @@
 package io.mpreg.engine.released;
 
-import static io.mpreg.engine.released.DataRecorder.START;
 import static io.mpreg.engine.released.DepositRecorder.ADOPTED;
 import static io.mpreg.engine.released.DepositRecorder.OPEN;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -8,11 +7,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.mpreg.api.transaction.BranchClient;
 import io.mpreg.api.transaction.BranchId;
 import io.mpreg.api.transaction.BranchState;
-import io.mpreg.engine.node.Archives;
 import io.mpreg.engine.session.spi.SessionClient;
 import java.io.IOException;
-import java.time.Duration;
-import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
@@ -78,15 +74,6 @@ class ReleasedDepositsTest extends OpenedArchive {
         expect("answers", "passed");
         expect("mail");
         assertThat(held("mail")).isZero();
-    }
-
-    private void openWithoutC() throws IOException {
-        List<String> survivors = List.of("a", "b");
-        Archives.unpack(archive, survivors, data);
-        nodes = DataRecorder.secured(data, START.plus(SOON));
-        survivors.forEach(id -> DataRecorder.launch(nodes, id));
-        nodes.idle(Duration.ofSeconds(20));
-        logIn();
     }
 
     private BranchState commit(String node, BranchId xid) {

@@ -9,6 +9,7 @@ import io.mpreg.engine.node.Archives;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -80,11 +81,7 @@ class ReleasedIncidentsTest {
 
         @Test
         void aWorkflowThatTwoNodesHaveEndsOnce() throws IOException {
-            Archives.unpack(archive, ids, data);
-            nodes = DataRecorder.secured(data, START.plus(SOON));
-            nodes.startAll(ids);
-            nodes.idle(Duration.ofSeconds(10));
-            logIn();
+            openWithoutReplicas(SOON);
             assertThat(rest("GET", "/workflows", new byte[0]).items("items"))
                     .extracting("node")
                     .singleElement()
@@ -95,6 +92,91 @@ class ReleasedIncidentsTest {
             assertThat(result("moving").result("approved").as(String.class)).isEqualTo("at c");
             nodes.idle(Duration.ofSeconds(5));
             assertThat(nodes.waiting("a", "ended")).hasSize(1);
+        }
+    }
+
+    @Nested
+    @ParameterizedClass
+    @ValueSource(strings = "0.4.0/workflow-shift")
+    class Shift extends OpenedArchive {
+
+        Shift(String name) {
+            super(name);
+        }
+
+        @Test
+        void aMovedWorkflowWaitsItsHourByItsFirstClock() throws IOException {
+            openWithoutReplicas(Duration.ofMinutes(59));
+            assertThat(nodes.call(() -> ann.rpc().result("shifted"))).isEmpty();
+
+            nodes.idle(Duration.ofMinutes(1));
+
+            assertThat(result("shifted").result("paid").as(String.class)).isEqualTo("unpaid");
+        }
+    }
+
+    @Nested
+    @ParameterizedClass
+    @ValueSource(strings = {"0.4.0/queue-sealed", "0.4.0/queue-arrived"})
+    class QueueMove extends OpenedArchive {
+
+        QueueMove(String name) {
+            super(name);
+        }
+
+        @Test
+        void aQueueThatTwoNodesHaveDeliversEachMessageOnce() throws IOException {
+            openWithoutReplicas(SOON);
+            nodes.run(() -> queues.send("moving", "4"));
+            expect("moving", "1", "2", "3", "4");
+        }
+    }
+
+    @Nested
+    @ParameterizedClass
+    @ValueSource(strings = "0.4.0/damaged-stores")
+    class DamagedStores extends OpenedArchive {
+
+        DamagedStores(String name) {
+            super(name);
+        }
+
+        @Test
+        void theLastReplicaGetsItsMissingMessageFromTheDamagedOnes() throws IOException {
+            Archives.unpack(archive, ids, data);
+            assertThat(data.resolve("c/registry.damaged-1")).isDirectory();
+            assertThat(data.resolve("a/replicas")).doesNotExist();
+            assertThat(data.resolve("b/replicas")).doesNotExist();
+            assertThat(DataRecorder.hasStored(data.resolve("c"), "missed by c")).isFalse();
+
+            start(SOON);
+            nodes.idle(Duration.ofSeconds(20));
+
+            expect("salvaged", "on all nodes", "missed by c");
+        }
+    }
+
+    @Nested
+    @ParameterizedClass
+    @ValueSource(strings = "0.4.0/provisional")
+    class Provisional extends OpenedArchive {
+
+        Provisional(String name) {
+            super(name);
+        }
+
+        @Test
+        void theRegistryImportsTheDefinitionsOfTheSurvivor() throws IOException {
+            Archives.unpack(archive, ids, data);
+            nodes = DataRecorder.secured(data, START.plus(SOON));
+            DataRecorder.launch(nodes, "a");
+            nodes.idle(Duration.ofMillis(100));
+            assertThat(nodes.registry("a").provisional()).isPositive();
+
+            nodes.startAll(List.of("b"));
+
+            nodes.eventually(() -> assertThat(nodes.registry("a").provisional()).isZero());
+            assertThat(nodes.waiting("b", "alone")).containsExactly("kept");
         }
     }
 }

@@ -17,10 +17,13 @@ import io.mpreg.api.transaction.DeferredOperations;
 import io.mpreg.api.workflow.Flow;
 import io.mpreg.api.workflow.Signal;
 import io.mpreg.api.workflow.WorkflowClient;
+import io.mpreg.engine.node.Archives;
 import io.mpreg.engine.node.NodesOnFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
 
 /**
  * The part of {@link DataRecorder} that records workflows with signals, conditions, kinds and
@@ -53,6 +56,29 @@ final class SignalRecorder {
                 operations
                         .call(WorkflowFunctions.carrier("patient", PAID.name(), "by row"))
                         .toBytes());
+    }
+
+    /**
+     * Records a workflow from an outbox that has taken one event over from its listener, and waits
+     * for a second.
+     */
+    static void takeover(Path archive) throws IOException {
+        Path data = Files.createTempDirectory("mpreg-release");
+        try (NodesOnFiles nodes = DataRecorder.start(data, DataRecorder.NODE, DataRecorder.START)) {
+            MpregClient ann = DataRecorder.user(nodes, "a", "ann");
+            RpcRequest heir =
+                    RpcRequest.inOrder(
+                                    Command.of("first", VALUE, Ref.event("shipped").within(HOUR)),
+                                    Command.of(
+                                            "second", VALUE, Ref.event("delivered").within(HOUR)))
+                            .requestId("heir");
+            DeferredOperation call = DataRecorder.operations().call(heir);
+            nodes.run(() -> ann.rpc().submit(WorkflowFunctions.listener(heir, call.id())));
+            nodes.run(() -> ann.topics().publish(guaranteed("shipped", "parcel")));
+            assertThat(nodes.call(() -> ann.transactions().deliver(List.of(call)))).isEmpty();
+            nodes.idle(Duration.ofSeconds(2));
+            Archives.pack(data, archive);
+        }
     }
 
     private static void signals(WorkflowClient workflows) {

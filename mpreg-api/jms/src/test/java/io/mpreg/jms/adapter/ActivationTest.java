@@ -61,7 +61,7 @@ class ActivationTest {
         spec.setDestination("orders");
     }
 
-    private static <T> T answering(Class<T> type, Object answer) {
+    static <T> T answering(Class<T> type, Object answer) {
         return type.cast(
                 Proxy.newProxyInstance(
                         type.getClassLoader(),
