@@ -49,7 +49,15 @@ const RECONNECTING = 4000;
 const DRAIN_POLL_MS = 20;
 const ACK_RETRY_MS = 1000;
 /** The features of a node without which it would ignore an option. */
-const FEATURES = ["streams", "shared", "throttle", "atomics", "workflows", "copies", "pull", "selectors", "unused", "signals"];
+const FEATURES = ["streams", "shared", "throttle", "atomics", "workflows", "copies", "pull", "selectors", "unused", "signals", "workflowOptions"];
+const EDITIONS = ["0.2", "0.3", "0.4", "0.5"];
+/** The options whose defaults depend on the edition, see docs/reference/editions.md. */
+const EDITION_OPTIONS = {
+  oneEventEach: [false, false, true, true],
+  strictIds: [false, false, true, true],
+  stepTimeouts: [false, true, true, true],
+  typedReferences: [false, true, true, true],
+};
 /** Operations that carry commands. */
 const WITH_COMMANDS = /^rpc\.(call|submit|explain)$/;
 
@@ -183,6 +191,12 @@ export function inOrder(...commands) {
 /**
  * @typedef {object} Options
  * @property {string} [client] the name of the application, for the node
+ * @property {"0.2"|"0.3"|"0.4"|"0.5"} [compatibility] the release that the program was written for; "0.4" unless set. It sets the
+ *   defaults of the next four options, see docs/reference/editions.md
+ * @property {boolean} [oneEventEach] whether consecutive steps that wait for the same pattern need an event each
+ * @property {boolean} [strictIds] whether a workflow is refused while an absent node may have its id
+ * @property {boolean} [stepTimeouts] whether a workflow's `timeoutMs` limits each step, and not all together
+ * @property {boolean} [typedReferences] whether the arguments of `invoke` are always data
  * @property {number} [timeoutMs] the request timeout; 30 000 unless set
  * @property {number} [patienceMs] the time that a request waits for a connection; 10 000 unless set
  * @property {number} [heartbeatMs] the time between two pings; 20 000 unless set
@@ -436,6 +450,45 @@ function signalDemandOf({ commands = [], ...options }) {
   const index = commands.findIndex((command) => command?.when != null || waits([command?.args, command?.kwargs]));
   const field = index >= 0 ? `commands[${index}]` : ["kind", "from", "until"].find((name) => options[name] != null);
   return field ? { field, feature: "signals", what: "signals, kinds and conditions" } : undefined;
+}
+
+/* A node of 0.4.0 would ignore the option, and wait for a second event. */
+function sharedEventDemandOf({ commands, oneEventEach }) {
+  const refers = (value) => value instanceof Object && !("$lit" in value) && ("$event" in value || Object.values(value).some(refers));
+  const waits = (command) => command?.after?.length > 0 || refers([command?.args, command?.kwargs]);
+  const shares = oneEventEach === false && commands.filter(waits).length > 1;
+  return shares ? { field: "oneEventEach", feature: "workflowOptions", what: "this option" } : undefined;
+}
+
+/* Returns the options of an edition. One that the program sets beats its default. */
+function editionOf(options) {
+  const invalid = (field, choices) => new MpregError("MPREG-2001", `${field} is '${options[field]}'; write ${choices}`, { field });
+  const given = String(options.compatibility ?? "").trim() || "0.4";
+  const release = /^v?(\d+\.\d+)(\.\d+)?$/i.exec(given)?.[1];
+  const column = EDITIONS.indexOf(release === "0.1" ? "0.2" : release);
+  if (column < 0) {
+    throw invalid("compatibility", `one of ${EDITIONS.join(", ")}${release ? ", or upgrade mpreg.js" : ""}`);
+  }
+  const chosen = Object.entries(EDITION_OPTIONS).map(([name, defaults]) => [name, options[name] ?? defaults[column]]);
+  const wrong = chosen.find(([, value]) => typeof value !== "boolean");
+  if (wrong) {
+    throw invalid(wrong[0], "true or false, without quotes");
+  }
+  return Object.fromEntries(chosen);
+}
+
+function startsWorkflow(op, fields) {
+  return op === "rpc.submit" || (op === "rpc.call" && (fields?.delivery ?? "FIRE_AND_FORGET") !== "FIRE_AND_FORGET");
+}
+
+/* Adds the options that are off to the request for a workflow, unless it has its own. */
+function withEdition(fields, { oneEventEach, strictIds, stepTimeouts }) {
+  return {
+    ...(oneEventEach ? {} : { oneEventEach }),
+    ...(strictIds ? {} : { strictIds }),
+    ...fields,
+    ...(stepTimeouts ? {} : { headers: { ...fields.headers, "mpreg.client.compatibility": "0.2" } }),
+  };
 }
 
 /* Returns the option by which a consumer or a page chooses its messages, if there is one. */
@@ -795,6 +848,7 @@ export class Mpreg {
       WebSocket: globalThis.WebSocket,
       parse: JSON.parse,
       ...options,
+      ...editionOf(options ?? {}),
     };
     if (!this.#options.WebSocket) {
       throw new MpregError(UNAVAILABLE, "there is no WebSocket here; give one in the options");
@@ -997,7 +1051,7 @@ export class Mpreg {
    * @returns {Promise<any>} its value
    */
   async invoke(name, ...args) {
-    const reply = await this.call([{ name: "call", function: name, args: args.map(quoted) }]);
+    const reply = await this.call([{ name: "call", function: name, args: this.#options.typedReferences ? args.map(quoted) : args }]);
     const outcome = reply.outcomes.call;
     if (outcome.status !== "SUCCEEDED") {
       const { code = FUNCTION_FAILED, message = outcome.status, type, refusal } = outcome.error ?? {};
@@ -2352,6 +2406,9 @@ export class Mpreg {
   #ask(op, fields, timeoutMs, own, placed) {
     return new Promise((resolve, reject) => {
       const id = (++this.#ids).toString(36);
+      if (startsWorkflow(op, fields)) {
+        fields = withEdition(fields, this.#options);
+      }
       if (callHeaders && CORRELATED.test(op)) {
         const chain = /^(publish|queue)/.test(op) ? callHeaders["mpreg.chain"] : undefined;
         const trace = fields.headers?.traceparent ? undefined : traceOf(callHeaders);
@@ -2399,7 +2456,7 @@ export class Mpreg {
     if (WITH_COMMANDS.test(op) && Array.isArray(fields.commands)) {
       checkTimes(fields.commands);
       demand = this.#features.includes("workflows") ? undefined : workflowDemandOf(fields);
-      demand ??= this.#features.includes("signals") ? undefined : signalDemandOf(fields);
+      demand ??= this.#features.includes("signals") ? sharedEventDemandOf(fields) : signalDemandOf(fields);
     } else if (op === "rpc.workflows") {
       demand = signalDemandOf(fields);
     }

@@ -793,7 +793,7 @@ test("reads and changes the federation", async () => {
 test("leaves a stopping node without a failed request", async () => {
   const it = node({ "queue.send": (frame, socket) => frame.payload > 1 && { via: it.sockets.indexOf(socket) } });
   const mpreg = await it.connect();
-  assert.deepEqual(it.seen[0].features, ["leaving", "streams", "shared", "throttle", "atomics", "workflows", "copies", "pull", "selectors", "unused", "signals", "redelivered", "late"]);
+  assert.deepEqual(it.seen[0].features, ["leaving", "streams", "shared", "throttle", "atomics", "workflows", "copies", "pull", "selectors", "unused", "signals", "workflowOptions", "redelivered", "late"]);
   const first = mpreg.send("q", 1);
   it.last().push({ op: "node.leaving" });
   await new Promise((resolve) => mpreg.onState(resolve));

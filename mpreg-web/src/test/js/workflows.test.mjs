@@ -152,3 +152,38 @@ test("sends a signal, and no wait for one to a node that would take it for data"
   const older = await node({ hello: () => ({ features: ["workflows"] }) }).connect();
   await assert.rejects(older.submit([command("a", { args: [ref.signal("paid")] })]), /signals, kinds and conditions/);
 });
+
+test("a workflow carries the options that its edition, its client or its request turns off", async () => {
+  const sent = async (options, own) => {
+    const it = current({ "rpc.submit": () => ({ requestId: "r" }) });
+    await (await it.connect(options)).submit([command("a")], own);
+    const { oneEventEach, strictIds, headers } = it.of("rpc.submit")[0];
+    return plain({ oneEventEach, strictIds, headers });
+  };
+  const off = { oneEventEach: false, strictIds: false };
+  assert.deepEqual(await sent({}), {});
+  assert.deepEqual(await sent({ compatibility: 0.5 }), {});
+  assert.deepEqual(await sent({ compatibility: " v0.3.0" }), off);
+  assert.deepEqual(await sent({ compatibility: "0.2" }), { ...off, headers: { "mpreg.client.compatibility": "0.2" } });
+  assert.deepEqual(await sent({ compatibility: "0.3", strictIds: true }, { oneEventEach: true }), { oneEventEach: true });
+});
+
+test("in edition 0.2 invoke passes references on", async () => {
+  const it = current({ "rpc.call": () => ({ outcomes: { call: { status: "SUCCEEDED" } }, results: {} }) });
+  await (await it.connect({ compatibility: "0.2" })).invoke("f", { $event: "paid" });
+  assert.deepEqual(it.of("rpc.call")[0].commands[0].args, [{ $event: "paid" }]);
+});
+
+test("an unknown edition or value is refused", async () => {
+  await assert.rejects(current().connect({ compatibility: "0.6" }), { code: "MPREG-2001", message: /'0.6'.*upgrade/ });
+  await assert.rejects(current().connect({ compatibility: "latest" }), { message: /0.2, 0.3, 0.4, 0.5$/ });
+  await assert.rejects(current().connect({ strictIds: "false" }), { details: { field: "strictIds" } });
+});
+
+test("a node that would wait for a second event does not get a workflow that shares one", async () => {
+  const it = node({ hello: () => ({ features: ["workflows", "signals"] }), "rpc.submit": () => ({ requestId: "r" }) });
+  const mpreg = await it.connect({ compatibility: "0.3" });
+  const waiting = ["a", "b"].map((name) => command(name, { args: [ref.event("paid")] }));
+  await assert.rejects(mpreg.submit(waiting), { details: { field: "oneEventEach" } });
+  assert.equal(await mpreg.submit(waiting.slice(1)), "r");
+});

@@ -11,6 +11,8 @@ import io.mpreg.api.cache.AtomicOperation;
 import io.mpreg.api.cache.CacheClient;
 import io.mpreg.api.cache.RegionSpec;
 import io.mpreg.api.codec.ApplicationCodec;
+import io.mpreg.api.codec.Codecs;
+import io.mpreg.api.edition.Edition;
 import io.mpreg.api.queue.Consumer;
 import io.mpreg.api.queue.ConsumerSpec;
 import io.mpreg.api.queue.QueueBinding;
@@ -308,6 +310,27 @@ class OlderNodeTest {
             features = List.of();
             reconnection(client);
             assertThatThrownBy(() -> client.rpc().explain(saga)).hasMessageContaining("too old");
+        }
+    }
+
+    @Test
+    void aWorkflowThatSharesAnEventDoesNotReachANodeThatWouldWaitForTwo() {
+        DeferredOperations of03 =
+                new DeferredOperations(
+                        Codecs.inEdition(
+                                new ApplicationCodec.Unbound(new PayloadCodec()),
+                                Edition.of("0.3")),
+                        Clock.systemUTC());
+        Command book = Command.of("book", "f", Ref.event("paid"));
+        DeferredOperation sharing =
+                of03.call(RpcRequest.inOrder(book, Command.of("receipt", "f", Ref.event("paid"))));
+        features = List.of("workflows", "signals");
+        try (RemoteMpregClient client = connect(ClientSettings.of("test"))) {
+            assertThatThrownBy(() -> client.transactions().check(sharing))
+                    .hasMessageStartingWith("oneEventEach: the node is too old");
+
+            client.transactions().check(of03.call(RpcRequest.of(book)));
+            assertThat(asked).containsOnlyOnce("transaction.check");
         }
     }
 

@@ -3,13 +3,16 @@ package io.mpreg.client;
 import io.mpreg.api.codec.ApplicationCodec;
 import io.mpreg.api.codec.Codecs;
 import io.mpreg.api.codec.Compatibility;
+import io.mpreg.api.codec.ValueCodec;
+import io.mpreg.api.edition.Edition;
+import io.mpreg.api.spi.Advice;
 import io.mpreg.api.spi.Identity;
 import io.mpreg.client.connection.ClientSettings;
 import io.mpreg.client.leader.LeaderConnector;
 import io.mpreg.client.link.BridgeConnector;
 import io.mpreg.client.link.Connector;
 import io.mpreg.client.link.WebSocketConnector;
-import java.util.Objects;
+import io.mpreg.wire.text.ProcessKeys;
 import java.util.Optional;
 
 /**
@@ -32,14 +35,34 @@ public final class MpregClients {
 
     /**
      * Creates a client that connects to a node over WebSocket or TCP and reconnects whenever the
-     * connection breaks. Returns at once; operations wait for the connection.
+     * connection breaks. Returns at once; operations wait for the connection. Its edition is
+     * {@linkplain Edition#ofProcess that of the process}, unless its codec has one.
      */
     public static RemoteMpregClient connect(RemoteOptions options) {
-        return connect(options, ClientThreads.own());
+        return connect(options, editionOf(options));
+    }
+
+    /**
+     * Creates a client with the defaults of an edition, whatever the process names.
+     *
+     * @since 0.5
+     */
+    public static RemoteMpregClient connect(RemoteOptions options, Edition edition) {
+        return connect(options, ClientThreads.own(), edition);
     }
 
     /** Creates a client on the caller's threads. Closing the client closes them. */
     public static RemoteMpregClient connect(RemoteOptions options, ClientThreads threads) {
+        return connect(options, threads, editionOf(options));
+    }
+
+    /**
+     * Creates a client on the caller's threads, with the defaults of an edition.
+     *
+     * @since 0.5
+     */
+    public static RemoteMpregClient connect(
+            RemoteOptions options, ClientThreads threads, Edition edition) {
         ClientSettings settings =
                 ClientSettings.of(options.application())
                         .timeouts(options.timeout(), options.patience())
@@ -52,24 +75,26 @@ public final class MpregClients {
                                         new LeaderConnector(
                                                 queue, inTurn, inTurn.each(), settings, threads))
                         .orElse(inTurn);
-        return new ProtocolClient(
-                        connector,
-                        settings,
-                        threads,
-                        options.codec()
-                                .<ApplicationCodec>map(ApplicationCodec.Unbound::new)
-                                .orElseGet(
-                                        () ->
-                                                Codecs.compatible(
-                                                        Codecs.standard(loader()),
-                                                        Compatibility.of(
-                                                                System.getProperty(
-                                                                        Compatibility.KEY,
-                                                                        Objects.requireNonNullElse(
-                                                                                System.getenv(
-                                                                                        "MPREG_CLIENT_COMPATIBILITY"),
-                                                                                ""))))))
+        ApplicationCodec codec =
+                options.codec()
+                        .<ApplicationCodec>map(ApplicationCodec.Unbound::new)
+                        .orElseGet(() -> Codecs.standard(loader()));
+        return new ProtocolClient(connector, settings, threads, Codecs.inEdition(codec, edition))
                 .start();
+    }
+
+    private static Edition editionOf(RemoteOptions options) {
+        Edition ofCodec = options.codec().map(ValueCodec::edition).orElse(Edition.DEFAULT);
+        if (!ofCodec.equals(Edition.DEFAULT)) {
+            return ofCodec;
+        }
+        if (ProcessKeys.value(Compatibility.KEY).orElse("").isBlank()) {
+            Advice.inform(
+                    "a remote client names no edition, so it has the defaults of 0.4; set the system property "
+                            + Compatibility.KEY
+                            + " to the release that the program was written for, or pass an Edition to connect");
+        }
+        return Edition.ofProcess();
     }
 
     /**

@@ -7,6 +7,7 @@ import io.mpreg.api.NodeInfo;
 import io.mpreg.api.cache.CacheClient;
 import io.mpreg.api.codec.ApplicationCodec;
 import io.mpreg.api.counter.CounterClient;
+import io.mpreg.api.edition.Edition;
 import io.mpreg.api.federation.FederationClient;
 import io.mpreg.api.lock.LockClient;
 import io.mpreg.api.monitor.MonitorClient;
@@ -171,7 +172,7 @@ final class ProtocolClient implements RemoteMpregClient {
         if (region.isEmpty()) {
             throw MpregRequestException.field("region", "must not be empty");
         }
-        return new RemoteCache(codec.compatibility().region(region), connection, codec, loads);
+        return new RemoteCache(codec.edition().region(region), connection, codec, loads);
     }
 
     @Override
@@ -225,6 +226,11 @@ final class ProtocolClient implements RemoteMpregClient {
             connection.await(Request.op("ping"));
         }
         return connection.node();
+    }
+
+    @Override
+    public Edition edition() {
+        return codec.edition();
     }
 
     @Override

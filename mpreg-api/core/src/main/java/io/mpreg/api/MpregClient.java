@@ -2,6 +2,7 @@ package io.mpreg.api;
 
 import io.mpreg.api.cache.CacheClient;
 import io.mpreg.api.counter.CounterClient;
+import io.mpreg.api.edition.Edition;
 import io.mpreg.api.federation.FederationClient;
 import io.mpreg.api.lock.LockClient;
 import io.mpreg.api.monitor.MonitorClient;
@@ -158,6 +159,15 @@ public interface MpregClient {
     default ScheduleClient schedules() {
         throw MpregException.of(
                 ErrorCode.BAD_REQUEST, "this client's node has no schedules; upgrade the node");
+    }
+
+    /**
+     * Returns the edition whose defaults this client has.
+     *
+     * @since 0.5
+     */
+    default Edition edition() {
+        return Edition.DEFAULT;
     }
 
     /** Returns the node that this client talks to. */

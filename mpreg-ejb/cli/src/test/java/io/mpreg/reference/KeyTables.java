@@ -11,6 +11,7 @@ import com.sun.source.tree.LiteralTree;
 import com.sun.source.tree.VariableTree;
 import io.mpreg.api.MpregConfigException;
 import io.mpreg.api.cdi.config.ApplicationSettings;
+import io.mpreg.api.edition.Edition;
 import io.mpreg.config.NodeConfiguration;
 import io.mpreg.engine.alert.AlertType;
 import java.io.IOException;
@@ -201,7 +202,9 @@ final class KeyTables {
                 rows.put(key, row(key, shown(clientDefault(doc), false), doc.text()));
             }
         }
-        assertThat(rows).containsOnlyKeys(ApplicationSettings.KEYS.keys());
+        // The page of editions has the others.
+        assertThat(ApplicationSettings.KEYS.keys())
+                .allMatch(key -> rows.containsKey(key) || Edition.keys().contains(key));
         return table(rows.values().stream(), "key", "default", "description");
     }
 

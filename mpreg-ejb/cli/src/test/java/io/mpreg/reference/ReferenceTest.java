@@ -8,6 +8,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.sun.source.tree.MethodTree;
 import com.sun.source.tree.Tree;
 import io.mpreg.api.ErrorCode;
+import io.mpreg.api.codec.Compatibility;
+import io.mpreg.api.edition.EditionOption;
 import io.mpreg.api.topic.ControlTopics;
 import io.mpreg.engine.alert.AlertType;
 import io.mpreg.engine.gate.Action;
@@ -35,6 +37,52 @@ class ReferenceTest {
     @Test
     void theKeysAreAsDeclared() throws Exception {
         ReferencePage.of("configuration.md").check(new KeyTables().regions());
+    }
+
+    @Test
+    void theEditionsAreAsDeclared() throws IOException {
+        List<String> header = new ArrayList<>(List.of("key"));
+        Compatibility.oldestFirst().forEach(release -> header.add(release.number()));
+        header.add("description");
+        List<List<String>> rows = new ArrayList<>();
+        for (Javadoc doc : Javadoc.constants(EditionOption.class)) {
+            EditionOption option = EditionOption.valueOf(doc.name());
+            List<String> row = new ArrayList<>(List.of(code(option.key())));
+            row.addAll(defaults(option));
+            row.add(doc.text());
+            rows.add(row);
+        }
+        ReferencePage.of("editions.md")
+                .check(Map.of("options", table(rows.stream(), header.toArray(String[]::new))));
+    }
+
+    @Test
+    void theBrowserClientHasTheSameEditions() throws IOException {
+        String script =
+                Files.readString(ReferencePage.ROOT.resolve("mpreg-web/src/main/webapp/mpreg.js"));
+        String rows = script.split("const EDITION_OPTIONS = \\{\n")[1].split("};")[0];
+
+        assertThat(script)
+                .contains(
+                        "const EDITIONS = "
+                                + Compatibility.oldestFirst().stream()
+                                        .map(release -> '"' + release.number() + '"')
+                                        .toList());
+        assertThat(rows.lines())
+                .isNotEmpty()
+                .allSatisfy(
+                        row -> {
+                            String name =
+                                    row.strip()
+                                            .split(":")[0]
+                                            .replaceAll("[A-Z]", "_$0")
+                                            .toUpperCase(Locale.ROOT);
+                            assertThat(row).endsWith(defaults(EditionOption.valueOf(name)) + ",");
+                        });
+    }
+
+    private static List<String> defaults(EditionOption option) {
+        return Compatibility.oldestFirst().stream().map(option::defaultIn).toList();
     }
 
     @Test

@@ -9,6 +9,7 @@ import io.mpreg.api.cdi.config.ApplicationSettings;
 import io.mpreg.api.cdi.node.Application;
 import io.mpreg.api.cdi.node.ApplicationHost;
 import io.mpreg.api.codec.Codecs;
+import io.mpreg.api.edition.EditionOption;
 import io.mpreg.api.spi.MpregNode;
 import io.mpreg.api.spi.NodeRegistry;
 import io.smallrye.config.inject.ConfigExtension;
@@ -108,7 +109,8 @@ final class BeanContainer implements AutoCloseable {
             if (!supplies(beans, "org.eclipse.microprofile.config.")) {
                 initializer.addExtensions(new ConfigExtension());
             }
-            if (!supplies(beans, "jakarta.transaction.")) {
+            if (settings.edition().has(EditionOption.TEST_TRANSACTIONS)
+                    && !supplies(beans, "jakarta.transaction.")) {
                 initializer
                         .addServices(new TestTransactions())
                         .addExtensions(new TransactionExtension());

@@ -3,9 +3,8 @@ package io.mpreg.test;
 import io.mpreg.api.MpregConfigException;
 import io.mpreg.api.cdi.config.ApplicationSettings;
 import io.mpreg.api.cdi.config.Configuration;
-import io.mpreg.api.cdi.config.TransactionSettings;
 import io.mpreg.api.cdi.node.Application;
-import io.mpreg.api.codec.Compatibility;
+import io.mpreg.api.edition.Edition;
 import io.mpreg.config.DevDefaults;
 import io.mpreg.config.NodeConfiguration;
 import io.mpreg.engine.system.NodeSettings;
@@ -57,7 +56,7 @@ final class GivenKeys {
                         .build();
         application = Configuration.of(config);
         // The application's other keys of MPREG name what a test lacks, such as an outbox.
-        for (String key : List.of(Compatibility.KEY, TransactionSettings.MODE)) {
+        for (String key : Edition.keys()) {
             application.apply(key).ifPresent(value -> keys.put(key, value));
         }
         node = DevDefaults.below(Configuration.from(key -> Optional.ofNullable(keys.get(key))));
@@ -121,10 +120,10 @@ final class GivenKeys {
     }
 
     /**
-     * Returns the release for which the test was written. A system property sets it for a whole
+     * Returns the edition for which the test was written. A system property sets it for a whole
      * build.
      */
-    Compatibility compatibility() {
-        return Compatibility.of(own(Compatibility.KEY).orElse(""));
+    Edition edition() {
+        return Edition.read(this::own);
     }
 }

@@ -5,6 +5,8 @@ import io.mpreg.api.MpregException;
 import io.mpreg.api.Payload;
 import io.mpreg.api.cdi.definition.DefinitionErrors;
 import io.mpreg.api.cdi.node.ApplicationHost;
+import io.mpreg.api.edition.Edition;
+import io.mpreg.api.edition.EditionOption;
 import io.mpreg.api.lock.FencedLock;
 import io.mpreg.api.lock.LeadershipListener;
 import io.mpreg.api.lock.LockSpec;
@@ -32,6 +34,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import javax.naming.NamingException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -48,10 +51,12 @@ final class HandlerWatch implements ApplicationHost {
     private final Clock clock;
     private final MpregNode watched;
     private final boolean clustered;
+    private final boolean hasJta;
     private final OpenFailures failures;
     private volatile boolean down;
 
-    HandlerWatch(LocalNode node, OpenFailures failures, InstantSource time) {
+    HandlerWatch(LocalNode node, OpenFailures failures, InstantSource time, Edition edition) {
+        this.hasJta = edition.has(EditionOption.TEST_TRANSACTIONS);
         this.clock = time.withZone(ZoneOffset.UTC);
         this.clustered = node.cluster().isPresent();
         this.id = node.info().node();
@@ -71,8 +76,8 @@ final class HandlerWatch implements ApplicationHost {
     }
 
     @Override
-    public Object transactionService(String service) {
-        return TestTransactions.service(service);
+    public Object transactionService(String service) throws NamingException {
+        return hasJta ? TestTransactions.service(service) : SERVER.transactionService(service);
     }
 
     MpregNode watched() {

@@ -44,7 +44,7 @@ final class NodeProcess {
             OpenFailures failures) {
         this.shared = shared;
         this.keys = keys;
-        codec = new TestCodec(keys.compatibility());
+        codec = new TestCodec(keys.edition());
         // Upkeep keeps its pace, because members take a late round for a fault.
         Platform platform =
                 new Platform(shared.time(), this::schedule, this::execute, ObservedWorkers::daemon);
@@ -57,7 +57,7 @@ final class NodeProcess {
                         HeapJournal.stores(disk, read.node().journal(), platform),
                         group);
         node = started;
-        watch = new HandlerWatch(node, failures, shared::now);
+        watch = new HandlerWatch(node, failures, shared::now, codec.edition());
         client = watch.watched().client("test", codec);
         definitions = read.definitions().map(file -> StartImport.begin(started, platform, file));
     }

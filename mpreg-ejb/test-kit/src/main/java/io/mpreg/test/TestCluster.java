@@ -2,7 +2,7 @@ package io.mpreg.test;
 
 import io.mpreg.api.MpregClient;
 import io.mpreg.api.MpregRequestException;
-import io.mpreg.api.codec.Compatibility;
+import io.mpreg.api.edition.EditionOption;
 import io.mpreg.api.queue.QueueInfo;
 import io.mpreg.engine.cluster.SimulatedNetwork;
 import io.mpreg.engine.journal.HeapFolder;
@@ -265,7 +265,7 @@ public final class TestCluster implements AutoCloseable {
         }
         try {
             platform.finishWork();
-            if (keys.compatibility() == Compatibility.CURRENT) {
+            if (keys.edition().has(EditionOption.TEST_FAILURES)) {
                 failures.check();
             }
         } finally {

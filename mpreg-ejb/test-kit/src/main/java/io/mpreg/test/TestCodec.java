@@ -6,6 +6,7 @@ import io.mpreg.api.cdi.payload.SuppliedCodec;
 import io.mpreg.api.codec.ApplicationCodec;
 import io.mpreg.api.codec.Codecs;
 import io.mpreg.api.codec.Compatibility;
+import io.mpreg.api.edition.Edition;
 import java.lang.reflect.Type;
 import org.jspecify.annotations.Nullable;
 
@@ -13,8 +14,8 @@ import org.jspecify.annotations.Nullable;
 final class TestCodec implements ApplicationCodec {
     private volatile ApplicationCodec codec;
 
-    TestCodec(Compatibility release) {
-        codec = Codecs.compatible(Codecs.standard(Application.contextLoader()), release);
+    TestCodec(Edition edition) {
+        codec = Codecs.inEdition(Codecs.standard(Application.contextLoader()), edition);
     }
 
     @Override
@@ -22,10 +23,15 @@ final class TestCodec implements ApplicationCodec {
         return codec.compatibility();
     }
 
+    @Override
+    public Edition edition() {
+        return codec.edition();
+    }
+
     synchronized void follow(BeanContainer beans) {
         SuppliedCodec supplied = beans.bean(SuppliedCodec.class);
         if (supplied.isPresent()) {
-            codec = Codecs.compatible(supplied.replacing(codec), compatibility());
+            codec = Codecs.inEdition(supplied.replacing(codec), edition());
         }
     }
 

@@ -2,7 +2,7 @@ package io.mpreg.test;
 
 import io.mpreg.api.MpregClient;
 import io.mpreg.api.MpregConfigException;
-import io.mpreg.api.codec.Compatibility;
+import io.mpreg.api.edition.EditionOption;
 import io.mpreg.api.lock.FencedLock;
 import io.mpreg.api.lock.LockSpec;
 import io.mpreg.config.NodeConfiguration;
@@ -48,9 +48,9 @@ public final class TestNode implements AutoCloseable {
 
     private TestNode(NodeSettings settings, GivenKeys configuration) {
         this.configuration = configuration;
-        codec = new TestCodec(configuration.compatibility());
+        codec = new TestCodec(configuration.edition());
         node = LocalNode.start(settings, platform.platform(), new NodeStores(new MemoryStore()));
-        watch = new HandlerWatch(node, failures, platform::now);
+        watch = new HandlerWatch(node, failures, platform::now, codec.edition());
         client = watch.watched().client("test", codec);
         platform.skipWaitsOf(Thread.currentThread());
     }
@@ -190,7 +190,7 @@ public final class TestNode implements AutoCloseable {
         }
         try {
             platform.finishWork();
-            if (configuration.compatibility() == Compatibility.CURRENT) {
+            if (codec.edition().has(EditionOption.TEST_FAILURES)) {
                 failures.check();
             }
         } finally {

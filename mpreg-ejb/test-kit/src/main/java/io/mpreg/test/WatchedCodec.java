@@ -3,6 +3,7 @@ package io.mpreg.test;
 import io.mpreg.api.Payload;
 import io.mpreg.api.codec.Compatibility;
 import io.mpreg.api.codec.ValueCodec;
+import io.mpreg.api.edition.Edition;
 import java.lang.reflect.Type;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
@@ -41,5 +42,10 @@ record WatchedCodec(ValueCodec codec) implements ValueCodec {
     @Override
     public Compatibility compatibility() {
         return codec.compatibility();
+    }
+
+    @Override
+    public Edition edition() {
+        return codec.edition();
     }
 }

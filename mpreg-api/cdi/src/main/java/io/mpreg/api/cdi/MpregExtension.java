@@ -29,6 +29,8 @@ import io.mpreg.api.cdi.security.MethodGuard;
 import io.mpreg.api.cdi.transaction.ApplicationTransactions;
 import io.mpreg.api.cdi.transaction.RetriedCalls;
 import io.mpreg.api.codec.Compatibility;
+import io.mpreg.api.edition.Edition;
+import io.mpreg.api.edition.EditionOption;
 import io.mpreg.api.jta.MpregTransactions;
 import io.mpreg.api.jta.TransactionMode;
 import io.mpreg.api.lock.MpregDeposed;
@@ -373,9 +375,15 @@ public class MpregExtension implements Extension {
 
     private void checkPayloads(AfterDeploymentValidation validation) {
         try {
-            boolean lenient =
-                    Compatibility.of(configuration.get().apply(Compatibility.KEY).orElse(""))
-                            == Compatibility.V0_2;
+            // A wrong transaction mode fails the application's operations, and not its deployment.
+            Function<String, Optional<String>> keys = configuration.get();
+            Edition edition =
+                    Edition.read(
+                            key ->
+                                    key.equals(EditionOption.TRANSACTIONS.key())
+                                            ? Optional.empty()
+                                            : keys.apply(key));
+            boolean lenient = !edition.has(EditionOption.TYPED_PAYLOADS);
             codec.rules()
                     .map(payloads::check)
                     .orElse(List.of())
@@ -410,6 +418,7 @@ public class MpregExtension implements Extension {
         }
         try {
 
+            logMissingEdition();
             transactions.start(methods.consumerTransactions());
             node.regions().start();
             methods.start(manager, node, ejbs);
@@ -424,6 +433,16 @@ public class MpregExtension implements Extension {
             }
         } catch (MpregConfigException e) {
             LOG.log(System.Logger.Level.ERROR, "MPREG is unavailable: {0}", e.toString());
+        }
+    }
+
+    private void logMissingEdition() {
+        if (configuration.get().apply(Compatibility.KEY).orElse("").isBlank()) {
+            LOG.log(
+                    System.Logger.Level.INFO,
+                    "application ''{0}'' names no edition, so it has the defaults of 0.4; set {1} to the release that it was written for, or to 0.5 if it is new",
+                    node.application().name(),
+                    Compatibility.KEY);
         }
     }
 

@@ -156,7 +156,8 @@ final class LinkAttempt implements Link.Inbound {
                                                 Feature.SIGNALS,
                                                 Feature.LATE,
                                                 Feature.COPIES,
-                                                Feature.REDELIVERED));
+                                                Feature.REDELIVERED,
+                                                Feature.WORKFLOW_OPTIONS));
         Duration timeout = settings.timeout();
         direct(hello, timeout.compareTo(HELLO_TIME) < 0 ? timeout : HELLO_TIME)
                 .thenAccept(this::greeted)

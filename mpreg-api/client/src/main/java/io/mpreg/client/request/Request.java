@@ -22,6 +22,7 @@ import io.mpreg.wire.form.Operation;
 import io.mpreg.wire.json.Json;
 import io.mpreg.wire.rpc.CallScope;
 import io.mpreg.wire.rpc.NewerFields;
+import io.mpreg.wire.rpc.WorkflowOptions;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -181,9 +182,18 @@ public final class Request {
                                                                         refuse(
                                                                                 field,
                                                                                 "signals, kinds and conditions")));
+                    } else if (!terms.features().contains(Feature.WORKFLOW_OPTIONS)
+                            && calls.get().stream()
+                                    .filter(this::isWorkflow)
+                                    .anyMatch(NewerFields::sharesEvents)) {
+                        refuse(WorkflowOptions.ONE_EVENT_EACH, "this option");
                     }
                 };
         return this;
+    }
+
+    private boolean isWorkflow(Fields call) {
+        return !op.equals("rpc.call") || call.has("delivery");
     }
 
     private static void refuse(String field, String what) {

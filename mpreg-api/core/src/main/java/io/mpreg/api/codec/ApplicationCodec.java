@@ -1,6 +1,7 @@
 package io.mpreg.api.codec;
 
 import io.mpreg.api.Payload;
+import io.mpreg.api.edition.Edition;
 import java.lang.reflect.Type;
 import org.jspecify.annotations.Nullable;
 
@@ -38,6 +39,11 @@ public interface ApplicationCodec extends ValueCodec, AutoCloseable {
         @Override
         public Compatibility compatibility() {
             return codec.compatibility();
+        }
+
+        @Override
+        public Edition edition() {
+            return codec.edition();
         }
 
         @Override

@@ -1,5 +1,6 @@
 package io.mpreg.api.codec;
 
+import io.mpreg.api.edition.Edition;
 import java.util.Optional;
 
 /**
@@ -64,9 +65,19 @@ public final class Codecs {
      * @since 0.4
      */
     public static ApplicationCodec compatible(ApplicationCodec codec, Compatibility release) {
-        return release == Compatibility.CURRENT || codec.compatibility() == release
+        return inEdition(codec, Edition.of(release));
+    }
+
+    /**
+     * Returns a codec whose clients have the options of an edition. {@link Edition#DEFAULT} leaves
+     * a codec as it is.
+     *
+     * @since 0.5
+     */
+    public static ApplicationCodec inEdition(ApplicationCodec codec, Edition edition) {
+        return edition.equals(Edition.DEFAULT) || edition.equals(codec.edition())
                 ? codec
-                : new CompatibleCodec(codec);
+                : new CompatibleCodec(codec, edition);
     }
 
     private static Optional<ApplicationCodec> jsonb(ClassLoader application) {

@@ -4,24 +4,69 @@ import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.cache.GuardedRegions;
 import io.mpreg.api.spi.Advice;
+import io.mpreg.wire.text.SavedText;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
- * The release whose behaviour a client gets where releases contradict each other. The client's
- * {@linkplain Codecs#compatible codec} carries it.
+ * The release that a program was written for. It selects the defaults of its {@link
+ * io.mpreg.api.edition.Edition}.
  *
  * <p><b>Threads.</b> Immutable.
  *
  * @since 0.4
  */
 public enum Compatibility {
-    /** The behaviour since 0.3.0. */
-    CURRENT,
+    /** Edition 0.4, which a program has if it names none. */
+    CURRENT("0.4"),
 
-    /** The behaviour of 0.1.0 and 0.2.0. */
-    V0_2;
+    /** Edition 0.2, also for programs of 0.1.0. */
+    V0_2("0.2"),
+
+    /**
+     * Edition 0.3.
+     *
+     * @since 0.5
+     */
+    V0_3("0.3"),
+
+    /**
+     * Edition 0.5.
+     *
+     * @since 0.5
+     */
+    V0_5("0.5");
 
     /** The release whose behaviour the client keeps, also as a system property outside a server. */
     public static final String KEY = "mpreg.client.compatibility";
+
+    private static final Pattern VERSION =
+            Pattern.compile("[\"']?[vV]?(\\d{1,4}\\.\\d{1,4})(?:\\.\\d+)?[\"']?");
+
+    private final String number;
+
+    Compatibility(String number) {
+        this.number = number;
+    }
+
+    /**
+     * Returns all editions in the order of their releases.
+     *
+     * @since 0.5
+     */
+    public static List<Compatibility> oldestFirst() {
+        return List.of(V0_2, V0_3, CURRENT, V0_5);
+    }
+
+    /**
+     * Returns its value of {@link #KEY}.
+     *
+     * @since 0.5
+     */
+    public String number() {
+        return number;
+    }
 
     /**
      * Reads the value of {@link #KEY}; an empty one is the default.
@@ -29,14 +74,26 @@ public enum Compatibility {
      * @throws MpregException {@link ErrorCode#BAD_CONFIGURATION} for an unknown release
      */
     public static Compatibility of(String release) {
-        return switch (release.strip().replaceFirst("^[\"']?v?(\\d\\.\\d)(?:\\.0)?[\"']?$", "$1")) {
-            case "0.1", "0.2" -> V0_2;
-            case "", "0.3", "0.4" -> CURRENT;
-            default ->
-                    throw MpregException.of(
-                            ErrorCode.BAD_CONFIGURATION,
-                            KEY + " is '" + release + "'; write 0.2, or leave it out");
-        };
+        String text = SavedText.strip(release);
+        if (text.isEmpty()) {
+            return CURRENT;
+        }
+        Matcher version = VERSION.matcher(text);
+        String named = version.matches() ? version.group(1) : "";
+        for (Compatibility known : values()) {
+            if (known.number.equals(named.equals("0.1") ? V0_2.number : named)) {
+                return known;
+            }
+        }
+        throw MpregException.of(
+                ErrorCode.BAD_CONFIGURATION,
+                "%s is '%s', which %s write 0.2, 0.3, 0.4 or 0.5"
+                        .formatted(
+                                KEY,
+                                text,
+                                named.isEmpty()
+                                        ? "is no edition;"
+                                        : "this version of MPREG does not know; upgrade MPREG, or"));
     }
 
     /**
@@ -44,7 +101,7 @@ public enum Compatibility {
      * an open region beside the guarded one.
      */
     public String region(String name) {
-        if (this == CURRENT || !GuardedRegions.isGuarded(name)) {
+        if (this != V0_2 || !GuardedRegions.isGuarded(name)) {
             return name;
         }
         String open = name.replaceFirst("\\.", "-");

@@ -2,24 +2,25 @@ package io.mpreg.api.codec;
 
 import io.mpreg.api.MpregException;
 import io.mpreg.api.Payload;
+import io.mpreg.api.edition.Edition;
+import io.mpreg.api.edition.EditionOption;
 import java.lang.reflect.Type;
 import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A codec for {@link Compatibility#V0_2}. It writes the JSON of that release, and reads that of
- * all.
- */
+/** A codec that carries an edition. It writes the JSON of that edition, and reads that of all. */
 final class CompatibleCodec implements ApplicationCodec {
     private final ApplicationCodec current;
     private final ValueCodec writer;
+    private final Edition edition;
 
-    CompatibleCodec(ApplicationCodec current) {
+    CompatibleCodec(ApplicationCodec current, Edition edition) {
+        this.edition = edition;
         this.current = current;
         ValueCodec inner = current instanceof Unbound unbound ? unbound.codec() : current;
         this.writer =
-                inner instanceof JsonCodec json
+                !edition.has(EditionOption.TYPED_PAYLOADS) && inner instanceof JsonCodec json
                         ? new JsonCodec() {
                             @Override
                             protected byte[] write(Object value) {
@@ -36,7 +37,12 @@ final class CompatibleCodec implements ApplicationCodec {
 
     @Override
     public Compatibility compatibility() {
-        return Compatibility.V0_2;
+        return edition.release();
+    }
+
+    @Override
+    public Edition edition() {
+        return edition;
     }
 
     @Override
@@ -51,6 +57,9 @@ final class CompatibleCodec implements ApplicationCodec {
         try {
             return current.decode(payload, type);
         } catch (MpregException e) {
+            if (edition.has(EditionOption.UNREADABLE_WAITS)) {
+                throw e;
+            }
             Map<String, Object> details = new HashMap<>(e.details());
             details.put(Compatibility.KEY, "0.2");
             throw MpregException.of(e.code(), String.valueOf(e.getMessage()), details, e);

@@ -1,6 +1,7 @@
 package io.mpreg.api.codec;
 
 import io.mpreg.api.Payload;
+import io.mpreg.api.edition.Edition;
 import java.lang.reflect.Type;
 import org.jspecify.annotations.Nullable;
 
@@ -32,5 +33,15 @@ public interface ValueCodec {
      */
     default Compatibility compatibility() {
         return Compatibility.CURRENT;
+    }
+
+    /**
+     * Returns the options of the clients with this codec. A codec that wraps another passes them
+     * on.
+     *
+     * @since 0.5
+     */
+    default Edition edition() {
+        return Edition.of(compatibility());
     }
 }

@@ -26,9 +26,22 @@ public final class Advice {
 
     /** Logs a warning, unless one of the same kind was logged before. */
     public static void warn(String kind, String text) {
+        log(System.Logger.Level.WARNING, kind, text);
+    }
+
+    /**
+     * Logs a hint that needs no action, unless it was logged before.
+     *
+     * @since 0.5
+     */
+    public static void inform(String text) {
+        log(System.Logger.Level.INFO, text, text);
+    }
+
+    private static void log(System.Logger.Level level, String kind, String text) {
         if (GIVEN.size() < MAX_TEXTS && !GIVEN.contains(kind) && GIVEN.add(kind)) {
             LOG.log(
-                    System.Logger.Level.WARNING,
+                    level,
                     LogText.message(text)
                             + (GIVEN.size() < MAX_TEXTS
                                     ? ""

@@ -80,11 +80,7 @@ public final class DeferredOperations {
             String region, DeferredOperation.Scope scope, String selector) {
         NameGrammar.checkRegion(region);
         return new DeferredOperation.Invalidate(
-                nextId(),
-                codec.compatibility().region(region),
-                scope,
-                selector,
-                Correlation.current());
+                nextId(), codec.edition().region(region), scope, selector, Correlation.current());
     }
 
     /** Defers the submission of a durable request. */

@@ -74,6 +74,9 @@ public final class Feature {
     /** A provider that answers a cancelled invocation too, when its function has ended. */
     public static final String LATE = "late";
 
+    /** The options {@code oneEventEach} and {@code strictIds} of a workflow. */
+    public static final String WORKFLOW_OPTIONS = "workflowOptions";
+
     /** All features of this version. */
     public static final List<String> ALL =
             List.of(
@@ -98,7 +101,8 @@ public final class Feature {
                     COPIES,
                     UNUSED,
                     SIGNALS,
-                    LATE);
+                    LATE,
+                    WORKFLOW_OPTIONS);
 
     private Feature() {}
 }

@@ -58,7 +58,7 @@ public final class CallReader {
                 fields.optionalInstant("deadline"),
                 Optional.empty(),
                 progress.orElse(ProgressOptions.DEFAULTS),
-                fields.headers(),
+                WorkflowOptions.read(fields),
                 fields.optionalObject("onEnd").map(CallReader::target),
                 fields.optionalText("kind"));
     }

@@ -1,10 +1,8 @@
 package io.mpreg.wire.rpc;
 
 import io.mpreg.api.Guarantee;
-import io.mpreg.api.Headers;
 import io.mpreg.api.MpregRequestException;
 import io.mpreg.api.Priority;
-import io.mpreg.api.codec.Compatibility;
 import io.mpreg.api.codec.ValueCodec;
 import io.mpreg.api.rpc.Command;
 import io.mpreg.api.rpc.EventDependency;
@@ -63,13 +61,7 @@ public final class CallWriter {
         if (request.progress()) {
             object.put("progress", progress(request.progressOptions()));
         }
-        Headers headers =
-                codec.compatibility() == Compatibility.V0_2
-                        ? request.headers().with(Compatibility.KEY, "0.2")
-                        : request.headers();
-        if (!headers.values().isEmpty()) {
-            object.put("headers", headers.values());
-        }
+        WorkflowOptions.write(request, codec.edition(), object);
         flag(object, "cacheable", request.cacheable());
         if (request.delivery() != Guarantee.FIRE_AND_FORGET) {
             object.put("delivery", request.delivery().name());

@@ -45,6 +45,19 @@ public final class NewerFields {
         return Optional.of("kind").filter(request::has);
     }
 
+    /**
+     * Returns whether a workflow may rely on one event for several waits, which a node of 0.4.0
+     * would ignore. Such a node ignores {@code strictIds} too, but refuses the request wherever
+     * that option matters.
+     */
+    public static boolean sharesEvents(Fields request) {
+        return !request.flag(WorkflowOptions.ONE_EVENT_EACH, true)
+                && request.objects("commands").stream()
+                                .filter(command -> waits(command, false))
+                                .count()
+                        > 1;
+    }
+
     /** Returns whether a command waits for a signal, or else for an event. */
     public static boolean waits(Fields command, boolean signal) {
         return command.objects("after").stream()

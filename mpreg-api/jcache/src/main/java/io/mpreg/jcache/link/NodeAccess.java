@@ -6,6 +6,7 @@ import io.mpreg.api.MpregClient;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.MpregUnavailableException;
 import io.mpreg.api.cache.CacheClient;
+import io.mpreg.api.edition.Edition;
 import io.mpreg.client.ClientThreads;
 import io.mpreg.client.ConnectionState;
 import io.mpreg.client.MpregClients;
@@ -123,7 +124,8 @@ public final class NodeAccess implements AutoCloseable {
             throw new IllegalStateException("the cache manager is closed");
         }
         if (remote == null) {
-            RemoteMpregClient made = MpregClients.connect(settings.remote().orElseThrow());
+            RemoteMpregClient made =
+                    MpregClients.connect(settings.remote().orElseThrow(), Edition.DEFAULT);
             made.onState(
                     state -> {
                         if (state == ConnectionState.CONNECTED) {

@@ -3,12 +3,14 @@ package io.mpreg.jms.adapter;
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregClient;
 import io.mpreg.api.MpregException;
+import io.mpreg.api.edition.Edition;
 import io.mpreg.api.spi.NodeRegistry;
 import io.mpreg.client.Receiver;
 import io.mpreg.client.Receivers;
 import io.mpreg.jms.destination.MpregDestination;
 import io.mpreg.jms.error.JmsErrors;
 import io.mpreg.jms.feed.ListenerPool;
+import io.mpreg.jms.link.ApplicationEdition;
 import io.mpreg.jms.link.ConnectionScope;
 import io.mpreg.jms.source.Source;
 import io.mpreg.jms.source.Sources;
@@ -75,9 +77,15 @@ final class Activation {
                                     node.checkSelector(
                                             "messageSelector", settings.text("messageSelector")));
         }
+        Class<?> type = endpoints.getEndpointClass();
+        Edition edition =
+                type == null
+                        ? ApplicationEdition.current()
+                        : ApplicationEdition.of(type.getClassLoader());
         // Several calls run at a time, so the queue must keep the order within a group.
         this.scope =
-                clients.open(login, settings.options().keepGroups(false), SharedClients.User.BEAN);
+                clients.open(login, settings.options().keepGroups(false), SharedClients.User.BEAN)
+                        .inEdition(edition);
         this.bean =
                 new BeanEndpoint.Bean(
                         endpoints,

@@ -3,10 +3,12 @@ package io.mpreg.jms.feed;
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.Payload;
+import io.mpreg.api.edition.EditionOption;
 import io.mpreg.api.queue.Delivery;
 import io.mpreg.api.queue.Refusal;
 import io.mpreg.api.queue.pull.PullConsumer;
 import io.mpreg.api.spi.GapNotice;
+import io.mpreg.api.spi.Rollbacks;
 import io.mpreg.jms.destination.MpregDestination;
 import io.mpreg.jms.link.ConnectionScope;
 import io.mpreg.jms.link.Waits;
@@ -44,6 +46,7 @@ public final class Feed {
     private final MpregDestination destination;
     private final DeliveryKeeper keeper;
     final GroupHolders groups;
+    private final boolean backsOff;
 
     /** The number of listeners that may each have a delivery at one time. */
     private final int listeners;
@@ -79,7 +82,13 @@ public final class Feed {
         this.destination = destination;
         this.keeper = keeper;
         this.listeners = listeners;
+        this.backsOff = scope.edition().get().has(EditionOption.ROLLBACK_BACKOFF);
         this.consumer = groups.take(source).orElseGet(source::open);
+    }
+
+    /** Returns the refusal of a delivery whose session rolls back. */
+    Refusal rollback(String reason) {
+        return backsOff ? Rollbacks.refusal(reason) : Refusal.delay(Duration.ZERO, reason);
     }
 
     Source source() {

@@ -5,7 +5,6 @@ import io.mpreg.api.Payload;
 import io.mpreg.api.Ulid;
 import io.mpreg.api.queue.Delivery;
 import io.mpreg.api.queue.Refusal;
-import io.mpreg.api.spi.Rollbacks;
 import io.mpreg.api.transaction.Acknowledgement;
 import io.mpreg.jms.link.Waits;
 import java.util.ArrayList;
@@ -116,8 +115,7 @@ public final class Received {
         for (Received one : seen) {
             byFeed.computeIfAbsent(one.feed, any -> new ArrayList<>()).add(one);
         }
-        Refusal refusal = Rollbacks.refusal(reason);
-        byFeed.forEach((feed, own) -> feed.rewind(own, refusal));
+        byFeed.forEach((feed, own) -> feed.rewind(own, feed.rollback(reason)));
         byFeed.keySet().forEach(Feed::awaitReturns);
     }
 

@@ -2,6 +2,7 @@ package io.mpreg.jms.link;
 
 import io.mpreg.api.MpregClient;
 import io.mpreg.api.codec.Codecs;
+import io.mpreg.api.edition.Edition;
 import io.mpreg.client.ConnectionState;
 import io.mpreg.client.MpregClients;
 import io.mpreg.client.RemoteMpregClient;
@@ -23,7 +24,9 @@ public record OwnedClient(MpregClient client) implements NodeLink {
                         ? options
                         : options.basic(user, Objects.requireNonNullElse(password, ""));
         // The provider passes only payloads, and need not look for JSON-B.
-        return connected(MpregClients.connect(own.codec(Codecs.plain()), threads.forClient()));
+        return connected(
+                MpregClients.connect(
+                        own.codec(Codecs.plain()), threads.forClient(), Edition.DEFAULT));
     }
 
     /** Returns the link once the node has accepted the client; otherwise it closes the client. */

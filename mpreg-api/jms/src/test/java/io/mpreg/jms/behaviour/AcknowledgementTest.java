@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.mpreg.api.Guarantee;
 import io.mpreg.api.codec.Codecs;
+import io.mpreg.api.codec.Compatibility;
 import io.mpreg.api.queue.ConsumerSpec;
 import io.mpreg.api.queue.QueueClient;
 import io.mpreg.api.queue.QueueMessage;
@@ -204,6 +205,23 @@ class AcknowledgementTest extends ProviderCase {
                 .execute(operations.nextId(), new TransactionWork(List.of(send), List.of()));
 
         assertThat(next(consumer)).isEqualTo("a");
+    }
+
+    @ParameterizedTest
+    @EnumSource(Way.class)
+    void inEdition03ARollbackComesAgainAtOnceDespiteABackoff(Way way) {
+        node.client("test")
+                .queues()
+                .create(QueueSpec.builder("orders").backoff(Duration.ofMinutes(30)).build());
+        send(ORDERS, "a", "b");
+        System.setProperty(Compatibility.KEY, "0.3");
+        closing(() -> System.clearProperty(Compatibility.KEY));
+        JMSContext context = context(way, JMSContext.SESSION_TRANSACTED);
+        JMSConsumer consumer = context.createConsumer(ORDERS);
+        assertThat(next(consumer)).isEqualTo("a");
+        context.rollback();
+
+        assertThat(drain(consumer)).containsExactly("a*", "b");
     }
 
     @Test

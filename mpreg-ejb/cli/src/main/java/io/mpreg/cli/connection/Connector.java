@@ -1,6 +1,7 @@
 package io.mpreg.cli.connection;
 
 import io.mpreg.api.MpregConfigException;
+import io.mpreg.api.edition.Edition;
 import io.mpreg.cli.terminal.CommandFailure;
 import io.mpreg.cli.terminal.Terminal;
 import io.mpreg.client.ConnectionState;
@@ -112,7 +113,7 @@ public final class Connector implements AutoCloseable {
     public RemoteMpregClient client() {
         if (client == null) {
             dialled = true;
-            client = MpregClients.connect(remote());
+            client = MpregClients.connect(remote(), Edition.ofProcess());
         }
         return client;
     }

@@ -4,6 +4,7 @@ import io.mpreg.api.Attachment;
 import io.mpreg.api.Guarantee;
 import io.mpreg.api.NodeInfo;
 import io.mpreg.api.cache.CacheClient;
+import io.mpreg.api.edition.Edition;
 import io.mpreg.api.federation.FederationClient;
 import io.mpreg.api.lock.LockClient;
 import io.mpreg.api.monitor.MonitorClient;
@@ -208,7 +209,7 @@ final class NodeClient implements SessionClient {
 
     @Override
     public CacheClient cache(String region) {
-        return caches().region(context.codec().compatibility().region(region));
+        return caches().region(context.codec().edition().region(region));
     }
 
     @Override
@@ -288,6 +289,11 @@ final class NodeClient implements SessionClient {
     @Override
     public NodeInfo node() {
         return systems.info();
+    }
+
+    @Override
+    public Edition edition() {
+        return context.codec().edition();
     }
 
     @Override

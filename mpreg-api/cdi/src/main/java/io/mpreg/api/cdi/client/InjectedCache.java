@@ -24,7 +24,7 @@ import io.mpreg.api.cache.WarmUp;
 import io.mpreg.api.cdi.node.AttachedNode;
 import io.mpreg.api.cdi.node.NodeTracker;
 import io.mpreg.api.cdi.transaction.CacheWork;
-import io.mpreg.api.codec.Compatibility;
+import io.mpreg.api.edition.EditionOption;
 import io.mpreg.api.transaction.DeferredOperation.Scope;
 import io.mpreg.wire.cache.EntryOrigin;
 import java.time.Duration;
@@ -313,7 +313,7 @@ final class InjectedCache implements CacheClient {
 
     /* 0.2.0 converted an entry of a changed type as far as it fitted. */
     private String reader(String origin) {
-        return node.application().settings().compatibility() == Compatibility.V0_2
+        return !node.application().settings().edition().has(EditionOption.CACHE_TYPE_CHECK)
                         && !EntryOrigin.hasCall(origin)
                 ? EntryOrigin.ANY
                 : origin;

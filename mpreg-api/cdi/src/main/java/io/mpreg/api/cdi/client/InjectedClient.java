@@ -10,6 +10,7 @@ import io.mpreg.api.cdi.node.NodeTracker;
 import io.mpreg.api.cdi.receiver.Listeners;
 import io.mpreg.api.cdi.transaction.ApplicationTransactions;
 import io.mpreg.api.counter.CounterClient;
+import io.mpreg.api.edition.Edition;
 import io.mpreg.api.federation.FederationClient;
 import io.mpreg.api.jta.MpregTransactions;
 import io.mpreg.api.jta.TransactionMode;
@@ -147,6 +148,11 @@ public final class InjectedClient implements MpregClient, Serializable {
     @Override
     public NodeInfo node() {
         return node.client().node();
+    }
+
+    @Override
+    public Edition edition() {
+        return node.application().settings().edition();
     }
 
     @Override

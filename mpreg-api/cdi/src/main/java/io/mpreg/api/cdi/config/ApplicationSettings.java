@@ -4,6 +4,8 @@ import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregConfigException;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.codec.Compatibility;
+import io.mpreg.api.edition.Edition;
+import io.mpreg.api.edition.EditionOption;
 import io.mpreg.api.jta.TransactionMode;
 import io.mpreg.client.Credentials;
 import io.mpreg.client.RemoteOptions;
@@ -17,11 +19,11 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * The {@code mpreg.client.*} settings of an application.
@@ -38,7 +40,7 @@ public record ApplicationSettings(
         Duration maxRunTime,
         TransactionSettings transactions,
         IdentitySettings identity,
-        Compatibility compatibility,
+        Edition edition,
         boolean dev) {
 
     /**
@@ -81,8 +83,8 @@ public record ApplicationSettings(
     public static final String SCHEDULES_OFF = "mpreg.client.schedules-off";
 
     /**
-     * {@code 0.2} gives the application the behaviour of that release. See {@code
-     * docs/upgrade.md#keep-the-old-behaviour}.
+     * The release that the application was written for, from {@code 0.2} to {@code 0.5}. It sets
+     * the defaults of further keys. See {@code docs/reference/editions.md}. Default: {@code 0.4}.
      */
     static final String COMPATIBILITY = "mpreg.client.compatibility";
 
@@ -90,28 +92,29 @@ public record ApplicationSettings(
     public static final KnownKeys KEYS =
             new KnownKeys(
                     "mpreg.client.",
-                    List.of(
-                            URL,
-                            NEAR_QUEUE,
-                            USER,
-                            PASSWORD_FILE,
-                            TOKEN_FILE,
-                            TIMEOUT,
-                            PATIENCE,
-                            MAX_RUN_TIME,
-                            SCHEDULES_OFF,
-                            COMPATIBILITY,
-                            TransactionSettings.MODE,
-                            TransactionSettings.OUTBOX,
-                            TransactionSettings.TAKEOVER,
-                            TransactionSettings.RETENTION,
-                            KeyStores.TRUST_STORE,
-                            KeyStores.TRUST_STORE_PASSWORD,
-                            KeyStores.KEY_STORE,
-                            KeyStores.KEY_STORE_PASSWORD,
-                            IdentitySettings.USER,
-                            IdentitySettings.ROLES,
-                            IdentitySettings.ACT_AS));
+                    Stream.concat(
+                                    Edition.keys().stream(),
+                                    Stream.of(
+                                            URL,
+                                            NEAR_QUEUE,
+                                            USER,
+                                            PASSWORD_FILE,
+                                            TOKEN_FILE,
+                                            TIMEOUT,
+                                            PATIENCE,
+                                            MAX_RUN_TIME,
+                                            SCHEDULES_OFF,
+                                            TransactionSettings.OUTBOX,
+                                            TransactionSettings.TAKEOVER,
+                                            TransactionSettings.RETENTION,
+                                            KeyStores.TRUST_STORE,
+                                            KeyStores.TRUST_STORE_PASSWORD,
+                                            KeyStores.KEY_STORE,
+                                            KeyStores.KEY_STORE_PASSWORD,
+                                            IdentitySettings.USER,
+                                            IdentitySettings.ROLES,
+                                            IdentitySettings.ACT_AS))
+                            .toList());
 
     static final Duration DEFAULT_PATIENCE = Duration.ofSeconds(10);
 
@@ -127,14 +130,15 @@ public record ApplicationSettings(
     public static ApplicationSettings read(Function<String, Optional<String>> source) {
         Parser reading = new Parser(source);
         IdentitySettings identity = IdentitySettings.read(reading::text, reading.problems);
-        boolean dev = DevProfile.isActive(reading::text);
+        Edition edition = reading.edition();
+        boolean dev = DevProfile.isActive(reading::text) && edition.has(EditionOption.DEV_DEFAULTS);
         Duration patience = reading.duration(PATIENCE, DEFAULT_PATIENCE);
         Duration maxRunTime =
                 reading.duration(MAX_RUN_TIME, dev ? DevProfile.PATIENCE : DEFAULT_MAX_RUN_TIME);
         Duration timeout = reading.duration(TIMEOUT, dev ? DevProfile.PATIENCE : DEFAULT_TIMEOUT);
         Optional<RemoteOptions> remote =
                 reading.remote().map(options -> options.timeout(timeout).patience(patience));
-        TransactionSettings transactions = reading.transactions();
+        TransactionSettings transactions = reading.transactions(edition);
         if (!reading.problems.isEmpty()) {
             throw MpregException.of(
                     ErrorCode.BAD_CONFIGURATION,
@@ -142,13 +146,7 @@ public record ApplicationSettings(
                     Map.of("problems", List.copyOf(reading.problems)));
         }
         return new ApplicationSettings(
-                remote,
-                patience,
-                maxRunTime,
-                transactions,
-                identity,
-                Compatibility.of(reading.text(COMPATIBILITY).orElse("")),
-                dev);
+                remote, patience, maxRunTime, transactions, identity, edition, dev);
     }
 
     /** Returns the keys that are set but have no effect, because they need {@value #URL}. */
@@ -161,7 +159,7 @@ public record ApplicationSettings(
                                         && !key.equals(PATIENCE)
                                         && !key.equals(MAX_RUN_TIME)
                                         && !key.equals(SCHEDULES_OFF)
-                                        && !key.equals(COMPATIBILITY))
+                                        && !Edition.keys().contains(key))
                 .filter(key -> !TransactionSettings.KEYS.contains(key))
                 .filter(key -> !IdentitySettings.KEYS.contains(key))
                 .filter(key -> parser.text(key).isPresent())
@@ -212,12 +210,33 @@ public record ApplicationSettings(
             return Duration.ZERO;
         }
 
-        TransactionSettings transactions() {
-            needs(TransactionSettings.OUTBOX, TransactionSettings.MODE, "JOIN");
+        Edition edition() {
+            try {
+                return Edition.read(this::text);
+            } catch (MpregConfigException e) {
+                problems.add(e.getMessage());
+                // The newest edition needs no further key, so no second problem follows from this
+                // one.
+                return Edition.of(Compatibility.V0_5);
+            }
+        }
+
+        TransactionSettings transactions(Edition edition) {
+            Optional<TransactionMode> mode =
+                    Optional.of(edition.value(EditionOption.TRANSACTIONS))
+                            .filter(name -> !name.equals("WARN"))
+                            .map(TransactionMode::valueOf);
+            if (mode.isEmpty() && text(TransactionSettings.OUTBOX).isPresent()) {
+                problems.add(
+                        TransactionSettings.OUTBOX
+                                + " needs "
+                                + TransactionSettings.MODE
+                                + "; set that to JOIN");
+            }
             needs(TransactionSettings.TAKEOVER, TransactionSettings.OUTBOX, "a data source");
             needs(TransactionSettings.RETENTION, TransactionSettings.OUTBOX, "a data source");
             return new TransactionSettings(
-                    text(TransactionSettings.MODE).flatMap(this::mode),
+                    mode,
                     text(TransactionSettings.OUTBOX),
                     duration(TransactionSettings.TAKEOVER, TransactionSettings.DEFAULTS.takeover()),
                     duration(
@@ -228,16 +247,6 @@ public record ApplicationSettings(
         private void needs(String key, String other, String value) {
             if (text(key).isPresent() && text(other).isEmpty()) {
                 problems.add(key + " needs " + other + "; set that to " + value);
-            }
-        }
-
-        private Optional<TransactionMode> mode(String text) {
-            try {
-                return Optional.of(TransactionMode.valueOf(text.toUpperCase(Locale.ROOT)));
-            } catch (IllegalArgumentException e) {
-                problems.add(
-                        TransactionSettings.MODE + " is '" + text + "', should be JOIN or IGNORE");
-                return Optional.empty();
             }
         }
 

@@ -8,7 +8,7 @@ import java.util.Optional;
 /**
  * The transaction settings of an application.
  *
- * @param mode the mode; empty if the key is not set
+ * @param mode the mode; empty for {@code WARN}
  * @param outbox the JNDI name of the data source with outbox and inbox
  * @param takeover the age at which this server relays the outbox rows of other servers
  * @param retention the time for which the inbox remembers a message
@@ -21,12 +21,17 @@ public record TransactionSettings(
 
     /**
      * With {@code JOIN}, operations take effect when the caller's JTA transaction commits, and
-     * consumers run in one. With {@code IGNORE}, they take effect at once. See {@code
-     * docs/how-to/transactions.md}. Default: {@code IGNORE}, with one warning.
+     * consumers run in one. With {@code IGNORE}, they take effect at once. {@code WARN} is the same
+     * with one warning, but keeps the values that a transaction loads out of the cache until it
+     * commits. In edition 0.5 the default is {@code JOIN}. See {@code docs/how-to/transactions.md}.
+     * Default: {@code WARN}.
      */
     public static final String MODE = "mpreg.client.transactions";
 
-    /** The JNDI name of the data source for outbox and inbox. It needs {@code transactions}. */
+    /**
+     * The JNDI name of the data source for outbox and inbox. It needs edition 0.5, or {@code
+     * transactions}.
+     */
     public static final String OUTBOX = "mpreg.client.outbox";
 
     /** The age at which a server relays another server's outbox rows. */

@@ -236,7 +236,12 @@ record ConsumerMethod(
                         "its maxRunTime or " + ApplicationSettings.MAX_RUN_TIME,
                         application.threads());
         FailedDeliveries failed =
-                new FailedDeliveries(receiver, running, application.threads(), finalFailures);
+                new FailedDeliveries(
+                        receiver,
+                        running,
+                        application.threads(),
+                        failure ->
+                                finalFailures.includes(failure, application.settings().edition()));
         receiver.maxRunTime(maxRunTime);
         ConsumerCalls calls =
                 new ConsumerCalls(this, invoker, running, node, receiver, failed, maxRunTime);

@@ -2,16 +2,16 @@ package io.mpreg.api.cdi.method;
 
 import io.mpreg.api.cdi.bean.BeanMethod;
 import io.mpreg.api.cdi.bean.ServerInternals;
+import io.mpreg.api.edition.Edition;
+import io.mpreg.api.edition.EditionOption;
 import io.mpreg.api.queue.MpregAbortOn;
 import io.mpreg.api.spi.RootCause;
 import java.lang.reflect.Method;
 import java.util.List;
 import java.util.Set;
-import java.util.function.Predicate;
 
 /** The failures of a consumer that another attempt would repeat. */
-record FinalFailures(Method method, List<Class<? extends Throwable>> named)
-        implements Predicate<Throwable> {
+record FinalFailures(Method method, List<Class<? extends Throwable>> named) {
 
     static FinalFailures of(BeanMethod found) {
         MpregAbortOn annotation = found.read(MpregAbortOn.class);
@@ -19,13 +19,13 @@ record FinalFailures(Method method, List<Class<? extends Throwable>> named)
                 found.method(), annotation == null ? List.of() : List.of(annotation.value()));
     }
 
-    @Override
-    public boolean test(Throwable failure) {
+    boolean includes(Throwable failure, Edition edition) {
         return RootCause.chain(failure).stream()
                 .anyMatch(
                         cause ->
                                 named.stream().anyMatch(type -> type.isInstance(cause))
-                                        || isInvalidArgument(cause));
+                                        || (edition.has(EditionOption.VALIDATION_ABORTS)
+                                                && isInvalidArgument(cause)));
     }
 
     /* Bean Validation may be absent. A violation further down, as of an entity, may depend on more than the message. */

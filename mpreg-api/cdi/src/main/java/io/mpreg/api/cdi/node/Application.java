@@ -92,7 +92,7 @@ public record Application(
                 settings,
                 threads,
                 context,
-                Codecs.compatible(replace.apply(codec), settings.compatibility()));
+                Codecs.inEdition(replace.apply(codec), settings.edition()));
     }
 
     /** Opens a further connection, to one of the configured URLs. The caller closes it. */
@@ -108,7 +108,8 @@ public record Application(
                         patience,
                         Optional.of(codec),
                         all.packFrom()),
-                new BorrowedThreads(threads));
+                new BorrowedThreads(threads),
+                settings.edition());
     }
 
     /** Returns the configuration of the calling thread's application. */

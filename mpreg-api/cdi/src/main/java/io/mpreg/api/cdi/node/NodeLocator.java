@@ -47,7 +47,8 @@ final class NodeLocator implements AutoCloseable {
         return connected(
                 MpregClients.connect(
                         options.application(application.name()).codec(application.codec()),
-                        application.threads()),
+                        application.threads(),
+                        application.settings().edition()),
                 Attachment.REMOTE);
     }
 

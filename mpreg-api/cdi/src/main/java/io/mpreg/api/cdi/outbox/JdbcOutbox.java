@@ -70,10 +70,7 @@ public final class JdbcOutbox {
                         new EnlistmentCheck(inbox, application.context(), trial)::isOutsideJta);
         this.relay =
                 new OutboxRelay(
-                        database,
-                        table,
-                        threads::millis,
-                        node.application().settings().compatibility());
+                        database, table, threads::millis, node.application().settings().edition());
         this.loop = new RelayLoop(application.context(), this::step);
         this.monitor = node.monitor("outbox", new OutboxMonitor(database, table));
         this.nextRelease = threads.millis();

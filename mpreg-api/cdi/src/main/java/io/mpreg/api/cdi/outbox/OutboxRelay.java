@@ -5,7 +5,8 @@ import io.mpreg.api.MpregException;
 import io.mpreg.api.MpregStorageException;
 import io.mpreg.api.Ulid;
 import io.mpreg.api.cdi.outbox.OutboxRow.Head;
-import io.mpreg.api.codec.Compatibility;
+import io.mpreg.api.edition.Edition;
+import io.mpreg.api.edition.EditionOption;
 import io.mpreg.api.spi.Identity;
 import io.mpreg.api.transaction.DeferredOperation;
 import io.mpreg.wire.transaction.RefusalKind;
@@ -45,7 +46,7 @@ final class OutboxRelay {
     private final OutboxTable table;
     private final LongSupplier millis;
     private final KeyOrder order;
-    private final Compatibility release;
+    private final Edition edition;
     private final Set<String> held = new HashSet<>();
     private Set<String> heldBefore = Set.of();
 
@@ -62,8 +63,8 @@ final class OutboxRelay {
      *
      * @param millis a monotonic clock
      */
-    OutboxRelay(Database database, OutboxTable table, LongSupplier millis, Compatibility release) {
-        this.release = release;
+    OutboxRelay(Database database, OutboxTable table, LongSupplier millis, Edition edition) {
+        this.edition = edition;
         this.database = database;
         this.table = table;
         this.millis = millis;
@@ -155,8 +156,10 @@ final class OutboxRelay {
                 setAside(connection, row.head, row.damage().get());
                 continue;
             }
-            // In 0.2.0, delays and lifetimes began with the relay.
-            long age = release == Compatibility.V0_2 ? 0 : now - row.operation().id().millis();
+            long age =
+                    edition.has(EditionOption.TIMES_FROM_SEND)
+                            ? now - row.operation().id().millis()
+                            : 0;
             if (TimeLeft.isExpired(row.operation(), age)) {
                 finished.add(row);
             } else {

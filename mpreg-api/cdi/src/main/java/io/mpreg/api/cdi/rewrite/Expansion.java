@@ -5,6 +5,8 @@ import io.mpreg.api.cdi.config.Placeholders;
 import io.mpreg.api.cdi.definition.AnnotationInstance;
 import io.mpreg.api.cdi.definition.Annotations;
 import io.mpreg.api.cdi.expression.KeyExpression;
+import io.mpreg.api.edition.Edition;
+import io.mpreg.api.edition.EditionOption;
 import io.mpreg.api.rpc.MpregServices;
 import io.mpreg.wire.text.LogText;
 import java.lang.annotation.Annotation;
@@ -86,6 +88,11 @@ public record Expansion(Placeholders placeholders) implements MpregServices.Sour
             return text;
         }
         String member = annotation.annotationType().getSimpleName() + "." + name;
+        if (FREE_TEXT.matcher(member).matches()
+                && !Edition.read(placeholders.configuration())
+                        .has(EditionOption.TEXT_PLACEHOLDERS)) {
+            return text;
+        }
         try {
             return placeholders.expand(
                     name,

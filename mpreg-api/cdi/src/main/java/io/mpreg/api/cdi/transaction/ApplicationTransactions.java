@@ -8,6 +8,7 @@ import io.mpreg.api.cdi.config.TransactionSettings;
 import io.mpreg.api.cdi.node.Application;
 import io.mpreg.api.cdi.node.NodeTracker;
 import io.mpreg.api.cdi.outbox.JdbcOutbox;
+import io.mpreg.api.edition.EditionOption;
 import io.mpreg.api.jta.TransactionMode;
 import io.mpreg.api.spi.Identity;
 import io.mpreg.api.transaction.DeferredOperation;
@@ -217,7 +218,7 @@ public final class ApplicationTransactions {
         work.add(operation);
         // The database keeps what a failed try has written, so its invalidations stay too.
         if (!(operation instanceof DeferredOperation.Invalidate)) {
-            tries.note(() -> work.withdraw(operation));
+            onFailedTry(() -> work.withdraw(operation));
         }
         return operation;
     }
@@ -348,7 +349,13 @@ public final class ApplicationTransactions {
                                             quietly.run();
                                         }
                                     });
-            tries.note(quietly);
+            onFailedTry(quietly);
+        }
+    }
+
+    private void onFailedTry(Runnable withdrawal) {
+        if (node.application().settings().edition().has(EditionOption.RETRY_WITHDRAWS)) {
+            tries.note(withdrawal);
         }
     }
 

@@ -5,7 +5,7 @@ import io.mpreg.api.MpregClient;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.Ulid;
 import io.mpreg.api.cdi.node.NodeTracker;
-import io.mpreg.api.codec.Compatibility;
+import io.mpreg.api.edition.EditionOption;
 import io.mpreg.api.spi.Identity;
 import io.mpreg.api.transaction.CommitTimes;
 import io.mpreg.api.transaction.DeferredOperation;
@@ -112,9 +112,12 @@ final class PreparedWork implements JoinedWork {
             client.transactions()
                     .prepare(
                             id,
-                            node.application().settings().compatibility() == Compatibility.V0_2
-                                    ? collected.stream().map(CommitTimes::mark).toList()
-                                    : List.copyOf(collected));
+                            node.application()
+                                            .settings()
+                                            .edition()
+                                            .has(EditionOption.TIMES_FROM_SEND)
+                                    ? List.copyOf(collected)
+                                    : collected.stream().map(CommitTimes::mark).toList());
             requireHolder(client.node().node());
         } finally {
             // A time-out's rollback may have overtaken the request.

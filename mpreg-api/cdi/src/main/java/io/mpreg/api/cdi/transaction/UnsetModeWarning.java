@@ -25,7 +25,7 @@ final class UnsetModeWarning {
         if (due.getAndSet(false)) {
             LOG.log(
                     System.Logger.Level.WARNING,
-                    "application ''{0}'' uses MPREG in a JTA transaction at {1}, but {2} is not set: operations take effect at once, even if the transaction rolls back. Set it to JOIN, or to IGNORE to keep this behaviour",
+                    "application ''{0}'' uses MPREG in a JTA transaction at {1}, but {2} is not set, or is WARN: operations take effect at once, even if the transaction rolls back. Set it to JOIN, or to IGNORE to keep this behaviour",
                     application,
                     place == null ? caller() : DefinitionErrors.name(place),
                     TransactionSettings.MODE);

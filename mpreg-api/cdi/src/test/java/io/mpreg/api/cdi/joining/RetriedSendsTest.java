@@ -11,6 +11,7 @@ import jakarta.interceptor.AroundInvoke;
 import jakarta.interceptor.Interceptor;
 import jakarta.interceptor.InvocationContext;
 import java.util.List;
+import java.util.Map;
 import org.eclipse.microprofile.faulttolerance.Fallback;
 import org.eclipse.microprofile.faulttolerance.Retry;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -67,6 +68,20 @@ class RetriedSendsTest extends TransactionFixture {
     private Shipping shipping(boolean outbox) {
         start(outbox ? OUTBOX : JOIN, Shipping.class, ThreeTries.class);
         return container.select(Shipping.class).get();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"0.3", "0.5"})
+    void inOtherEditionsTheSendsOfAllTriesCommit(String edition) throws Exception {
+        start(
+                Map.of("mpreg.client.compatibility", edition, "mpreg.client.transactions", "JOIN"),
+                Shipping.class,
+                ThreeTries.class);
+
+        committed(() -> container.select(Shipping.class).get().ship(1));
+
+        assertThat(List.of(atNode.awaitDelivery(), atNode.awaitDelivery()))
+                .containsExactly("labels 1", "labels 2");
     }
 
     @ParameterizedTest

@@ -14,7 +14,7 @@ import io.mpreg.api.cdi.config.TransactionSettings;
 import io.mpreg.api.cdi.fake.MemoryNode;
 import io.mpreg.api.cdi.fake.Partial;
 import io.mpreg.api.codec.Codecs;
-import io.mpreg.api.codec.Compatibility;
+import io.mpreg.api.edition.Edition;
 import io.mpreg.api.queue.Consumer;
 import io.mpreg.api.rpc.FunctionSpec;
 import io.mpreg.client.ClientThreads;
@@ -97,7 +97,7 @@ class NodeTrackerTest {
                                             Duration.ofMinutes(30),
                                             TransactionSettings.DEFAULTS,
                                             IdentitySettings.NONE,
-                                            Compatibility.CURRENT,
+                                            Edition.DEFAULT,
                                             false),
                                     threads,
                                     Runnable::run,

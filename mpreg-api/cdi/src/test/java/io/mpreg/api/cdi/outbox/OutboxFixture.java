@@ -7,7 +7,7 @@ import io.mpreg.api.Ulid;
 import io.mpreg.api.cdi.fake.FakeServer;
 import io.mpreg.api.cdi.fake.MemoryTransactions;
 import io.mpreg.api.codec.Codecs;
-import io.mpreg.api.codec.Compatibility;
+import io.mpreg.api.edition.Edition;
 import io.mpreg.api.queue.QueueMessage;
 import io.mpreg.api.spi.Identity;
 import io.mpreg.api.transaction.DeferredOperation;
@@ -56,7 +56,7 @@ abstract class OutboxFixture {
     }
 
     final OutboxRelay relay(OutboxTable of) {
-        return new OutboxRelay(database, of, now::get, Compatibility.CURRENT);
+        return new OutboxRelay(database, of, now::get, Edition.DEFAULT);
     }
 
     void write(OutboxTable writer, String queue, Object value) {

@@ -6,6 +6,7 @@ import io.mpreg.api.Payload;
 import io.mpreg.api.Value;
 import io.mpreg.api.codec.Compatibility;
 import io.mpreg.api.codec.ValueCodec;
+import io.mpreg.api.edition.Edition;
 import java.lang.ref.SoftReference;
 import java.lang.reflect.Type;
 import java.util.Optional;
@@ -51,6 +52,11 @@ final class DecodedValues implements ValueCodec {
     @Override
     public Compatibility compatibility() {
         return codec.compatibility();
+    }
+
+    @Override
+    public Edition edition() {
+        return codec.edition();
     }
 
     @Override

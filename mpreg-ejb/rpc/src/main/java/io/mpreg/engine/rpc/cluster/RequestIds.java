@@ -60,11 +60,19 @@ final class RequestIds {
                             BodyCodec.of(Holders.class))
                     .in(Lane.CALLS);
 
-    private record Copy(Member of, Map<String, byte[]> buckets) {}
+    private record Copy(Member of, Map<String, byte[]> buckets) {
+        boolean has(String id) {
+            return contains(buckets.getOrDefault(bucket(id), NONE), hash(id));
+        }
+    }
 
     private final Cluster cluster;
     private final Consumer<Consumer<String>> ownIds;
     private final Map<String, Copy> copies = new ConcurrentHashMap<>();
+
+    /** The copies of the nodes that were lost in a minority. They may lack newer ids. */
+    private final Map<String, Copy> outdated = new ConcurrentHashMap<>();
+
     private volatile @Nullable Registry registry;
 
     // Guarded by this.
@@ -188,6 +196,7 @@ final class RequestIds {
     /* An entry goes only with its member. */
     private void changed(Member owner, String key, byte @Nullable [] value) {
         if (value != null) {
+            outdated.remove(owner.node());
             copies.compute(
                             owner.node(),
                             (node, known) ->
@@ -202,7 +211,13 @@ final class RequestIds {
     /* The nodes that a minority has lost may go on without it. */
     private void forgetIfCutOff() {
         if (isMinority(node -> cluster.member(node).isPresent())) {
-            copies.keySet().removeIf(node -> cluster.member(node).isEmpty());
+            copies.forEach(
+                    (node, copy) -> {
+                        if (cluster.member(node).isEmpty()) {
+                            outdated.put(node, copy);
+                            copies.remove(node, copy);
+                        }
+                    });
         }
     }
 
@@ -218,13 +233,21 @@ final class RequestIds {
         copies.forEach(
                 (node, copy) -> {
                     if (copy.buckets.containsKey(COMPLETE)) {
-                        (contains(copy.buckets.getOrDefault(bucket(id), NONE), hash(id))
-                                        ? known.possible
-                                        : known.excluded)
-                                .add(node);
+                        (copy.has(id) ? known.possible : known.excluded).add(node);
                     }
                 });
         return known;
+    }
+
+    /** Returns those of some nodes that had an id when this node last heard of them. */
+    List<String> knownToHave(Set<String> nodes, String id) {
+        return nodes.stream().filter(node -> isKnownToHave(node, id)).toList();
+    }
+
+    private boolean isKnownToHave(String node, String id) {
+        Copy copy = copies.getOrDefault(node, outdated.get(node));
+        return (copy != null && copy.has(id))
+                || RequestIdentity.nodeOf(id).equals(Optional.of(node));
     }
 
     /** Yields those of some nodes that may have an id. */

@@ -1,5 +1,6 @@
 package io.mpreg.engine.rpc.cluster;
 
+import io.mpreg.api.edition.EditionOption;
 import io.mpreg.api.rpc.RpcResult;
 import io.mpreg.engine.cluster.Cluster;
 import io.mpreg.engine.cluster.spi.Member;
@@ -8,6 +9,7 @@ import io.mpreg.engine.rpc.durable.CallDraft;
 import io.mpreg.engine.rpc.durable.CallStore;
 import io.mpreg.engine.rpc.durable.KeptCalls;
 import io.mpreg.wire.Fields;
+import io.mpreg.wire.rpc.WorkflowOptions;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.Optional;
@@ -68,6 +70,7 @@ public final class Submissions {
             return submitHere(draft);
         }
         return holder(
+                        draft,
                         new RequestQuery(
                                 Kind.TAKE_OVER,
                                 listener,
@@ -131,9 +134,12 @@ public final class Submissions {
         CompletableFuture<?> known = CompletableFuture.completedFuture(true);
         if (durable.storeOf(draft) == durable.own()) {
             ids.add(draft.id());
-            known = cluster.standing().whenCurrent().thenCompose(current -> ids.known());
+            if (isStrict(draft) || cluster.standing().isCurrent()) {
+                known = cluster.standing().whenCurrent().thenCompose(current -> ids.known());
+            }
         }
         return holder(
+                        draft,
                         new RequestQuery(
                                 Kind.STORED, draft.id(), draft.caller().caller(), draft.digest()))
                 .thenCombine(known, (holder, any) -> holder)
@@ -150,12 +156,18 @@ public final class Submissions {
                         });
     }
 
+    private static boolean isStrict(CallDraft draft) {
+        return WorkflowOptions.has(draft.call().request(), EditionOption.STRICT_IDS);
+    }
+
     /** Yields the other node that has an id. It fails if one that may have it does not answer. */
-    private CompletableFuture<Optional<Member>> holder(RequestQuery query) {
+    private CompletableFuture<Optional<Member>> holder(CallDraft draft, RequestQuery query) {
         Set<String> unheard = new ConcurrentSkipListSet<>();
-        return cluster.standing()
-                .whenCurrent()
-                .thenCompose(
+        CompletableFuture<?> ready =
+                isStrict(draft)
+                        ? cluster.standing().whenCurrent()
+                        : CompletableFuture.completedFuture(true);
+        return ready.thenCompose(
                         current -> {
                             unheard.addAll(cluster.standing().away());
                             return others.holderOf(query, unheard::add);
@@ -164,11 +176,14 @@ public final class Submissions {
                         found ->
                                 found.isPresent()
                                         ? CompletableFuture.completedFuture(found)
-                                        : exclude(unheard, query).thenApply(none -> found));
+                                        : exclude(unheard, draft, query).thenApply(none -> found));
     }
 
-    private CompletableFuture<?> exclude(Set<String> unheard, RequestQuery query) {
+    private CompletableFuture<?> exclude(Set<String> unheard, CallDraft draft, RequestQuery query) {
         unheard.addAll(cluster.standing().away());
+        if (!isStrict(draft)) {
+            return others.requireNoneUnlessReplicated(query, ids.knownToHave(unheard, query.id()));
+        }
         return ids.mayHave(unheard, query.id())
                 .thenCompose(nodes -> others.requireNoneUnlessReplicated(query, nodes));
     }

@@ -5,7 +5,7 @@ import io.mpreg.api.MpregException;
 import io.mpreg.api.MpregRequestException;
 import io.mpreg.api.Payload;
 import io.mpreg.api.Value;
-import io.mpreg.api.codec.Compatibility;
+import io.mpreg.api.edition.EditionOption;
 import io.mpreg.api.rpc.Ref;
 import io.mpreg.api.spi.Literal;
 import io.mpreg.engine.gate.ClientContext;
@@ -100,7 +100,7 @@ final class TemplateParser {
                 && map.keySet().stream().allMatch(String.class::isInstance)) {
             // To 0.2.0, a program's map with these fields was data. A stored reference comes as
             // JSON.
-            if (caller.codec().compatibility() == Compatibility.V0_2
+            if (!caller.codec().edition().has(EditionOption.TYPED_REFERENCES)
                     && map.containsKey(RefForm.EVENT)
                     && (map.containsKey(RefForm.TYPE) || map.containsKey(RefForm.TIMEOUT))) {
                 return new Template.Constant(caller.encode(map));

@@ -18,6 +18,7 @@ import io.mpreg.wire.json.Json;
 import io.mpreg.wire.json.JsonException;
 import io.mpreg.wire.rpc.CallReader;
 import io.mpreg.wire.rpc.CallWriter;
+import io.mpreg.wire.rpc.WorkflowOptions;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -35,7 +36,8 @@ import org.jspecify.annotations.Nullable;
  * @param digest the SHA-256 of the commands, and of the target of the result
  * @param publication the publication of its single command's value
  * @param payload the encoding of the other components
- * @param oneEventEach false if it is of 0.3.0, where one event ended the waits of consecutive steps
+ * @param oneEventEach false if one event ends the waits of consecutive steps, as in all that 0.3.0
+ *     stored
  * @param listener the id of the workflow that may have collected its first events
  */
 public record StoredCall(
@@ -82,7 +84,10 @@ public record StoredCall(
                                         : Arrays.asList(commands, object.get("onEnd")))));
         object.put("since", now);
         moment.ifPresent(
-                at -> object.putAll(Map.of("moment", at.toString(), "oneEventEach", true)));
+                at -> {
+                    object.put("moment", at.toString());
+                    object.putIfAbsent(WorkflowOptions.ONE_EVENT_EACH, true);
+                });
         object.put("caller", Caller.FORM.json(by.caller()));
         publication.ifPresent(to -> object.put("publish", PUBLICATION.json(to)));
         return read(Payload.json(Json.write(object)));
@@ -116,7 +121,7 @@ public record StoredCall(
                 object.text("digest"),
                 PUBLICATION.optional().read(object, "publish"),
                 payload,
-                object.flag("oneEventEach"),
+                object.flag(WorkflowOptions.ONE_EVENT_EACH),
                 object.optionalText("listener"));
     }
 

@@ -2,7 +2,7 @@ package io.mpreg.engine.rpc.history;
 
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.Payload;
-import io.mpreg.api.codec.Compatibility;
+import io.mpreg.api.edition.EditionOption;
 import io.mpreg.api.rpc.RpcRequest;
 import io.mpreg.engine.rpc.graph.CommandEnd;
 import io.mpreg.engine.rpc.graph.CommandPlan;
@@ -11,6 +11,7 @@ import io.mpreg.engine.rpc.graph.PayloadTrees;
 import io.mpreg.engine.rpc.spi.RpcSettings;
 import io.mpreg.engine.topic.TopicPattern;
 import io.mpreg.wire.Payloads;
+import io.mpreg.wire.rpc.WorkflowOptions;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
@@ -91,7 +92,7 @@ public final class Waits {
     }
 
     private static boolean isCompatible(RpcRequest request) {
-        return request.headers().get(Compatibility.KEY).isPresent();
+        return !WorkflowOptions.has(request, EditionOption.STEP_TIMEOUTS);
     }
 
     /**

@@ -6,7 +6,7 @@ import io.mpreg.api.Headers;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.Payload;
 import io.mpreg.api.Value;
-import io.mpreg.api.codec.Compatibility;
+import io.mpreg.api.edition.EditionOption;
 import io.mpreg.api.rpc.CommandOutcome;
 import io.mpreg.concurrent.Gatherer;
 import io.mpreg.engine.gate.AwaitedCallback;
@@ -185,9 +185,9 @@ final class FunctionRun implements AwaitedCallback {
         Headers headers = context.headers();
         span =
                 provider.monitor.span(
-                        provider.owner.codec().compatibility() == Compatibility.V0_2
-                                ? Spans.Step.NAMED_EXECUTE
-                                : Spans.Step.EXECUTE,
+                        provider.owner.codec().edition().has(EditionOption.PLAIN_SPAN_NAMES)
+                                ? Spans.Step.EXECUTE
+                                : Spans.Step.NAMED_EXECUTE,
                         context.function(),
                         headers,
                         context.correlationId());

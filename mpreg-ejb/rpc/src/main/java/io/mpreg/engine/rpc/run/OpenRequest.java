@@ -3,7 +3,7 @@ package io.mpreg.engine.rpc.run;
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.Headers;
 import io.mpreg.api.MpregException;
-import io.mpreg.api.codec.Compatibility;
+import io.mpreg.api.edition.EditionOption;
 import io.mpreg.api.rpc.Command;
 import io.mpreg.api.rpc.CommandOutcome;
 import io.mpreg.api.rpc.CommandStatus;
@@ -16,6 +16,7 @@ import io.mpreg.engine.monitor.Spans;
 import io.mpreg.engine.rpc.graph.CommandEnd;
 import io.mpreg.engine.rpc.provider.Provider;
 import io.mpreg.engine.rpc.spi.RpcSettings;
+import io.mpreg.wire.rpc.WorkflowOptions;
 import io.mpreg.wire.text.LogText;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -61,17 +62,16 @@ public abstract sealed class OpenRequest permits SingleCall, GraphRequest, Drive
         this.identity = services.identities().apply(request, caller);
         this.request = request;
         Headers given =
-                request.headers()
+                WorkflowOptions.removedFrom(request.headers())
                         .without(Headers.PRINCIPAL)
-                        .without(Headers.ROLES)
-                        .without(Compatibility.KEY);
+                        .without(Headers.ROLES);
         this.span =
                 services.host()
                         .monitor()
                         .span(
-                                caller.codec().compatibility() == Compatibility.V0_2
-                                        ? Spans.Step.NAMED_CALL
-                                        : Spans.Step.CALL,
+                                caller.codec().edition().has(EditionOption.PLAIN_SPAN_NAMES)
+                                        ? Spans.Step.CALL
+                                        : Spans.Step.NAMED_CALL,
                                 request.commands().size() == 1
                                         ? request.commands().get(0).function()
                                         : "graph",

@@ -21,6 +21,7 @@ import io.mpreg.wire.rpc.CallScope;
 import io.mpreg.wire.rpc.LevelForm;
 import io.mpreg.wire.rpc.ResultForm;
 import io.mpreg.wire.rpc.RpcForms;
+import io.mpreg.wire.rpc.WorkflowOptions;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -52,7 +53,7 @@ final class ProgressPublisher {
         this.host = services.host();
         this.identity = identity;
         this.terms = ProgressTerms.of(request, caller);
-        this.context = request.headers();
+        this.context = WorkflowOptions.removedFrom(request.headers());
         this.own =
                 terms.topic() == null ? null : services.callerTopics().publisher(caller.caller());
     }

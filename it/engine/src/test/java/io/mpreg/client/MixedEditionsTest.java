@@ -1,0 +1,111 @@
+package io.mpreg.client;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.mpreg.api.MpregClient;
+import io.mpreg.api.codec.ApplicationCodec;
+import io.mpreg.api.codec.Codecs;
+import io.mpreg.api.edition.Edition;
+import io.mpreg.api.queue.ConsumerSpec;
+import io.mpreg.api.queue.Delivery;
+import io.mpreg.api.queue.QueueSpec;
+import io.mpreg.api.rpc.Command;
+import io.mpreg.api.rpc.FunctionSpec;
+import io.mpreg.api.rpc.Ref;
+import io.mpreg.api.rpc.RpcRequest;
+import io.mpreg.api.rpc.RpcResult;
+import io.mpreg.api.spi.BridgePublication;
+import io.mpreg.engine.node.ThreadedNode;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Applications of different editions that reach one node through the protocol. */
+class MixedEditionsTest {
+
+    private final List<RemoteMpregClient> clients = new CopyOnWriteArrayList<>();
+    private ThreadedNode node;
+    private BridgePublication bridge;
+
+    @BeforeEach
+    void start(@TempDir Path data) {
+        node = new ThreadedNode(data);
+        bridge = BridgePublication.publish(node.node);
+    }
+
+    @AfterEach
+    void stop() {
+        clients.forEach(RemoteMpregClient::close);
+        bridge.close();
+        node.close();
+    }
+
+    private MpregClient client(String edition) {
+        ApplicationCodec codec =
+                Codecs.inEdition(new ApplicationCodec.Unbound(Codecs.plain()), Edition.of(edition));
+        RemoteMpregClient client =
+                MpregClients.bridge("shop-" + edition, codec, ClientThreads.own());
+        clients.add(client);
+        return client;
+    }
+
+    private static RpcResult result(MpregClient starter, String id) {
+        return await().until(() -> starter.rpc().result(id), Optional::isPresent).orElseThrow();
+    }
+
+    @Test
+    void eachWorkflowFollowsItsStarterAndNoFunctionSeesTheOptions() {
+        MpregClient old = client("0.3");
+        MpregClient newest = client("0.5");
+        newest.rpc()
+                .register(
+                        FunctionSpec.named("headers"), call -> call.headers().values().toString());
+        RpcRequest booking =
+                RpcRequest.inOrder(
+                        Command.of("book", "headers", Ref.event("paid")),
+                        Command.of("receipt", "mpreg.echo", Ref.event("paid")));
+        String first = old.rpc().submit(booking);
+        String second = newest.rpc().submit(booking);
+
+        newest.topics().publish("paid", 1);
+        newest.topics().publish("paid", 2);
+
+        assertThat(result(old, first).result("receipt").as(Integer.class)).isEqualTo(1);
+        assertThat(result(newest, second).result("receipt").as(Integer.class)).isEqualTo(2);
+        assertThat(result(old, first).result("book").as(String.class))
+                .doesNotContain("mpreg.client");
+    }
+
+    @Test
+    void onOneQueueEachReceiverRejectsByItsOwnEdition() {
+        MpregClient old = client("0.2");
+        MpregClient newest = client("0.5");
+        List<Object> read = new CopyOnWriteArrayList<>();
+        old.queues().create(QueueSpec.named("orders"));
+        ConsumerSpec patient = ConsumerSpec.of("orders").group("new");
+        old.queues().consume(ConsumerSpec.of("orders").group("old"), Integer.class, Delivery::ack);
+        newest.queues()
+                .consume(
+                        patient,
+                        Integer.class,
+                        one -> {
+                            read.add(one.body());
+                            one.ack();
+                        });
+
+        old.queues().send("orders", "by 0.2");
+        newest.queues().send("orders", "by 0.5");
+        newest.queues().send("orders", 1);
+        await().until(() -> read.contains(1) && old.queues().deadLetters("orders", 9).size() == 2);
+        newest.queues().consume(patient, String.class, one -> read.add(one.body()));
+
+        await().untilAsserted(
+                        () -> assertThat(read).containsExactlyInAnyOrder(1, "by 0.2", "by 0.5"));
+    }
+}

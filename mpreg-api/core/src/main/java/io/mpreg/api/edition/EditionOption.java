@@ -1,0 +1,179 @@
+package io.mpreg.api.edition;
+
+import io.mpreg.api.ErrorCode;
+import io.mpreg.api.MpregException;
+import io.mpreg.api.codec.Compatibility;
+import java.util.List;
+import java.util.Locale;
+
+/**
+ * An option whose default depends on the edition. Each constant has its defaults in 0.2, 0.3, 0.4
+ * and 0.5, and its {@link #key} sets it in any edition.
+ *
+ * <p><b>Threads.</b> Immutable.
+ *
+ * @since 0.5
+ */
+public enum EditionOption {
+    // The manual's page of editions is rendered from this table. A released column never changes.
+
+    /**
+     * With {@code JOIN}, the injected client's operations wait for the commit of the caller's JTA
+     * transaction, and consumers run in one. With {@code WARN} or {@code IGNORE}, only a {@code
+     * Sender} waits.
+     */
+    TRANSACTIONS(List.of("WARN", "JOIN", "IGNORE"), "WARN", "WARN", "WARN", "JOIN"),
+
+    /**
+     * The sends of a failed try of {@code @Retry} are taken out of the caller's transaction. If
+     * false, they commit or roll back with the try's rows.
+     */
+    RETRY_WITHDRAWS(false, false, true, false),
+
+    /**
+     * Consecutive steps of a workflow that wait for the same pattern need an event each. If false,
+     * one event ends all their waits.
+     */
+    ONE_EVENT_EACH(false, false, true, true),
+
+    /**
+     * A workflow with a chosen id is refused unless its node can rule out that an absent node has
+     * the id. If false, it is refused only if that node is known to have it, so an id that is
+     * submitted on both sides of a partition runs twice.
+     */
+    STRICT_IDS(false, false, true, true),
+
+    /**
+     * A message that a JMS session rolls back waits for its queue's {@code backoff}, if you have
+     * changed that. If false, it comes again at once, before later messages.
+     */
+    ROLLBACK_BACKOFF(false, false, true, true),
+
+    /**
+     * A message that fails the Bean Validation of a consumer's parameter is a dead letter at once.
+     * If false, it is retried first.
+     */
+    VALIDATION_ABORTS(false, false, true, true),
+
+    /**
+     * Placeholders are also expanded in the free text of annotations, such as selectors, groups,
+     * durable names and descriptions. If false, that text is taken literally.
+     */
+    TEXT_PLACEHOLDERS(false, false, true, true),
+
+    /**
+     * The profile {@code dev} gives the application longer time limits, and fresh cached results
+     * after a reload.
+     */
+    DEV_DEFAULTS(false, false, true, true),
+
+    /**
+     * The test kit has JTA and runs {@code @Transactional}. If false, a test's sends take effect at
+     * once.
+     */
+    TEST_TRANSACTIONS(false, false, true, true),
+
+    /** An exception of a receiver fails a test of the kit, unless the test expects it. */
+    TEST_FAILURES(false, true, true, true),
+
+    /**
+     * An undecodable message waits for another version of the application. If false, it is a dead
+     * letter at once, and a persistent subscriber skips it.
+     */
+    UNREADABLE_WAITS(false, true, true, true),
+
+    /**
+     * Payloads have {@code @type} for sealed types, a string for a {@code Currency}, and private
+     * fields that have an accessor, and an unreadable type fails the deployment. If false, JSON-B
+     * alone writes them.
+     */
+    TYPED_PAYLOADS(false, true, true, true),
+
+    /**
+     * A workflow's {@code timeout} limits each step, and a wait for an event counts from the
+     * submission. If false, it limits all steps together, a wait counts from its step's turn, and a
+     * leading wildcard also matches the node's events.
+     */
+    STEP_TIMEOUTS(false, true, true, true),
+
+    /**
+     * In Java, a map with {@code $event} and {@code type} among a call's arguments is a reference.
+     * In {@code mpreg.js}, the arguments of {@code invoke} are always data. If false, that map is
+     * data, and {@code invoke} resolves references.
+     */
+    TYPED_REFERENCES(false, true, true, true),
+
+    /**
+     * The delay and lifetime of a transactional message count from its send to the outbox, or from
+     * the preparation. If false, they count from the relay or the commit.
+     */
+    TIMES_FROM_SEND(false, true, true, true),
+
+    /**
+     * An injected cache takes an entry of a changed type for a miss. If false, it converts the
+     * entry as far as that fits.
+     */
+    CACHE_TYPE_CHECK(false, true, true, true),
+
+    /**
+     * A region {@code mpreg.guarded.x} belongs to one application. If false, it is open to all, and
+     * is {@code mpreg-guarded.x} at the node.
+     */
+    GUARDED_REGIONS(false, true, true, true),
+
+    /**
+     * The spans of a call have the name of its function. If false, they are {@code call f} and
+     * {@code execute f}, provided that the application shares the node's API classes.
+     */
+    PLAIN_SPAN_NAMES(false, true, true, true);
+
+    private final String key = "mpreg.client." + name().toLowerCase(Locale.ROOT).replace('_', '-');
+
+    @SuppressWarnings("ImmutableEnumChecker") // made by List.of
+    private final List<String> choices;
+
+    @SuppressWarnings("ImmutableEnumChecker") // made by List.of
+    private final List<String> defaults;
+
+    EditionOption(boolean v2, boolean v3, boolean v4, boolean v5) {
+        this(
+                List.of("true", "false"),
+                String.valueOf(v2),
+                String.valueOf(v3),
+                String.valueOf(v4),
+                String.valueOf(v5));
+    }
+
+    EditionOption(List<String> choices, String v2, String v3, String v4, String v5) {
+        this.choices = choices;
+        this.defaults = List.of(v2, v3, v4, v5);
+    }
+
+    /** Returns its configuration key, such as {@code mpreg.client.one-event-each}. */
+    public String key() {
+        return key;
+    }
+
+    /** Returns its default in an edition. */
+    public String defaultIn(Compatibility release) {
+        return defaults.get(Compatibility.oldestFirst().indexOf(release));
+    }
+
+    /** Returns the value that a text names, in any case of letters. */
+    String parse(String text) {
+        int last = choices.size() - 1;
+        return choices.stream()
+                .filter(text::equalsIgnoreCase)
+                .findFirst()
+                .orElseThrow(
+                        () ->
+                                MpregException.of(
+                                        ErrorCode.BAD_CONFIGURATION,
+                                        "%s is '%s', should be %s or %s"
+                                                .formatted(
+                                                        key(),
+                                                        text,
+                                                        String.join(", ", choices.subList(0, last)),
+                                                        choices.get(last))));
+    }
+}
