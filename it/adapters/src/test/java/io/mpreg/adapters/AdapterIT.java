@@ -2,9 +2,13 @@ package io.mpreg.adapters;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.mpreg.adapters.app.Rules;
+import io.mpreg.api.queue.QueueClient;
 import io.mpreg.api.queue.QueueMessage;
+import io.mpreg.api.queue.QueueSpec;
+import io.mpreg.bench.WebArchive;
 import io.mpreg.bench.server.NodeSpec;
 import io.mpreg.bench.server.Product;
 import io.mpreg.bench.server.QuickStart;
@@ -17,6 +21,7 @@ import java.io.InputStream;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.EnumMap;
@@ -67,7 +72,13 @@ class AdapterIT {
                 List.of(
                         pack(folder.resolve("rules.war")),
                         ChannelsArchive.pack(folder),
-                        LoadArchive.pack(folder));
+                        LoadArchive.pack(folder),
+                        new WebArchive()
+                                .type(FailsOnce.class.getName())
+                                .text(
+                                        "classes/META-INF/microprofile-config.properties",
+                                        "mpreg.client.compatibility=0.3")
+                                .writeTo(folder.resolve("older.war")));
         for (Product product : Product.values()) {
             AdapterServer server = new AdapterServer(servers, product, folder);
             all.put(product, server);
@@ -269,6 +280,19 @@ class AdapterIT {
             }
             assertThat(client.queues().info(replies).orElseThrow().stats().sent()).isZero();
         }
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aBeanHasTheEditionOfItsApplication(Product product) {
+        QueueClient queues = all.get(product).client().queues();
+        await().atMost(Cell.PATIENCE).until(() -> queues.info("older").isPresent());
+        queues.configure(QueueSpec.builder("older").backoff(Duration.ofMinutes(30)).build());
+
+        queues.send("older", "comes again at once");
+
+        await().atMost(Cell.PATIENCE)
+                .until(() -> queues.info("older").orElseThrow().stats().acknowledged() == 1);
     }
 
     static Stream<Product> redeployments() {
