@@ -2,9 +2,12 @@ package io.mpreg.ejb;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.lang.annotation.Annotation;
 import java.lang.reflect.AnnotatedElement;
 import java.util.Arrays;
+import java.util.Optional;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The keys of MicroProfile Fault Tolerance contain class and method names, which must stay. */
@@ -24,6 +27,10 @@ class FaultToleranceKeysTest {
                 "io.mpreg.ejb.storage.StorageProbe/write/CircuitBreaker"
             })
     void aKeyThatOperatorsWriteNamesAnAnnotation(String key) throws ClassNotFoundException {
+        assertThat(annotation(key)).isPresent();
+    }
+
+    private static Optional<Annotation> annotation(String key) throws ClassNotFoundException {
         String[] parts = key.split("/", -1);
         Class<?> bean = Class.forName(parts[0]);
         AnnotatedElement guarded =
@@ -33,8 +40,23 @@ class FaultToleranceKeysTest {
                                 .filter(method -> method.getName().equals(parts[1]))
                                 .findAny()
                                 .orElseThrow();
-        assertThat(guarded.getAnnotations())
-                .extracting(annotation -> annotation.annotationType().getSimpleName())
-                .contains(parts[parts.length - 1]);
+        return Arrays.stream(guarded.getAnnotations())
+                .filter(one -> one.annotationType().getSimpleName().equals(parts[parts.length - 1]))
+                .findAny();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "StorageOpening/open/Retry, maxRetries, 20",
+        "StorageOpening/open/Retry, delay, 500",
+        "StorageProbe/write/Timeout, value, 2000",
+        "StorageProbe/write/CircuitBreaker, requestVolumeThreshold, 4",
+        "StorageProbe/write/CircuitBreaker, failureRatio, 0.5",
+        "StorageProbe/write/CircuitBreaker, delay, 5000"
+    })
+    void aReleasedDefaultStays(String key, String member, String value)
+            throws ReflectiveOperationException {
+        Annotation found = annotation("io.mpreg.ejb.storage." + key).orElseThrow();
+        assertThat(found.annotationType().getMethod(member).invoke(found)).hasToString(value);
     }
 }

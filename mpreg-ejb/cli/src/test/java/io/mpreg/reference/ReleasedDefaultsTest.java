@@ -1,0 +1,72 @@
+package io.mpreg.reference;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/**
+ * Each key of a release still has its default. A release's file has the first two columns of its
+ * {@code configuration.md}, and today's defaults come from the code. Never regenerate a file.
+ */
+class ReleasedDefaultsTest {
+
+    /**
+     * The defaults that the reference shows differently, although a node without the key behaves as
+     * before.
+     */
+    private static final Map<String, String> RESTATED =
+            Map.of(
+                    // These limits dropped confirmed messages only if the key was set.
+                    "mpreg.pubsub.durable-time", "`never`",
+                    "mpreg.queue.group-time", "`never`",
+                    "mpreg.queue.max-dead-letters", "`never`",
+                    "mpreg.rpc.durable-time", "`never`",
+                    // These were described in words that are no value of the key.
+                    "mpreg.client.transactions", "`WARN`",
+                    "mpreg.queue.max-fan-out", "`never`",
+                    "mpreg.queue.replicas", "",
+                    "mpreg.federation.allow", "");
+
+    private static final Pattern ROW = Pattern.compile("(?m)^\\| `(mpreg\\.[^`]+)` \\|([^|]*)\\|");
+
+    @ParameterizedTest
+    @ValueSource(strings = "0.4.0")
+    void noDefaultHasChanged(String release) throws Exception {
+        Map<String, String> released =
+                defaults(
+                        Files.readString(
+                                Path.of("src/test/resources/released", release, "defaults.txt")));
+        assertThat(released).hasSizeGreaterThan(200);
+        released.putAll(RESTATED);
+
+        Map<String, String> current =
+                defaults(String.join("\n", new KeyTables().regions().values()));
+
+        assertThat(
+                        released.keySet().stream()
+                                .filter(key -> !released.get(key).equals(current.get(key)))
+                                .map(
+                                        key ->
+                                                key
+                                                        + " was "
+                                                        + released.get(key)
+                                                        + " and is "
+                                                        + current.getOrDefault(key, "no key")))
+                .as("changed defaults; a better default belongs in an edition")
+                .isEmpty();
+    }
+
+    private static Map<String, String> defaults(String tables) {
+        Map<String, String> defaults = new TreeMap<>();
+        ROW.matcher(tables)
+                .results()
+                .forEach(row -> defaults.put(row.group(1), row.group(2).strip()));
+        return defaults;
+    }
+}
