@@ -83,14 +83,6 @@ public final class Cron {
         return cron;
     }
 
-    /** Returns whether 0.3.0 could not read an expression: it has a year or a counted day. */
-    public static boolean isNewForm(String expression) {
-        Cron cron = new Cron(normalized(expression), ZoneOffset.UTC.getRules());
-        return cron.text.split(" ", -1).length == 7
-                || !cron.days.counted().isEmpty()
-                || !cron.weekdays.counted().isEmpty();
-    }
-
     /** Returns a warning if another scheduler would read the expression differently. */
     public Optional<String> warning() {
         return CronDialects.otherMeaning(text, eitherDay)

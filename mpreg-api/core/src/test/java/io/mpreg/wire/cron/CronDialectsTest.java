@@ -120,16 +120,4 @@ class CronDialectsTest {
     void theMessageNamesTheCause(String text, String cause) {
         assertThat(message(text)).contains(cause);
     }
-
-    @ParameterizedTest
-    @CsvSource({
-        "0 8 L * *, false",
-        "@daily, false",
-        "0 8 ? * MON#1, true",
-        "0 8 LW * *, true",
-        "0 0 8 * * ? *, true"
-    })
-    void theFormsThatAnOlderNodeLacksAreKnown(String text, boolean isNew) {
-        assertThat(Cron.isNewForm(text)).isEqualTo(isNew);
-    }
 }

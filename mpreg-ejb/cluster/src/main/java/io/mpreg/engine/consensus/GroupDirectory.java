@@ -47,10 +47,7 @@ public final class GroupDirectory {
     /** A group as its leader announces it, or else its best-informed replica. */
     public record KnownGroup(GroupStatus status, Optional<Member> leader) {}
 
-    /**
-     * A fact that a node announces of itself, or of its replica of a group. Nodes of 0.3.0 announce
-     * none.
-     */
+    /** A fact that a node announces of itself, or of its replica of a group. */
     enum Mark {
         FULL,
         NEWCOMER,

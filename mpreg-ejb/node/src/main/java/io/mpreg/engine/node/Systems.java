@@ -134,8 +134,7 @@ final class Systems implements AutoCloseable {
                                         node.context(Caller.NODE, new PayloadCodec())),
                                 platform(),
                                 ulids(),
-                                memory(),
-                                rpc()::olderNode));
+                                memory()));
         metrics().add(schedules::report);
         parts.add(new NodeAlerts(this));
         DenialEvents.register(this);
@@ -193,6 +192,7 @@ final class Systems implements AutoCloseable {
     }
 
     private void start(Cluster members) {
+        MarkersFor040.announce(members.catalog());
         MembershipEvents.register(events, members);
         ClusterRegistry registry = sharedRegistry().orElseThrow();
         registry.start();

@@ -16,7 +16,6 @@ import io.mpreg.engine.registry.spi.Definition;
 import io.mpreg.engine.registry.spi.Registry;
 import io.mpreg.engine.time.Clock;
 import io.mpreg.engine.time.UlidSource;
-import io.mpreg.wire.cron.Cron;
 import io.mpreg.wire.name.NameGrammar;
 import io.mpreg.wire.schedule.ScheduleForms;
 import io.mpreg.wire.text.LogText;
@@ -30,7 +29,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
-import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
 /**
@@ -61,8 +59,7 @@ public final class NodeSchedules implements ScheduleClient, ApplicationDeclarer 
             ScheduleSender sender,
             Clock clock,
             UlidSource ulids,
-            int limit,
-            Supplier<Optional<String>> olderNode) {}
+            int limit) {}
 
     private final Shared node;
     private final ClientContext context;
@@ -107,20 +104,6 @@ public final class NodeSchedules implements ScheduleClient, ApplicationDeclarer 
     /** Checks a spec, and returns it as it is stored. */
     private ScheduleSpec admitted(ScheduleSpec spec) {
         spec.check();
-        // That node could not fire the schedule while it leads the registry.
-        spec.cron()
-                .filter(Cron::isNewForm)
-                .flatMap(any -> node.olderNode.get())
-                .ifPresent(
-                        older -> {
-                            throw MpregException.of(
-                                    ErrorCode.UNAVAILABLE,
-                                    "node '"
-                                            + older
-                                            + "' is too old for the cron expression of schedule '"
-                                            + spec.name()
-                                            + "'; upgrade it");
-                        });
         rights.authorizeName(spec.name());
         rights.authorizeTarget(spec);
         node.sender.checkOverlap(spec);

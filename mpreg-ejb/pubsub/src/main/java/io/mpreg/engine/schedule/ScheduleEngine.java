@@ -12,10 +12,8 @@ import io.mpreg.engine.time.Platform;
 import io.mpreg.engine.time.Scheduler;
 import io.mpreg.engine.time.UlidSource;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Supplier;
 
 /**
  * The schedules of a node: it knows all of its cluster, and fires them while it leads the registry.
@@ -49,8 +47,7 @@ public final class ScheduleEngine implements AutoCloseable {
             Receivers receivers,
             Platform platform,
             UlidSource ulids,
-            MemoryBudget memory,
-            Supplier<Optional<String>> olderNode) {
+            MemoryBudget memory) {
         ScheduleBook book = new ScheduleBook(registry, memory);
         receivers
                 .node
@@ -67,8 +64,7 @@ public final class ScheduleEngine implements AutoCloseable {
                         sender,
                         platform.clock(),
                         ulids,
-                        settings.maxSchedules(),
-                        olderNode);
+                        settings.maxSchedules());
         counts = new ScheduleCounts(platform.clock());
         Scheduler workers = new Scheduler(platform.workers(), platform, () -> closed);
         registry.whileLeading(

@@ -443,7 +443,7 @@ final class LocalQueues implements NodeQueueClient {
     }
 
     private StreamPage read(String queue, OwnerOperation.Reading page) {
-        return owner.run(OwnerOperation.READ, queue, page).page();
+        return owner.run(OwnerOperation.READ, queue, page);
     }
 
     @Override

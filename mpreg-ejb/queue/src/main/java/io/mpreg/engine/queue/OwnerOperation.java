@@ -105,7 +105,7 @@ final class OwnerOperation<A, R> {
                     Effect.ONCE,
                     (at, queue, spec) -> at.redriving(queue, spec, any -> true).begin());
 
-    static final OwnerOperation<Reading, PageAnswer> READ =
+    static final OwnerOperation<Reading, StreamPage> READ =
             of(
                     PageAnswer.to(
                             question(
@@ -145,7 +145,11 @@ final class OwnerOperation<A, R> {
     /** A page of one of the two kinds. */
     record Listing(List<WaitingMessage> waiting, List<DeadLetter> dead, Optional<String> cursor) {}
 
-    /** A request for a page of a stream. */
+    /**
+     * A request for a page of a stream.
+     *
+     * @param binary always true; an owner of 0.4.0 answers in JSON without it
+     */
     record Reading(
             StreamPosition from, int limit, Optional<String> pattern, Optional<Boolean> binary) {
         Reading(StreamPosition from, int limit, Optional<String> pattern) {
@@ -231,15 +235,9 @@ final class OwnerOperation<A, R> {
                 .toList();
     }
 
-    private static PageAnswer read(QueueAdministration at, String queue, Reading wanted) {
-        StreamPage page =
-                at.readable(queue).stream("queue.read")
-                        .read(
-                                wanted.from,
-                                wanted.limit,
-                                wanted.pattern.map(TopicPattern::of),
-                                PAGE_BYTES);
-        return new PageAnswer(page, wanted.binary.orElse(false));
+    private static StreamPage read(QueueAdministration at, String queue, Reading wanted) {
+        return at.readable(queue).stream("queue.read")
+                .read(wanted.from, wanted.limit, wanted.pattern.map(TopicPattern::of), PAGE_BYTES);
     }
 
     private static Listing list(QueueAdministration at, Selection selection) {

@@ -30,14 +30,6 @@ public final class QueueLeaders {
         return served.shared().settings.replication().isAuto(queue);
     }
 
-    /**
-     * Returns false while a member is joining, or is of a release that moves no workflows and link
-     * queues.
-     */
-    public boolean allTakeBacklogs() {
-        return served.replication().allTakeBacklogs();
-    }
-
     public boolean isReplicated(String queue) {
         return served.replication().exists(queue);
     }

@@ -40,9 +40,6 @@ import java.util.function.Supplier;
 final class Deposits implements AutoCloseable {
     private static final Logger LOG = System.getLogger(Deposits.class.getName());
 
-    /** The catalog entry of a member whose release knows deposits. */
-    private static final String KNOWN = "deposits";
-
     private static final Duration PATIENCE = Duration.ofSeconds(8);
     private static final int PART_BYTES = 128 << 10;
     private static final int MEMORY_PART = 8;
@@ -82,7 +79,6 @@ final class Deposits implements AutoCloseable {
                 DepositKeeper.RELEASE, (from, release) -> keeper.forQuestion().release(release));
         registry.watch(DepositKeeper.KIND, this::changed);
         registry.watch(DepositKeeper.PART, this::partChanged);
-        cluster.catalog().names(KNOWN).accept("", true);
     }
 
     private void changed(String id) {
@@ -101,16 +97,6 @@ final class Deposits implements AutoCloseable {
         account.release(before);
         account.add(size);
         bytes.addAndGet((long) size - before);
-    }
-
-    /**
-     * Returns whether the registry has a leader now, and no member is of a release without
-     * deposits.
-     */
-    boolean isAvailable() {
-        return hasLeader()
-                && cluster.members().stream()
-                        .noneMatch(member -> cluster.catalog().entries(member, KNOWN).isEmpty());
     }
 
     boolean hasStartedEmpty() {

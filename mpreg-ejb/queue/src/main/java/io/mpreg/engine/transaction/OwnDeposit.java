@@ -40,7 +40,7 @@ final class OwnDeposit {
     }
 
     boolean isPossible() {
-        return services.deposits().filter(Deposits::isAvailable).isPresent();
+        return services.deposits().filter(Deposits::hasLeader).isPresent();
     }
 
     /** Returns whether the registry may have it. */

@@ -86,7 +86,7 @@ final class Takeovers {
 
     /** Returns whether {@link #decide} may find a deposit. */
     boolean mayHave(Ulid id) {
-        return deposits.isAvailable() || deposits.known().containsKey(id);
+        return deposits.hasLeader() || deposits.known().containsKey(id);
     }
 
     /**
@@ -153,7 +153,7 @@ final class Takeovers {
     }
 
     private void review() {
-        if (!deposits.isAvailable()) {
+        if (!deposits.hasLeader()) {
             return;
         }
         depositAll(false);

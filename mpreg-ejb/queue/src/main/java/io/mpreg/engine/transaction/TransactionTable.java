@@ -222,7 +222,7 @@ final class TransactionTable {
      * overtake them.
      */
     void resumeUnclaimed() {
-        if (unclaimed.get() && services.deposits().orElseThrow().isAvailable()) {
+        if (unclaimed.get() && services.deposits().orElseThrow().hasLeader()) {
             all().filter(one -> one.state() == State.DECIDED && one.deposit.needsClaim())
                     .sorted(PreparedTransaction.OLDEST_FIRST)
                     .forEach(this::attend);

@@ -7,7 +7,6 @@ import io.mpreg.api.Payload;
 import io.mpreg.api.Ulid;
 import io.mpreg.api.stream.StreamMessage;
 import io.mpreg.api.stream.StreamPage;
-import io.mpreg.api.stream.StreamPosition;
 import io.mpreg.engine.cluster.spi.BodyCodec;
 import io.mpreg.engine.cluster.spi.FrameType;
 import io.mpreg.engine.queue.cluster.OwnerRequests;
@@ -18,10 +17,8 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** Pages between nodes of this release and of 0.3.0. */
+/** Pages between nodes of this release and of 0.4.0. */
 class PageAnswerTest {
-    /** The request as 0.3.0 declares it. */
-    record Released(StreamPosition from, int limit, Optional<String> pattern) {}
 
     private static final StreamPage PAGE =
             new StreamPage(
@@ -38,34 +35,16 @@ class PageAnswerTest {
                     true);
 
     @Test
-    void eachReleaseReadsTheRequestOfTheOther() {
-        BodyCodec<Released> old = BodyCodec.of(Released.class);
-        BodyCodec<OwnerOperation.Reading> now = BodyCodec.of(OwnerOperation.Reading.class);
-        Released request = new Released(StreamPosition.offset(7), 5, Optional.empty());
-
-        assertThat(
-                        old.read(
-                                now.write(
-                                        new OwnerOperation.Reading(
-                                                request.from, 5, Optional.empty()))))
-                .isEqualTo(request);
-        assertThat(now.read(old.write(request)).binary()).isEmpty();
-    }
-
-    @Test
-    void theAnswerIsBinaryOnlyOnRequest() {
+    void aPageIsBinaryAndItsAbsenceIsJson() {
         var old =
                 OwnerRequests.question(
                         FrameType.STREAM_READ, Nothing.FORM, Form.exact(StreamPage.class).build());
-        BodyCodec<Optional<PageAnswer>> now = PageAnswer.to(old).answer();
-        byte[] json = now.write(Optional.of(new PageAnswer(PAGE, false)));
-        byte[] binary = now.write(Optional.of(new PageAnswer(PAGE, true)));
+        BodyCodec<Optional<StreamPage>> now = PageAnswer.to(old).answer();
+        byte[] binary = now.write(Optional.of(PAGE));
 
-        assertThat(json).isEqualTo(old.answer().write(Optional.of(PAGE)));
         assertThat(binary).hasSizeLessThan(1_000);
-        assertThat(List.of(json, binary))
-                .allSatisfy(
-                        body -> assertThat(now.read(body).map(PageAnswer::page)).contains(PAGE));
+        assertThat(now.read(binary)).contains(PAGE);
+        assertThat(now.write(Optional.empty())).isEqualTo(old.answer().write(Optional.empty()));
         assertThat(now.read(now.write(Optional.empty()))).isEmpty();
     }
 }

@@ -88,7 +88,6 @@ record ClientWorkflows(KeptCalls durable, @Nullable ClusterRpc cluster, ClientCo
         Signal.checkName("signal", name);
         Payload payload = new Literal(value).encode(caller.codec());
         caller.gate().admitPayload(payload);
-        checkAllKnow("signal");
         RpcHost host = durable.services().host();
         SentSignal signal = new SentSignal("signal-" + host.ulids().next(), id, name, payload);
         RpcRequest carrier = WorkflowFunctions.carrier(id, name, payload).requestId(signal.id());
@@ -145,12 +144,7 @@ record ClientWorkflows(KeptCalls durable, @Nullable ClusterRpc cluster, ClientCo
     /** Stores a request, with the events of its listener if it has one, which then ends. */
     CompletableFuture<String> submit(RpcRequest request, Optional<String> listener) {
         CallDraft plain = durable.draft(request, caller, Optional.empty());
-        Optional<String> listening =
-                listener.filter(
-                        any ->
-                                plain.call().moment().isPresent()
-                                        && (cluster == null
-                                                || cluster.members().older().isEmpty()));
+        Optional<String> listening = listener.filter(any -> plain.call().moment().isPresent());
         CallDraft draft =
                 listening
                         .map(
@@ -170,12 +164,6 @@ record ClientWorkflows(KeptCalls durable, @Nullable ClusterRpc cluster, ClientCo
                     var unused = stored.thenCompose(any -> cancel(id));
                 });
         return stored;
-    }
-
-    private void checkAllKnow(String field) {
-        if (cluster != null) {
-            cluster.members().checkAllKnow(field);
-        }
     }
 
     private <T> CompletableFuture<T> ask(
@@ -205,9 +193,6 @@ record ClientWorkflows(KeptCalls durable, @Nullable ClusterRpc cluster, ClientCo
         // Another node's refusal of the cursor would count as silence.
         var unused =
                 query.after().map(cursor -> WorkflowCursor.parse(requireShort("cursor", cursor)));
-        if (query.isSearch()) {
-            checkAllKnow("kind");
-        }
         WorkflowPage here = own().list(query, by);
         return cluster == null
                 ? CompletableFuture.completedFuture(here)

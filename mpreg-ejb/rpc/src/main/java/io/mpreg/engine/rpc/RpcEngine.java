@@ -296,13 +296,6 @@ public final class RpcEngine implements AutoCloseable {
         return Optional.ofNullable(cluster).map(ClusterRpc::moves);
     }
 
-    /** Returns a member that still runs 0.3.0, if there is one. */
-    public Optional<String> olderNode() {
-        return cluster == null
-                ? Optional.empty()
-                : cluster.members().older().map(member -> member.node());
-    }
-
     /** Returns the port for calls between clusters. */
     public ForeignCalls foreignCalls() {
         return new FederatedRpc(host, providers, requests.resultCache(), lateTries());

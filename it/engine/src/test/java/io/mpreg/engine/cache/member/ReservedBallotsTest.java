@@ -247,7 +247,7 @@ class ReservedBallotsTest {
         applyAll(puts(4_200));
         assertThat(roundTrips(() -> on("a").apply("k0", EntryChange.put(0)))).isEqualTo(1);
 
-        // As a member of 0.3.0.
+        // As a member whose catalog has not arrived.
         nodes.node("b").cluster().orElseThrow().catalog().remove("cache-reservations", "");
         pass(200);
         assertThat(roundTrips(() -> on("a").apply("k1", EntryChange.put(0)))).isGreaterThan(1);

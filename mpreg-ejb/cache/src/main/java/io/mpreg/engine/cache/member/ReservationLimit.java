@@ -14,7 +14,7 @@ import java.util.concurrent.ConcurrentHashMap;
  * <p><b>Threads.</b> Thread-safe.
  */
 final class ReservationLimit {
-    /** The limit of a node of 0.3.0, which announces none. */
+    /** The lowest limit, which holds for a member before its announcement has arrived. */
     static final int MIN = 8_192;
 
     private static final int MAX = 262_144;

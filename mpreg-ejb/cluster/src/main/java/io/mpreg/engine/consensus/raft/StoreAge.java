@@ -143,10 +143,7 @@ public final class StoreAge implements AgeVerdict, Greetings {
         return wasOutdated;
     }
 
-    /**
-     * Returns whether a node has told what it remembers of this store. One of 0.3.0 remembers
-     * nothing.
-     */
+    /** Returns whether a node has told what it remembers of this store. */
     boolean isJudgedBy(String node) {
         Member member = cluster.member(node).orElse(null);
         if (complete == 0 || member == null) {
@@ -155,11 +152,8 @@ public final class StoreAge implements AgeVerdict, Greetings {
         if (cluster.catalog().entries(member, groups).isEmpty()) {
             return false;
         }
-        Map<String, byte[]> entries = cluster.catalog().entries(member, kind);
-        byte[] mine = entries.get(cluster.self().node());
-        return mine == null
-                ? entries.isEmpty()
-                : ENTRY.read(mine).incarnation == cluster.self().incarnation();
+        byte[] mine = cluster.catalog().entries(member, kind).get(cluster.self().node());
+        return mine != null && ENTRY.read(mine).incarnation == cluster.self().incarnation();
     }
 
     @Override

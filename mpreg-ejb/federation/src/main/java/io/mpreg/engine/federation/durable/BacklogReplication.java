@@ -32,12 +32,11 @@ record BacklogReplication(FederationHost host, FederationQueues queues, String t
 
     /**
      * Returns whether the own queue must send nothing, because it could overtake messages that have
-     * moved. None have while a member is of 0.3.0.
+     * moved.
      */
     boolean applies() {
         return queues.leaders.isAuto(LinkQueues.PREFIX + target)
-                && queues.leaders.isReplicated(ReplicatedLinks.name(target))
-                && (!host.isCurrent() || queues.leaders.allTakeBacklogs());
+                && queues.leaders.isReplicated(ReplicatedLinks.name(target));
     }
 
     /** Copies the first messages in order, and yields their number. The future never fails. */

@@ -38,7 +38,6 @@ final class AutoReplicas {
                 || !context.host().replication().takesThree()) {
             return;
         }
-        hosts.checkAllCanRelocate();
         List<KnownQueue> due =
                 context.definitions()
                         .queuesAt(context.here())

@@ -113,12 +113,4 @@ public interface QueueReplication {
     default int replicas(ReplicaSettings settings, String queue) {
         return settings.isAuto(queue) && takesThree() ? 3 : settings.replicas(queue, nodes());
     }
-
-    /**
-     * Returns whether every member can lead a queue into which a node has moved the contents of its
-     * own.
-     */
-    default boolean allTakeBacklogs() {
-        return false;
-    }
 }

@@ -49,9 +49,6 @@ public final class ReplicatedQueues implements QueueReplication {
 
     private static final Duration CREATION = Duration.ofSeconds(20);
 
-    /** The catalog entry for {@link #allTakeBacklogs}. */
-    private static final String BACKLOGS = "replica-backlogs";
-
     private final QueueContext shared;
     private final Cluster cluster;
     private final MemoryAccount memory;
@@ -101,7 +98,6 @@ public final class ReplicatedQueues implements QueueReplication {
 
     /** Restores this node's replicas. Call it before the cluster starts. */
     public void start() {
-        cluster.catalog().names(BACKLOGS).accept("", true);
         groups.start(group -> !groupsRelyingOn(group).isEmpty());
         ReplicaStreamLogs.setAsideAllBut(disk, groups.hosted());
         definitions.registry().onCurrent(newcomer::review);
@@ -317,12 +313,6 @@ public final class ReplicatedQueues implements QueueReplication {
     @Override
     public int nodes() {
         return cluster.members().size();
-    }
-
-    @Override
-    public boolean allTakeBacklogs() {
-        return cluster.members().stream()
-                .noneMatch(member -> cluster.catalog().entries(member, BACKLOGS).isEmpty());
     }
 
     @Override

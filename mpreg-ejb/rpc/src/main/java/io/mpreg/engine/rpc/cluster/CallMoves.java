@@ -35,10 +35,7 @@ final class CallMoves implements RequestMoves {
     /** The time for which a stop waits for running calls. */
     private static final Duration CALL_WAIT = Duration.ofSeconds(4);
 
-    /**
-     * The catalog entry with the time since which a member has kept all its requests. A member of
-     * 0.3.0 has none.
-     */
+    /** The catalog entry with the time since which a member has kept all its requests. */
     private static final String KIND = "call-host";
 
     private static final BodyCodec<Long> SINCE =
@@ -112,10 +109,11 @@ final class CallMoves implements RequestMoves {
         return Optional.ofNullable(lastOpen.get(node));
     }
 
-    /** Returns empty for a member of 0.3.0. */
-    Optional<Long> keepsSince(Member member) {
+    /** A member whose catalog has not arrived counts as leaving. */
+    private long keepsSince(Member member) {
         return Optional.ofNullable(cluster.catalog().entries(member, KIND).get(""))
-                .map(SINCE::read);
+                .map(SINCE::read)
+                .orElse(LEAVING);
     }
 
     /**
@@ -123,9 +121,7 @@ final class CallMoves implements RequestMoves {
      * node.
      */
     boolean hasStayedAt(String node, long millis) {
-        return cluster.member(node)
-                .filter(member -> keepsSince(member).orElse(Long.MIN_VALUE) < millis)
-                .isPresent();
+        return cluster.member(node).filter(member -> keepsSince(member) < millis).isPresent();
     }
 
     @Override
@@ -233,8 +229,7 @@ final class CallMoves implements RequestMoves {
                                 .filter(
                                         member ->
                                                 !member.equals(cluster.self())
-                                                        && keepsSince(member).orElse(LEAVING)
-                                                                != LEAVING)
+                                                        && keepsSince(member) != LEAVING)
                                 .toList()
                         : List.of();
         return takers.isEmpty()

@@ -74,8 +74,7 @@ public final class ClusterRpc {
                         providers.steps(),
                         durable.services().workflows().expectations(),
                         host.platform().clock());
-        durable.checkNewerFields(members::checkAllKnow);
-        this.stores = new ClusterStores(cluster, durable.own(), replicated, moves);
+        this.stores = new ClusterStores(cluster, durable.own(), replicated);
         listing = new ClusterListing(cluster, replicated);
         triggers.yieldTo(functions::isProvidedElsewhere);
         open.nameNodeInIds();

@@ -24,12 +24,10 @@ public final class ClusterStores {
 
     private final Cluster cluster;
     private final ReplicatedCalls replicated;
-    private final CallMoves moves;
 
-    ClusterStores(Cluster cluster, QueuedCalls own, ReplicatedCalls replicated, CallMoves moves) {
+    ClusterStores(Cluster cluster, QueuedCalls own, ReplicatedCalls replicated) {
         this.cluster = cluster;
         this.replicated = replicated;
-        this.moves = moves;
         cluster.questions().answer(SAVE, own::saved);
     }
 
@@ -51,9 +49,9 @@ public final class ClusterStores {
         return all;
     }
 
-    /** Returns whether a node is a member whose release saves its requests. */
+    /** Returns whether a node is still a member, so that its requests can be saved. */
     public boolean saves(String node) {
-        return cluster.member(node).flatMap(moves::keepsSince).isPresent();
+        return cluster.member(node).isPresent();
     }
 
     /** Returns the way into the replicated store, if new requests go there. */

@@ -121,13 +121,12 @@ final class ReplicatedCalls implements CallStore {
     }
 
     /**
-     * Returns whether the nodes' own requests move here. An absent node may be of 0.3.0, and could
-     * not read the records of a move.
+     * Returns whether the nodes' own requests move here. They stay while a node is absent, because
+     * this store may then lack a leader.
      */
     boolean takesAll() {
         return leaders.isAuto(CallQueue.OWN)
                 && replicas() > 1
-                && leaders.allTakeBacklogs()
                 && cluster.standing().away().isEmpty();
     }
 

@@ -1,6 +1,5 @@
 package io.mpreg.engine.rpc.cluster;
 
-import io.mpreg.api.MpregRequestException;
 import io.mpreg.concurrent.Futures;
 import io.mpreg.engine.cluster.Cluster;
 import io.mpreg.engine.cluster.spi.BodyCodec;
@@ -24,13 +23,12 @@ import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.stream.Stream;
 
 /**
- * The other members, as far as they know signals and tell of running steps. Those of 0.3.0 do
- * neither.
+ * The other members, which tell of their running steps and hear of changed workflows.
  *
  * <p><b>Threads.</b> Thread-safe.
  */
 public final class WorkflowMembers {
-    private static final String KIND = "workflow signals";
+
     private static final MemberQuestion<String, Boolean> RUNNING =
             MemberQuestion.of(
                             FrameType.STEP_RUNNING,
@@ -58,33 +56,10 @@ public final class WorkflowMembers {
                 (from, bytes, offset, length) ->
                         expectations.announce(
                                 new String(bytes, offset, length, StandardCharsets.UTF_8)));
-        cluster.catalog().names(KIND).accept("", true);
     }
 
-    private Stream<Member> others(boolean newer) {
-        return cluster.members().stream()
-                .filter(
-                        member ->
-                                !member.equals(cluster.self())
-                                        && cluster.catalog().entries(member, KIND).isEmpty()
-                                                != newer);
-    }
-
-    /** Returns a member of 0.3.0. Only a current node has the catalogs of all. */
-    public Optional<Member> older() {
-        return others(false).findAny().filter(any -> cluster.standing().isCurrent());
-    }
-
-    /** Refuses a field while a member would misread it. */
-    public void checkAllKnow(String field) {
-        older().ifPresent(
-                        member -> {
-                            throw MpregRequestException.field(
-                                    field,
-                                    "node '"
-                                            + member.node()
-                                            + "' is too old for signals, kinds and conditions; upgrade it");
-                        });
+    private Stream<Member> others() {
+        return cluster.members().stream().filter(member -> !member.equals(cluster.self()));
     }
 
     /**
@@ -98,7 +73,7 @@ public final class WorkflowMembers {
                 .thenCompose(
                         current ->
                                 Futures.forAll(
-                                        others(true).toList(),
+                                        others().toList(),
                                         member ->
                                                 cluster.questions()
                                                         .ask(member, RUNNING, step.key())
@@ -128,8 +103,7 @@ public final class WorkflowMembers {
 
     /** Tells the members that a workflow has begun or ended. */
     public void announce(String requestId) {
-        others(true)
-                .forEach(
+        others().forEach(
                         member ->
                                 cluster.sendBestEffort(
                                         member,

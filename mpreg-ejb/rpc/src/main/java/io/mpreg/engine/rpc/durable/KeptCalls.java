@@ -17,7 +17,6 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
-import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
@@ -32,7 +31,6 @@ public final class KeptCalls {
     private final QueuedCalls own;
     private volatile Supplier<CallStore> store;
     private volatile LongSupplier clock;
-    private volatile Consumer<String> newerFields = field -> {};
 
     /**
      * Resumes the requests stored before a restart. The queue exists only after the first durable
@@ -74,11 +72,6 @@ public final class KeptCalls {
         store = () -> wanted.getAsBoolean() ? replicated : own;
     }
 
-    /** Sets the check of a field that a node of 0.3.0 would misread. */
-    public void checkNewerFields(Consumer<String> check) {
-        newerFields = check;
-    }
-
     /** Validates and encodes a request. */
     public CallDraft draft(
             RpcRequest request, ClientContext caller, Optional<ResultPublication> publication) {
@@ -87,7 +80,6 @@ public final class KeptCalls {
         Graph graph = requests.check(request, caller);
         boolean waits = !graph.events().stream().allMatch(EventPlan::isSignal);
         request.kind().ifPresent(kind -> Signal.checkName("kind", kind));
-        graph.newerField().or(() -> request.kind().map(any -> "kind")).ifPresent(newerFields);
         request.onEnd().ifPresent(target -> EndSender.authorize(target, caller));
         return new CallDraft(
                 StoredCall.of(

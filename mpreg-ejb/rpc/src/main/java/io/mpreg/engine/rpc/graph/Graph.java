@@ -54,9 +54,7 @@ public record Graph(
                 Objects.requireNonNull(indexes.get(name.substring(0, name.lastIndexOf('.')))));
     }
 
-    /**
-     * Returns the first of its fields that a node of 0.3.0 would misread. Each needs a workflow.
-     */
+    /** Returns the first of its fields for signals and conditions. Each needs a workflow. */
     public Optional<String> newerField() {
         for (CommandPlan plan : commands) {
             if (plan.isBuiltIn() || !plan.conditions().isEmpty()) {

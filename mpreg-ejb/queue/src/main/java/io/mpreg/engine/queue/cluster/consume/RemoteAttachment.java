@@ -145,10 +145,7 @@ final class RemoteAttachment implements OwnerAttachment, CooperativeTask {
         link.tell(ConsumerChannel.CREDIT, number, out -> out.number(deliveries));
     }
 
-    /*
-     * The read-ahead is encoded as a negative CREDIT entry. An owner of 0.3.0 answers that with a
-     * refusal, whereas an unknown entry type would leave it unable to parse the frame.
-     */
+    /* The read-ahead is a negative CREDIT entry, which is the format of 0.4.0. */
     @Override
     public CompletionStage<Boolean> readAhead(int deliveries) {
         return link.ask(

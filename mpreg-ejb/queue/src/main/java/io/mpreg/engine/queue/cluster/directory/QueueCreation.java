@@ -209,7 +209,6 @@ public final class QueueCreation {
         if (!context.registry().isWritable()) {
             throw notCurrent(name);
         }
-        directory.hosts().checkAllCanRelocate();
         if (replicas > 1) {
             if (!queue.home().replicated()) {
                 admitReplicated(name, null);

@@ -1,7 +1,5 @@
 package io.mpreg.engine.queue.cluster.directory;
 
-import io.mpreg.api.ErrorCode;
-import io.mpreg.api.MpregException;
 import io.mpreg.engine.cluster.Cluster;
 import io.mpreg.engine.cluster.spi.Member;
 import java.util.List;
@@ -18,9 +16,6 @@ import java.util.function.Consumer;
 public final class QueueHosts {
     private static final String KIND = "queue-host";
 
-    /** The entry of a member whose release can relocate a queue. */
-    private static final String CAN_RELOCATE = "copies";
-
     private final Cluster cluster;
 
     /** The other members, each with whether it is leaving. */
@@ -31,7 +26,7 @@ public final class QueueHosts {
 
     QueueHosts(Cluster cluster) {
         this.cluster = cluster;
-        cluster.catalog().names(CAN_RELOCATE).accept("", true);
+
         leaving(false);
     }
 
@@ -87,20 +82,6 @@ public final class QueueHosts {
                                                 : !others.getOrDefault(member, true))
                         .toList();
         return all.isEmpty() ? cluster.self() : all.get(Math.floorMod(name.hashCode(), all.size()));
-    }
-
-    /** Throws if a member would serve a queue that is in transit, or has not told yet. */
-    public void checkAllCanRelocate() {
-        for (Member member : cluster.members()) {
-            if (cluster.catalog().entries(member, CAN_RELOCATE).isEmpty()) {
-                throw MpregException.of(
-                        ErrorCode.UNAVAILABLE,
-                        "no queue is copied to another home while node '"
-                                + member.node()
-                                + "' is joining or runs an earlier release; wait, or upgrade it",
-                        Map.of("node", member.node(), "field", "replicas"));
-            }
-        }
     }
 
     public boolean isLeaving() {

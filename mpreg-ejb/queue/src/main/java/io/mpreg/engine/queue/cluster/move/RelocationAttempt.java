@@ -106,7 +106,6 @@ final class RelocationAttempt {
         if (stopping.getAsBoolean()) {
             return;
         }
-        directory.hosts().checkAllCanRelocate();
         long old = context.shared().millis() - QueueClosing.SETTLING.toMillis();
         // Held messages cannot move. A hold this old is unlikely to end in time, so fail now,
         // before the queue is paused for an attempt that cannot succeed.
