@@ -2,9 +2,7 @@ package io.mpreg.engine.queue;
 
 import io.mpreg.api.MpregException;
 import io.mpreg.api.queue.Durability;
-import io.mpreg.api.queue.QueueSettings;
 import io.mpreg.engine.journal.HeapFolder;
-import io.mpreg.engine.journal.stream.StagedLog;
 import io.mpreg.engine.journal.stream.StreamLog;
 import io.mpreg.engine.journal.stream.StreamLogs;
 import io.mpreg.engine.queue.spi.QueueStore.Progress;
@@ -85,16 +83,8 @@ public final class HeapStreams {
         return stream;
     }
 
-    /** Begins the copy of another node's stream. */
-    public synchronized StreamStore.Staging stage(QueueSettings settings, long bytes) {
-        StagedLog staged = logs().stage(bytes);
-        return RetainedMessages.staging(
-                staged,
-                settings,
-                queue -> {
-                    drop(queue.number());
-                    staged.install("queue-" + queue.number());
-                });
+    public synchronized void checkRoomForStream(long bytes) {
+        logs().checkRoom(bytes);
     }
 
     /** Returns the names of the folders of all logs. */

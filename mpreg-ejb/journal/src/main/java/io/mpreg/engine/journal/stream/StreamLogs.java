@@ -11,7 +11,6 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
@@ -31,7 +30,7 @@ public final class StreamLogs implements AutoCloseable {
     /** The suffix of a folder that is being deleted, so that no crash leaves half a log. */
     private static final String DELETED = ".deleted";
 
-    /** The suffix of a folder that is being copied from another node. */
+    /** The suffix of a folder that a release up to 0.4.0 was copying from another node. */
     private static final String STAGED = ".staged";
 
     /** The suffix of a folder whose stream the node does not know. */
@@ -44,8 +43,6 @@ public final class StreamLogs implements AutoCloseable {
     private final IndexFiles indexes = new IndexFiles(blocks);
     private final Set<String> keys = new TreeSet<>();
     private final Map<String, StreamLog> open = new HashMap<>();
-    private final Map<String, StreamLog> staged = new HashMap<>();
-    private long stagings;
     private boolean closed;
 
     private StreamLogs(DiskTree root, Disk.Lock lock, int descriptors) {
@@ -123,12 +120,12 @@ public final class StreamLogs implements AutoCloseable {
     }
 
     /**
-     * Begins the copy of another node's log.
+     * Checks the space for the copy of another node's log.
      *
      * @param bytes its size, which may take half of the free space, so that the other logs go on
      * @throws io.mpreg.api.MpregStorageException {@code MPREG-3004} if it is larger
      */
-    public synchronized StagedLog stage(long bytes) {
+    public synchronized void checkRoom(long bytes) {
         checkOpen();
         try {
             if (bytes > root.free() / 2) {
@@ -136,34 +133,6 @@ public final class StreamLogs implements AutoCloseable {
             }
         } catch (IOException e) {
             throw StreamLogErrors.refused(root, "created", e);
-        }
-        String folder = ++stagings + STAGED;
-        StreamLog log = openFolder(folder);
-        staged.put(folder, log);
-        return new StagedLog(this, folder, log);
-    }
-
-    synchronized void install(String folder, String key) {
-        delete(key);
-        Optional.ofNullable(staged.remove(folder)).ifPresent(StreamLog::close);
-        try {
-            root.renameFolder(folder, key);
-            keys.add(key);
-            root.forceNames();
-        } catch (IOException e) {
-            throw StreamLogErrors.refused(root.folder(folder), "renamed", e);
-        }
-    }
-
-    synchronized void discard(String folder) {
-        if (closed) {
-            return;
-        }
-        Optional.ofNullable(staged.remove(folder)).ifPresent(StreamLog::close);
-        try {
-            root.deleteFolder(folder);
-        } catch (IOException e) {
-            throw StreamLogErrors.refused(root.folder(folder), "deleted", e);
         }
     }
 
@@ -233,7 +202,6 @@ public final class StreamLogs implements AutoCloseable {
             return;
         }
         closed = true;
-        staged.values().forEach(StreamLog::close);
         List.copyOf(open.keySet()).forEach(this::close);
         try {
             lock.close();

@@ -250,40 +250,12 @@ class StreamLogTest {
     }
 
     @Test
-    void aCrashLeavesAStagedCopyInstalledWholeOrNotAtAll() {
-        StreamLog source = open(disk);
-        append(source, 100);
-        boolean installed = false;
-        for (int operation = 0; !installed; operation++) {
-            SimDisk other = new SimDisk();
-            other.crashAt(operation);
-            try {
-                StagedLog staged = StreamLogs.open(other).stage(source.bytes());
-                while (staged.next() < source.next()) {
-                    staged.accept(source.export(staged.next(), 40_000).bytes(), 7);
-                }
-                staged.install(KEY);
-                installed = true;
-            } catch (MpregException e) {
-                assertThat(other.crashed()).isTrue();
-            }
-
-            SimDisk after = other.afterPowerLoss(random);
-            StreamLogs logs = StreamLogs.open(after);
-            if (installed || !after.files().isEmpty()) {
-                assertThat(after.folders()).containsExactly(KEY);
-                assertThat(readable(logs.open(KEY))).isEqualTo(range(7, 100));
-            }
-        }
-    }
-
-    @Test
     void aCopyMayTakeHalfOfTheFreeSpace() {
         disk.capacity(1_000);
         StreamLogs logs = StreamLogs.open(disk);
 
-        assertThatThrownBy(() -> logs.stage(501)).hasMessageContaining("more than half");
-        logs.stage(500).discard();
+        assertThatThrownBy(() -> logs.checkRoom(501)).hasMessageContaining("more than half");
+        logs.checkRoom(500);
         assertThat(disk.files()).isEmpty();
     }
 

@@ -12,7 +12,6 @@ import io.mpreg.engine.queue.live.QueueContext;
 import io.mpreg.engine.queue.live.QueueRecovery;
 import io.mpreg.engine.queue.spi.StoredNote;
 import io.mpreg.engine.queue.spi.StoredQueue;
-import io.mpreg.engine.queue.spi.StreamStore;
 import io.mpreg.engine.queue.spi.client.ConsumerEnd;
 import io.mpreg.engine.queue.state.QueueContents;
 import io.mpreg.engine.queue.state.QueueState;
@@ -21,7 +20,6 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
@@ -138,26 +136,6 @@ public final class OwnQueues implements AutoCloseable {
         queues.put(queue.name(), queue);
         shared.definitionChanged(queue.name());
         return queue;
-    }
-
-    /** Creates a stream with the messages of a staged copy; empty if the name is taken. */
-    public synchronized Optional<LiveQueue> adopt(StoredQueue wanted, StreamStore.Staging log) {
-        checkOpen();
-        if (queues.containsKey(wanted.name())) {
-            return Optional.empty();
-        }
-        int number = numbers + 1;
-        try {
-            log.install(wanted.numbered(number));
-            create(wanted, null);
-        } catch (MpregException e) {
-            // The stream's log may already be on disk under this queue number. Mark the number as
-            // used, or the next new queue would get it and find these messages.
-            numbers = number;
-            shared.store.drop(number, new long[0]);
-            throw e;
-        }
-        return Optional.ofNullable(find(wanted.name()));
     }
 
     /** Throws if a client, which is null if it is the node, may not create a further queue. */

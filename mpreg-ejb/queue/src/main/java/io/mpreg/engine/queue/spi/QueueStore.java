@@ -3,7 +3,6 @@ package io.mpreg.engine.queue.spi;
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.queue.Durability;
-import io.mpreg.api.queue.QueueSettings;
 import io.mpreg.concurrent.Futures;
 import java.util.Arrays;
 import java.util.List;
@@ -65,12 +64,12 @@ public interface QueueStore extends AutoCloseable {
     }
 
     /**
-     * Begins the copy of a stream that another node hands over.
+     * Checks the space for a stream that another node hands over.
      *
      * @param bytes the size of that stream's files
      * @throws MpregException if this store takes no streams, or has no room for this one
      */
-    default StreamStore.Staging stage(QueueSettings settings, long bytes) {
+    default void checkRoomForStream(long bytes) {
         throw MpregException.of(ErrorCode.UNAVAILABLE, "this store cannot take a stream over");
     }
 

@@ -131,51 +131,6 @@ public interface StreamStore {
      */
     void putCursor(int bit, byte @Nullable [] state, Durability level, Progress progress);
 
-    /**
-     * Reads messages like {@link #read}, as they are stored, for the {@link Staging} of another
-     * node.
-     *
-     * @throws MpregException if this store cannot hand streams over
-     */
-    default Block exportBlock(long from, int maxBytes) {
-        throw MpregException.of(ErrorCode.UNAVAILABLE, "this store cannot hand a stream over");
-    }
-
-    /**
-     * Stored messages on their way to another node.
-     *
-     * @param next the offset at which the following block begins
-     */
-    @SuppressWarnings("ArrayRecordComponent") // Never compared.
-    record Block(long next, byte[] bytes) {}
-
-    /**
-     * A copy of another node's retained messages that belongs to no queue yet. A restart removes
-     * it. Used by one thread at a time; its methods wait for the disk.
-     */
-    interface Staging {
-
-        /**
-         * Adds the next block.
-         *
-         * @param first the sender's first offset before it read the block
-         * @throws MpregException if the block is damaged, or cannot be stored
-         */
-        void accept(byte[] block, long first);
-
-        /** Returns the offset behind the last block. */
-        long next();
-
-        /**
-         * Makes the copy, durably, the messages of a new stream whose definition is saved next.
-         * After a failure the caller {@linkplain QueueStore#drop drops} that queue number.
-         */
-        void install(StoredQueue queue);
-
-        /** Removes the copy, unless it is installed. It never throws. */
-        void discard();
-    }
-
     /** Receives the messages of a read. It is called without a lock of the store. */
     @FunctionalInterface
     interface Sink {

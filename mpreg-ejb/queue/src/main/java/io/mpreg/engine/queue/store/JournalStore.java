@@ -4,7 +4,6 @@ import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.MpregStorageException;
 import io.mpreg.api.queue.Durability;
-import io.mpreg.api.queue.QueueSettings;
 import io.mpreg.engine.journal.Journal;
 import io.mpreg.engine.journal.recovery.Recovery;
 import io.mpreg.engine.journal.spi.AppendListener;
@@ -211,8 +210,8 @@ public final class JournalStore implements QueueStore {
     }
 
     @Override
-    public StreamStore.Staging stage(QueueSettings settings, long bytes) {
-        return work().streams.stage(settings, bytes);
+    public void checkRoomForStream(long bytes) {
+        work().streams.checkRoomForStream(bytes);
     }
 
     @Override

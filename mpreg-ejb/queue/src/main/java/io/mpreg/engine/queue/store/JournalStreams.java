@@ -7,7 +7,6 @@ import io.mpreg.engine.journal.spi.AppendListener;
 import io.mpreg.engine.journal.spi.JournalRecord;
 import io.mpreg.engine.journal.spi.JournalState;
 import io.mpreg.engine.journal.spi.JournalStatus;
-import io.mpreg.engine.journal.stream.StagedLog;
 import io.mpreg.engine.journal.stream.StreamLog;
 import io.mpreg.engine.journal.stream.StreamLogs;
 import io.mpreg.engine.queue.spi.StoredQueue;
@@ -114,17 +113,8 @@ final class JournalStreams {
         return open(queue, new StreamReplay.Found());
     }
 
-    /** Begins the copy of another node's stream. */
-    synchronized StreamStore.Staging stage(QueueSettings settings, long bytes) {
-        StagedLog staged = logs().stage(bytes);
-        return RetainedMessages.staging(staged, settings, queue -> install(staged, queue));
-    }
-
-    private synchronized void install(StagedLog staged, StoredQueue queue) {
-        // A failed creation may have left an empty stream with this number, so remove that first.
-        drop(queue.number());
-        staged.install(KEY + queue.number());
-        open(queue, new StreamReplay.Found());
+    synchronized void checkRoomForStream(long bytes) {
+        logs().checkRoom(bytes);
     }
 
     private JournalStream open(StoredQueue queue, StreamReplay.Found found) {

@@ -1,15 +1,12 @@
 package io.mpreg.engine.queue.store;
 
 import io.mpreg.api.queue.QueueSettings;
-import io.mpreg.engine.journal.stream.StagedLog;
 import io.mpreg.engine.journal.stream.StreamLog;
 import io.mpreg.engine.queue.spi.StoredHead;
-import io.mpreg.engine.queue.spi.StoredQueue;
 import io.mpreg.engine.queue.spi.StreamStore;
 import io.mpreg.engine.time.Deadlines;
 import java.nio.ByteBuffer;
 import java.util.List;
-import java.util.function.Consumer;
 
 /**
  * The reading half of a {@link StreamStore} on a {@link StreamLog}, which every store shares.
@@ -101,43 +98,6 @@ public abstract class RetainedMessages implements StreamStore {
     @Override
     public long firstToKeep(long now, QueueSettings settings) {
         return log.firstToKeep(now + clockOffset, retainMs(settings), retainBytes(settings));
-    }
-
-    @Override
-    public Block exportBlock(long from, int maxBytes) {
-        StreamLog.Block block = log.export(from, maxBytes);
-        return new Block(block.next(), block.bytes());
-    }
-
-    /**
-     * Returns a staged log behind the port.
-     *
-     * @param installer gives the log the key of a queue, and opens it as that queue's stream
-     */
-    public static Staging staging(
-            StagedLog staged, QueueSettings settings, Consumer<StoredQueue> installer) {
-        staged.limits(retainMs(settings), retainBytes(settings));
-        return new Staging() {
-            @Override
-            public void accept(byte[] block, long first) {
-                staged.accept(block, first);
-            }
-
-            @Override
-            public long next() {
-                return staged.next();
-            }
-
-            @Override
-            public void install(StoredQueue queue) {
-                installer.accept(queue);
-            }
-
-            @Override
-            public void discard() {
-                staged.discard();
-            }
-        };
     }
 
     private static long retainMs(QueueSettings settings) {

@@ -3,7 +3,6 @@ package io.mpreg.engine.queue.cluster;
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.queue.Durability;
-import io.mpreg.api.queue.QueueSettings;
 import io.mpreg.engine.journal.recovery.Recovery;
 import io.mpreg.engine.queue.HeapStreams;
 import io.mpreg.engine.queue.spi.MessageContent;
@@ -147,8 +146,8 @@ public final class HeapQueueDisk {
         }
 
         @Override
-        public StreamStore.Staging stage(QueueSettings settings, long bytes) {
-            return streams.stage(settings, bytes);
+        public void checkRoomForStream(long bytes) {
+            streams.checkRoomForStream(bytes);
         }
 
         private void append(Runnable append, List<StoredMark> keys, boolean drive) {

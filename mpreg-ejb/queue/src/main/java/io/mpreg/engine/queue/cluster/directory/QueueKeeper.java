@@ -69,9 +69,6 @@ public final class QueueKeeper {
     /** The deleted queues whose later messages are still to be merged. */
     private final Set<String> salvaging = ConcurrentHashMap.newKeySet();
 
-    /** The queues that are being handed to this node. */
-    private final Set<String> arriving = ConcurrentHashMap.newKeySet();
-
     /** The queues whose failed creation is in the log. */
     private final Set<String> uncreated = ConcurrentHashMap.newKeySet();
 
@@ -117,15 +114,6 @@ public final class QueueKeeper {
     /** Sets the listener for the names that have a {@link #merge}. It must not block. */
     public void onMerge(Consumer<String> listener) {
         merger = listener;
-    }
-
-    /** Sets whether a queue is being handed to this node, so that it is not merged back. */
-    public void arriving(String name, boolean value) {
-        if (value) {
-            arriving.add(name);
-        } else if (arriving.remove(name)) {
-            check(name);
-        }
     }
 
     /** Looks again at the names whose upkeep has failed or had to wait. */
@@ -244,7 +232,7 @@ public final class QueueKeeper {
             definitions.introduce(hosted.home(), List.of(hosted.queue().definition()));
         } else if (hosted.home().equals(known.home())) {
             conform(hosted.queue(), known);
-        } else if (!arriving.contains(name)) {
+        } else {
             report(
                     known,
                     present -> present.withGroups(hosted.queue().definition().groupNames(), true));
@@ -404,7 +392,7 @@ public final class QueueKeeper {
     public Optional<Merge> merge(String name) {
         KnownQueue known = definitions.find(name);
         Member target = directory.locate(name).owner();
-        if (known == null || target == null || arriving.contains(name) || !registry.isWritable()) {
+        if (known == null || target == null || !registry.isWritable()) {
             return Optional.empty();
         }
         for (HostedQueue hosted : directory.hosted(name)) {

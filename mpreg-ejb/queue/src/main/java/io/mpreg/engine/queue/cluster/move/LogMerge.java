@@ -144,6 +144,6 @@ final class LogMerge {
 
     private CompletableFuture<LogProbe.Answer> probe(long offset) {
         return carrier.ask(
-                StreamArrivals.PROBE, new LogProbe(source.queue().name(), source.id(), offset));
+                LogProbes.PROBE, new LogProbe(source.queue().name(), source.id(), offset));
     }
 }

@@ -9,9 +9,7 @@ import io.mpreg.engine.cluster.spi.Member;
 import io.mpreg.engine.cluster.spi.MemberQuestion;
 import io.mpreg.engine.queue.cluster.directory.OwnerContext;
 import io.mpreg.engine.queue.cluster.directory.QueueDirectory;
-import io.mpreg.engine.queue.cluster.directory.QueueKeeper;
 import io.mpreg.engine.queue.definition.KnownQueue;
-import io.mpreg.engine.queue.definition.QueueHome;
 import io.mpreg.engine.queue.live.LiveQueue;
 import io.mpreg.engine.queue.spi.StoredQueue;
 import io.mpreg.engine.queue.stream.LiveStream;
@@ -27,10 +25,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The receiving end of merges, and of the hand-overs of stopping nodes of 0.3.0. This node becomes
- * the home of a queue that is handed over only after its last batch, or once its sender is lost or
- * silent, so that no new message overtakes the old ones. A stream needs its last batch: its sender
- * keeps the log until then, and may go on with it.
+ * The receiving end of merges.
  *
  * <p><b>Threads.</b> Thread-safe.
  */
@@ -46,14 +41,9 @@ final class QueueArrivals {
     private static final long SILENCE_MILLIS = 30_000;
     private final OwnerContext context;
     private final QueueDirectory directory;
-    private final QueueKeeper keeper;
-    private final StreamArrivals streams;
-    private final Map<String, HandOver> handOvers = new ConcurrentHashMap<>();
 
     /** The last batch of each source, whose confirmation may not have arrived. */
     private final Map<Source, CompletableFuture<Stored>> lastBatches = new ConcurrentHashMap<>();
-
-    private record HandOver(Member from, long heardAt, boolean isStream) {}
 
     /** The sender of a kind of batches. A dead letter has the id of its retained message. */
     private record Source(LiveQueue into, String node, int number, boolean retained) {}
@@ -68,13 +58,11 @@ final class QueueArrivals {
         static final Stored NOTHING = new Stored(Set.of(), -1);
     }
 
-    QueueArrivals(OwnerContext context, QueueDirectory directory, QueueKeeper keeper) {
-        this.keeper = keeper;
+    QueueArrivals(OwnerContext context, QueueDirectory directory) {
         this.context = context;
         this.directory = directory;
-        this.streams = new StreamArrivals(context, directory);
+        new LogProbes(context, directory).start();
         context.cluster().questions().answerLater(TRANSFER, this::receive);
-        context.cluster().onLost(member -> context.workers().execute(this::tidy));
     }
 
     private CompletableFuture<Nothing> receive(Member from, byte[] request) {
@@ -116,68 +104,9 @@ final class QueueArrivals {
                 || context.now() - heardAt > SILENCE_MILLIS;
     }
 
-    /** Serves the queues whose hand-over has broken off, and gives such streams back. */
+    /** Forgets the batches of closed queues. */
     void tidy() {
-        streams.tidy();
         lastBatches.keySet().removeIf(source -> source.into.isClosed());
-        handOvers.forEach(
-                (name, one) -> {
-                    if (!isGone(context, one.from, one.heardAt)) {
-                        return;
-                    }
-                    if (one.isStream) {
-                        giveBack(name, one);
-                    } else if (context.registry().isWritable()) {
-                        serve(name, one.from);
-                    }
-                });
-    }
-
-    /*
-     * Abandons the hand-over of a stream. The stream stays assigned to the sender, which still has
-     * the log, and QueueKeeper merges whatever has arrived here back into that log.
-     */
-    private void giveBack(String name, HandOver handOver) {
-        if (handOvers.remove(name, handOver)) {
-            keeper.arriving(name, false);
-        }
-    }
-
-    /*
-     * Confirms the hand-over of a stream only once the registry has assigned the stream to this
-     * node, because the sender deletes its log after the confirmation.
-     */
-    private CompletableFuture<Void> serveStream(String name, HandOver handOver) {
-        KnownQueue known = context.definitions().find(name);
-        if (known == null
-                || !known.home().equals(QueueHome.node(handOver.from.node()))
-                || isGone(context, handOver.from, handOver.heardAt)
-                || !handOvers.remove(name, handOver)) {
-            return refuse(context);
-        }
-        return CompletableFuture.completedFuture(known)
-                .thenCompose(stream -> context.definitions().move(stream, context.here()))
-                .thenAccept(
-                        moved -> {
-                            if (!moved) {
-                                throw MpregException.of(
-                                        ErrorCode.UNAVAILABLE, "its home has changed meanwhile");
-                            }
-                        })
-                .whenComplete((moved, failure) -> keeper.arriving(name, false));
-    }
-
-    private CompletableFuture<Void> serve(String name, Member from) {
-        KnownQueue known = context.definitions().find(name);
-        CompletableFuture<Boolean> moved =
-                known != null && known.home().equals(QueueHome.node(from.node()))
-                        ? context.definitions().move(known, context.here())
-                        : CompletableFuture.completedFuture(false);
-        return moved.thenAccept(
-                any -> {
-                    handOvers.remove(name);
-                    keeper.arriving(name, false);
-                });
     }
 
     /** Returns whether the registry's queue of a name is the one that a batch is of. */
@@ -193,84 +122,10 @@ final class QueueArrivals {
     }
 
     private CompletableFuture<Void> store(Member from, TransferBatch batch) {
-        String name = batch.definition().name();
-        if (batch.handOver() && batch.definition().settings().isStream()) {
-            return storeOfStream(from, batch);
-        }
-        LiveQueue queue =
-                batch.handOver()
-                        ? adopt(from, batch.definition())
-                        : pinForMerge(batch.definition());
-        if (queue == null) {
-            return refuse(context);
-        }
-        return queue.pins()
-                .unpinAfter(() -> storeOnce(from, queue, batch))
-                .thenCompose(
-                        stored ->
-                                batch.last() && batch.handOver()
-                                        ? serve(name, from)
-                                        : CompletableFuture.completedFuture(null));
-    }
-
-    private CompletableFuture<Void> storeOfStream(Member from, TransferBatch batch) {
-        String name = batch.definition().name();
-        HandOver handOver = new HandOver(from, context.now(), true);
-        boolean continues =
-                batch.copied()
-                        .map(copied -> install(handOver, batch.definition(), copied))
-                        .orElseGet(() -> renew(name, handOver));
-        if (!continues) {
-            return refuse(context);
-        }
-        LiveQueue queue = context.host().own().find(name);
-        CompletableFuture<Void> stored =
-                queue != null && queue.pin()
-                        ? queue.pins().unpinAfter(() -> storeWithCursors(from, queue, batch))
-                        : refuse(context);
-        return stored.thenCompose(
-                        done ->
-                                batch.last()
-                                        ? serveStream(name, handOver)
-                                        : CompletableFuture.<Void>completedFuture(null))
-                .whenComplete(
-                        (done, failure) -> {
-                            if (failure != null) {
-                                giveBack(name, handOver);
-                            }
-                        });
-    }
-
-    private boolean install(
-            HandOver handOver, StoredQueue definition, TransferBatch.TransferredLog copied) {
-        String name = definition.name();
-        if (context.host().own().find(name) != null) {
-            return false;
-        }
-        keeper.arriving(name, true);
-        try {
-            streams.install(definition, copied).ifPresent(queue -> handOvers.put(name, handOver));
-        } finally {
-            keeper.arriving(name, handOvers.containsKey(name));
-        }
-        return handOver.equals(handOvers.get(name));
-    }
-
-    private boolean renew(String name, HandOver handOver) {
-        HandOver before = handOvers.get(name);
-        return before != null
-                && before.from.equals(handOver.from)
-                && handOvers.replace(name, before, handOver);
-    }
-
-    private CompletableFuture<Void> storeWithCursors(
-            Member from, LiveQueue queue, TransferBatch batch) {
-        return CompletableFuture.completedFuture(batch.copied())
-                .thenCompose(
-                        copied ->
-                                copied.map(one -> StreamCursors.adopt(queue, one.cursors()))
-                                        .orElseGet(() -> CompletableFuture.completedFuture(null)))
-                .thenCompose(adopted -> storeOnce(from, queue, batch));
+        LiveQueue queue = pinForMerge(batch.definition());
+        return queue == null
+                ? refuse(context)
+                : queue.pins().unpinAfter(() -> storeOnce(from, queue, batch));
     }
 
     private CompletableFuture<Void> storeOnce(Member from, LiveQueue queue, TransferBatch batch) {
@@ -300,31 +155,5 @@ final class QueueArrivals {
         return new BatchImport(queue, batch)
                 .run(batch.first() ? known.ids : Set.of(), context.workers())
                 .thenRun(() -> trace.complete(new Stored(ids, -1)));
-    }
-
-    /**
-     * Returns the pinned queue that takes a hand-over; null if this node takes none, or still has
-     * another queue of that name.
-     */
-    private @Nullable LiveQueue adopt(Member from, StoredQueue definition) {
-        String name = definition.name();
-        LiveQueue own = context.host().own().find(name);
-        if (directory.hosts().isLeaving()
-                || !isDefined(name, definition.id())
-                || (own != null
-                        && !(isDefined(name, context.here().idOf(own.definition()))
-                                && !own.isLeaving()))) {
-            return null;
-        }
-        keeper.arriving(name, true);
-        LiveQueue queue;
-        try {
-            queue = context.host().adopt(definition);
-        } catch (MpregException e) {
-            keeper.arriving(name, handOvers.containsKey(name));
-            throw e;
-        }
-        handOvers.put(name, new HandOver(from, context.now(), false));
-        return queue.pin() ? queue : null;
     }
 }

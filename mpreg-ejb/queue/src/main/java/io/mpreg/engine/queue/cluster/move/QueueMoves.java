@@ -63,7 +63,7 @@ public final class QueueMoves {
         this.keeper = keeper;
         this.context = context;
         this.directory = directory;
-        this.arrivals = new QueueArrivals(context, directory, keeper);
+        this.arrivals = new QueueArrivals(context, directory);
         this.relocations = new Relocations(context, directory, handedOver);
         this.loop = context.workers().loop().step(this::step);
         keeper.onMerge(this::check);

@@ -110,9 +110,7 @@ final class RelocationArrivals {
             return QueueArrivals.refuse(context);
         }
         if (!home.replicated() && definition.settings().isStream()) {
-            // Stage an empty log only to have the space checked: the store refuses a stream that
-            // would leave too little room for its other queues.
-            context.shared().store.stage(definition.settings(), step.offset()).discard();
+            context.shared().store.checkRoomForStream(step.offset());
         }
         CompletableFuture<Boolean> created =
                 home.replicated()
