@@ -37,7 +37,7 @@ export const Groups = ({ me }) => html`<${List} title="Replica groups" from="rep
     })
   }<//>`;
 
-function registry({ leader, voters, nodes, index, obstacle }) {
+function registry({ leader, voters, nodes, index, obstacle, level, heldBackBy = [] }) {
   const latest = Math.max(index, ...nodes.map((node) => node.index));
   const columns = [
     text("Node", "node"),
@@ -46,6 +46,7 @@ function registry({ leader, voters, nodes, index, obstacle }) {
     numeric("Changes behind", "index", (has) => has > 0 && `${latest - has}`),
   ];
   return html`${(obstacle || !leader) && html`<${Notice}>${obstacle || "The registry has no leader"}<//>`}
+    ${level && html`<p>Release level ${level}${heldBackBy.length > 0 && `, held back by ${list(heldBackBy)}`}</p>`}
     <${Table} columns=${columns} rows=${nodes} />`;
 }
 

@@ -226,9 +226,11 @@ class MainTest extends ScriptedNode {
 
     @Test
     void theRegistryIsShownWithItsNodes() {
-        replies.add("{'registry':'r','index':7,'nodes':[{'node':'b','state':'AWAY','index':0}]}");
+        replies.add(
+                "{'registry':'r','index':7,'level':'0.4','heldBackBy':['b'],'nodes':[{'node':'b','state':'AWAY','index':0}]}");
         assertThat(run("cluster", "registry").out())
                 .containsPattern("leader +none")
+                .containsPattern("level +0.4\\s+heldBackBy +b")
                 .containsPattern("b +AWAY");
     }
 

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.mpreg.client.link.ReadingSocket;
 import io.mpreg.engine.cluster.spi.Discovery;
+import io.mpreg.engine.cluster.spi.ReleaseCheck;
+import io.mpreg.engine.cluster.spi.ReleaseLevel;
 import io.mpreg.engine.transport.spi.Channel;
 import io.mpreg.engine.transport.spi.FrameReceiver;
 import io.mpreg.network.fabric.FabricNodes.Node;
@@ -21,18 +23,22 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/**
- * A node of an earlier handshake version, played with that version's frames, cannot be a member.
- */
+/** The handshake with nodes of earlier releases, which are played with their frames. */
 class OlderReleaseTest {
 
     private static final String REMEDY =
             "stop all nodes of that release, upgrade them, and start them again with their data folders";
     private static final byte CHALLENGE = 3;
+    private static final byte IDENTITY = 4;
     private static final byte REFUSAL = 5;
 
     private final FabricNodes nodes = new FabricNodes();
@@ -85,6 +91,98 @@ class OlderReleaseTest {
         LoopbackEndpoint older = nodes.endpoint();
         older.serve(channel -> answering(channel, refusal.toByteArray()), 1);
         expectRefusal(nodes.start("new", "seeds=" + older.url()));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, 0.3", "1, 0.4"})
+    void aSeedThatTellsNoReleaseIsKnownByItsGreeting(int greetingBytes, String release)
+            throws IOException {
+        LoopbackEndpoint older = nodes.endpoint();
+        byte[] challenge =
+                ByteBuffer.allocate(37)
+                        .put(CHALLENGE)
+                        .putShort((short) 3)
+                        .putShort((short) 3)
+                        .array();
+        byte[] identity = identity(older.url(), new byte[greetingBytes]);
+        older.serve(
+                channel -> {
+                    var answers = new ConcurrentLinkedQueue<>(List.of(challenge, identity));
+                    return stub(
+                            FrameReceiver.class,
+                            () ->
+                                    Optional.ofNullable(answers.poll())
+                                            .ifPresent(
+                                                    next ->
+                                                            channel.send(
+                                                                    next,
+                                                                    stub(
+                                                                            Channel.Sent.class,
+                                                                            () -> {}))));
+                },
+                2);
+        refuseWhile(() -> true);
+
+        nodes.start("new", "mpreg.node.cluster=lab", "seeds=" + older.url());
+
+        nodes.awaitWarning("old runs " + release);
+    }
+
+    @Test
+    void aMemberThatBecomesTooOldIsDroppedAndToldWhy() throws IOException {
+        Node old = nodes.start("old");
+        AtomicBoolean raised = new AtomicBoolean();
+        refuseWhile(raised::get);
+        Node node = nodes.start("new", old.asSeed());
+        FabricNodes.awaitView(old, node);
+        assertThat(node.fabric.group().release(old.self())).isEqualTo(ReleaseLevel.CURRENT);
+
+        raised.set(true);
+
+        FabricNodes.awaitView(node);
+        String told = node.endpoint.url() + ": old runs " + ReleaseLevel.CURRENT;
+        FabricNodes.eventually(() -> assertThat(old.count("refused")).isGreaterThan(2));
+        assertThat(nodes.warnings(told)).hasSize(1);
+    }
+
+    private void refuseWhile(BooleanSupplier condition) {
+        ReleaseCheck check =
+                new ReleaseCheck() {
+                    @Override
+                    public ReleaseLevel level() {
+                        return ReleaseLevel.CURRENT;
+                    }
+
+                    @Override
+                    public Optional<String> refusal(String node, Claim claim) {
+                        return Optional.of(node + " runs " + claim.release())
+                                .filter(any -> condition.getAsBoolean());
+                    }
+                };
+        nodes.engine =
+                (node, platform) -> {
+                    node.fabric.group().admitBy(check);
+                    node.fabric.group().start(node);
+                };
+    }
+
+    private static byte[] identity(String url, byte[] greeting) throws IOException {
+        ByteArrayOutputStream claim = new ByteArrayOutputStream();
+        DataOutputStream out = new DataOutputStream(claim);
+        out.writeByte(IDENTITY);
+        out.writeUTF("lab");
+        out.writeUTF("old");
+        out.writeLong(1);
+        out.writeUTF(url);
+        out.writeLong(0);
+        out.writeUTF("");
+        out.write(greeting);
+        // The last byte is the number of proofs.
+        return ByteBuffer.allocate(claim.size() + 4)
+                .put(IDENTITY)
+                .putShort((short) claim.size())
+                .put(claim.toByteArray())
+                .array();
     }
 
     private static FrameReceiver answering(Channel channel, byte[] answer) {

@@ -2,6 +2,7 @@ package io.mpreg.engine.admin;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.mpreg.engine.cluster.spi.ReleaseLevel;
 import io.mpreg.engine.node.LocalNode;
 import java.time.Duration;
 import java.util.List;
@@ -150,6 +151,22 @@ class RestRegistryTest extends RestFixture {
         assertThat(column("/alerts", "alert")).containsExactly("id_taken");
         assertThat(scrape()).contains("mpreg_node_id_taken 1");
         assertThat(nodes.node("a").isReady()).isFalse();
+    }
+
+    @Test
+    void theReleaseLevelIsShownAndARefusedNodeRaisesAnAlertWhileItRuns() {
+        cluster("a");
+        nodes.network().installRelease(ReleaseLevel.PREVIOUS, "old");
+        nodes.launch("old");
+        pass(20_000);
+        assertThat(get("/cluster/registry").text("level"))
+                .isEqualTo(ReleaseLevel.CURRENT.toString());
+        assertThat(column("/alerts", "alert")).containsExactly("node_refused");
+        assertThat(get("/alerts").toString()).contains("stop node 'old', upgrade it");
+
+        nodes.kill("old");
+        pass(60_000);
+        assertThat(column("/alerts", "alert")).isEmpty();
     }
 
     @Test

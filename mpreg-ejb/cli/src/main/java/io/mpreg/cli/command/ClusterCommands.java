@@ -32,6 +32,8 @@ public final class ClusterCommands extends BaseCommand {
                         "index",
                         "current",
                         "provisional",
+                        "level",
+                        "heldBackBy",
                         "obstacle")) {
             if (!registry.text(name).isEmpty() || name.equals("leader")) {
                 lines.add(line(name, registry));

@@ -393,7 +393,9 @@ public final class ClusterRegistry implements SharedRegistry, AutoCloseable {
                 current,
                 copy.provisional(),
                 currency.obstacle(),
-                nodes);
+                nodes,
+                cluster.releaseGate().level().toString(),
+                cluster.releaseGate().nodesBelow(ReleaseLevel.CURRENT));
     }
 
     /** Returns the status of the journal, if it is open. */

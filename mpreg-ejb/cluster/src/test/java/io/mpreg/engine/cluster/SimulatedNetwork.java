@@ -53,6 +53,7 @@ public final class SimulatedNetwork {
     private Interceptor interceptor = (from, to, message) -> message;
     private List<String> seeds = List.of();
     private UnaryOperator<String> clusterOf = node -> "";
+    private boolean overlooksReleases;
     private double loss;
     private long distanceNanos;
     private long bytes;
@@ -108,6 +109,11 @@ public final class SimulatedNetwork {
         Arrays.stream(nodes).forEach(node -> installed.put(node, release));
     }
 
+    /** Lets all nodes have links, as those do whose handshake has just preceded a raise. */
+    public synchronized void overlookReleases(boolean on) {
+        overlooksReleases = on;
+    }
+
     ReleaseLevel release(Member member) {
         return releases.getOrDefault(member, ReleaseLevel.CURRENT);
     }
@@ -128,7 +134,8 @@ public final class SimulatedNetwork {
             for (SimulatedGroup peer : running) {
                 var claim =
                         new ReleaseCheck.Claim(release(peer.self()), peer.admission.level(), true);
-                if (!judge.equals(peer)
+                if (!overlooksReleases
+                        && !judge.equals(peer)
                         && !release(judge.self()).isBelow(ReleaseLevel.V0_5)
                         && !cuts.contains(List.of(peer.self().node(), judge.self().node()))
                         && judge.admission.refusal(peer.self().node(), claim).isPresent()) {

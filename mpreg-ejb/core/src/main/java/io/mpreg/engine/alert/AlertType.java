@@ -113,6 +113,8 @@ public enum AlertType {
             10,
             60,
             "Node '{subject}' has been kept out of its cluster for {value}, because another node has its id"),
+    /** The time that a release level has kept a running node apart from this one. */
+    NODE_REFUSED("node", Unit.SECONDS, 10, 60, "Node '{subject}' has been refused for {value}"),
     /** The time that the node has had provisional definitions. */
     PROVISIONAL_DEFINITIONS(
             "node",

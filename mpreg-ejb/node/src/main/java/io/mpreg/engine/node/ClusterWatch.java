@@ -2,6 +2,7 @@ package io.mpreg.engine.node;
 
 import io.mpreg.engine.alert.AlertType;
 import io.mpreg.engine.alert.Alerts;
+import io.mpreg.engine.cluster.spi.ReleaseLevel;
 import io.mpreg.engine.metric.Metric;
 import io.mpreg.engine.metric.MetricSink;
 import io.mpreg.engine.queue.QueueOwnership;
@@ -59,7 +60,16 @@ final class ClusterWatch {
     private static RegistryStatus statusAlone(String self) {
         var node = new RegistryStatus.Node(self, RegistryStatus.State.CURRENT, 0);
         return new RegistryStatus(
-                "", Optional.of(self), List.of(self), 0, true, 0, "", List.of(node));
+                "",
+                Optional.of(self),
+                List.of(self),
+                0,
+                true,
+                0,
+                "",
+                List.of(node),
+                ReleaseLevel.CURRENT.toString(),
+                List.of());
     }
 
     private void feed(Alerts alerts, Duration memberAlertLimit) {
@@ -68,6 +78,7 @@ final class ClusterWatch {
                 AlertType.MEMBER_MISSING,
                 () -> explain(away().stream(), ClusterWatch::remedyForAbsent),
                 memberAlertLimit);
+        alerts.watchNamed(AlertType.NODE_REFUSED, systems.cluster().orElseThrow()::refusedNodes);
         QueueOwnership queues = systems.queues().ownership();
         alerts.watchNamed(
                 AlertType.OWNER_MISSING,

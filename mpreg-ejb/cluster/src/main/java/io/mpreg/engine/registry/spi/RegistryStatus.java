@@ -12,6 +12,8 @@ import java.util.Optional;
  *     have yet
  * @param obstacle what keeps the node from being current, and the remedy; empty if it is current
  * @param nodes all nodes that the cluster knows, by id
+ * @param level the cluster's release level
+ * @param heldBackBy the nodes, running or not, that keep the level below this node's release
  */
 public record RegistryStatus(
         String id,
@@ -21,7 +23,9 @@ public record RegistryStatus(
         boolean current,
         int provisional,
         String obstacle,
-        List<Node> nodes) {
+        List<Node> nodes,
+        String level,
+        List<String> heldBackBy) {
     /** The states of a node. */
     public enum State {
         /** It is a member, and holds a lease. */

@@ -250,6 +250,18 @@ class StreamLogTest {
     }
 
     @Test
+    void aStartRemovesTheStagedCopyOfAnEarlierRelease() throws IOException {
+        StreamLogs logs = StreamLogs.open(disk);
+        append(logs.open(KEY), 1);
+        logs.close();
+        disk.renameFolder(KEY, "1.staged");
+
+        StreamLogs.open(disk).close();
+
+        assertThat(disk.folders()).isEmpty();
+    }
+
+    @Test
     void aCopyMayTakeHalfOfTheFreeSpace() {
         disk.capacity(1_000);
         StreamLogs logs = StreamLogs.open(disk);
