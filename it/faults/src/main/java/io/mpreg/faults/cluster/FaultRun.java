@@ -27,7 +27,7 @@ final class FaultRun implements AutoCloseable {
     private int rounds;
     private String phase = "start";
 
-    /** Starts the servers, whose build decides the flows. */
+    /** Starts the servers. */
     FaultRun(Rig rig, int rate, long seed) throws IOException, InterruptedException {
         this.rig = rig;
         RecordedLoad.checkRate(rate);
@@ -135,10 +135,6 @@ final class FaultRun implements AutoCloseable {
 
     OnceLoad once() {
         return once;
-    }
-
-    boolean hasReplicatedNames() {
-        return load.hasReplicatedNames();
     }
 
     long unhandled() {

@@ -107,12 +107,8 @@ public final class FaultsWorkload implements Workload {
             }
             lines.progress("starting " + plan.nodes() + " nodes on " + plan.on());
             try (FaultRun run = new FaultRun(rig, options.number("rate", 15), seed)) {
-                if (!run.hasReplicatedNames()) {
-                    lines.skipped(
-                            "replicated names",
-                            plan.replicas() > 1
-                                    ? "in this build durable names are no queues"
-                                    : "they need three nodes");
+                if (plan.replicas() == 1) {
+                    lines.skipped("replicated names", "they need three nodes");
                 }
                 run.once()
                         .obstacle()
@@ -136,7 +132,7 @@ public final class FaultsWorkload implements Workload {
     }
 
     private static RigNode registryLeader(Rig rig) {
-        String id = rig.nodes().get(0).probe().registry().orElseThrow().text("leader", "");
+        String id = rig.nodes().get(0).probe().registry().text("leader", "");
         return rig.nodes().stream()
                 .filter(node -> node.id().equals(id))
                 .findFirst()

@@ -17,10 +17,6 @@ public final class AuditReport {
     /** Prints the counts of streams and the first violations of each kind, and returns all. */
     public static List<StreamAudit.Violation> print(
             List<StreamAudit> streams, Lines lines, Map<String, ?> settings) {
-        if (streams.isEmpty()) {
-            lines.skipped("streams", "this build has none");
-            return List.of();
-        }
         List<StreamAudit.Violation> all =
                 streams.stream().flatMap(stream -> stream.check().stream()).toList();
         lines.result(

@@ -14,9 +14,6 @@ public final class FlowArrivals {
     /** Longer than a queue takes to repeat a delivery that nobody acknowledges. */
     static final Duration AFTER_FAULTS = Duration.ofSeconds(40);
 
-    /** The prefix of the queues in which older builds keep the state of federation. */
-    private static final String FEDERATION_STATE = "mpreg.federation.state.";
-
     private FlowArrivals() {}
 
     /** Waits until a count is zero, or has not fallen for a time. */
@@ -41,7 +38,7 @@ public final class FlowArrivals {
     private static Map<String, String> backlog(RigNode node, String prefix) {
         Map<String, String> backlog = new TreeMap<>();
         for (String queue : node.ask("queue.list", Map.of()).texts("queues")) {
-            if (queue.startsWith(prefix) && !queue.startsWith(FEDERATION_STATE)) {
+            if (queue.startsWith(prefix)) {
                 try {
                     Fields stats = node.ask("queue.info", Map.of("queue", queue)).object("stats");
                     long count = stats.whole("depth") + stats.whole("inFlight");

@@ -6,7 +6,6 @@ import io.mpreg.faults.rig.RigPlan;
 import io.mpreg.history.DeliveryAudit;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 
 /**
  * Guaranteed publications from every node to a persistent durable name with a {@link
@@ -45,35 +44,25 @@ public final class NameFlow implements RecordedFlow {
                 REPLICAS, rule.formatted(SAFE_DYING) + ", " + rule.formatted(SAFE_ABSENT));
     }
 
-    /** Creates the replicated names, and returns false if the build has no queues for them. */
-    boolean probe(RigNode node) {
-        try (AuditedClient client = new AuditedClient(node, audit)) {
-            names.forEach(client::declare);
-            List<String> queues = node.ask("queue.list", Map.of()).texts("queues");
-            for (Receiver name : names) {
-                Optional<String> queue =
-                        queues.stream()
-                                .filter(
-                                        one ->
-                                                one.startsWith(QUEUES)
-                                                        && one.endsWith("." + name.name()))
-                                .findFirst();
-                if (queue.isEmpty()) {
-                    return false;
-                }
-                if (node.ask("queue.info", Map.of("queue", queue.get())).items("replicas").size()
-                        < 2) {
-                    throw new IllegalStateException(
-                            queue.get() + " has no replicas; " + REPLICAS + " has to cover it");
-                }
-            }
-            return true;
+    private static void checkReplicas(RigNode node, Receiver name) {
+        String queue =
+                node.ask("queue.list", Map.of()).texts("queues").stream()
+                        .filter(one -> one.startsWith(QUEUES) && one.endsWith("." + name.name()))
+                        .findFirst()
+                        .orElseThrow(
+                                () -> new IllegalStateException(name.name() + " has no queue"));
+        if (node.ask("queue.info", Map.of("queue", queue)).items("replicas").size() < 2) {
+            throw new IllegalStateException(
+                    queue + " has no replicas; " + REPLICAS + " has to cover it");
         }
     }
 
     @Override
     public void create(AuditedClient client) {
         names.forEach(client::declare);
+        names.stream()
+                .filter(Receiver::replicated)
+                .forEach(name -> checkReplicas(client.node(), name));
         subscriber.start();
     }
 

@@ -70,17 +70,10 @@ public final class RecordedLoad implements AutoCloseable {
         flows.add(new BroadcastFlow(rig, audit));
         flows.add(new JobFlow(rig, audit));
         flows.add(new ReplicatedFlow(rig, audit, seed));
-        RigNode first = rig.nodes().get(0);
-        // The acknowledgements of durable names came in the same release as streams.
-        if (first.probe().hasStreams()) {
-            for (int replicas : new TreeSet<>(List.of(1, rig.plan().replicas()))) {
-                flows.add(new StreamFlow(rig, audit, replicas, false, seed));
-                flows.add(new StreamFlow(rig, audit, replicas, true, seed + replicas));
-                NameFlow names = new NameFlow(rig, audit, replicas, seed);
-                if (replicas == 1 || names.probe(first)) {
-                    flows.add(names);
-                }
-            }
+        for (int replicas : new TreeSet<>(List.of(1, rig.plan().replicas()))) {
+            flows.add(new StreamFlow(rig, audit, replicas, false, seed));
+            flows.add(new StreamFlow(rig, audit, replicas, true, seed + replicas));
+            flows.add(new NameFlow(rig, audit, replicas, seed));
         }
         if (rig.far().isPresent()) {
             flows.add(new FederatedFlow(rig, audit));
@@ -243,18 +236,12 @@ public final class RecordedLoad implements AutoCloseable {
         audit.diskLost(sinceRest, replicated);
     }
 
-    /** Returns whether the load has durable names whose messages must survive a wipe. */
-    public boolean hasReplicatedNames() {
-        return receivers().stream()
-                .anyMatch(one -> one.kind() == Receiver.Kind.DURABLE && one.replicated());
-    }
-
     /** Returns the number of messages with which subscribers have died. */
     public long unhandled() {
         return flows.stream().mapToLong(RecordedFlow::unhandled).sum();
     }
 
-    /** Returns the audits of all streams; none for a build without streams. */
+    /** Returns the audits of all streams. */
     public List<StreamAudit> streams() {
         return flows.stream().flatMap(flow -> flow.streams().stream()).toList();
     }

@@ -40,8 +40,8 @@ public final class OnceLoad implements AutoCloseable {
     public OnceLoad(Rig rig, long seed) {
         this.rig = rig;
         seeds = new Random(seed);
-        obstacle = obstacle(rig);
         int replicas = rig.plan().replicas();
+        obstacle = replicas == 1 ? Optional.of("they need three nodes") : Optional.empty();
         flows =
                 obstacle.isPresent()
                         ? List.of()
@@ -52,15 +52,6 @@ public final class OnceLoad implements AutoCloseable {
                                 new AtomicFlow(),
                                 new ScheduleFlow("queue", replicas),
                                 new ScheduleFlow("topic", replicas));
-    }
-
-    private static Optional<String> obstacle(Rig rig) {
-        if (rig.plan().replicas() == 1) {
-            return Optional.of("they need three nodes");
-        }
-        return rig.nodes().get(0).probe().hasLocks()
-                ? Optional.empty()
-                : Optional.of("this build has none");
     }
 
     /** Returns why the load is empty, if it is. */

@@ -143,35 +143,9 @@ public final class NodeProbe implements AutoCloseable {
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 
-    /** Returns the reply to {@code cluster.registry}, or nothing from a release without one. */
-    public Optional<Fields> registry() {
-        try {
-            return Optional.of(ask("cluster.registry", Map.of()));
-        } catch (RequestRefused e) {
-            if (e.isUnknownOperation()) {
-                return Optional.empty();
-            }
-            throw e;
-        }
-    }
-
-    /** Returns whether the node's release has streams. */
-    public boolean hasStreams() {
-        return knows("queue.read", Map.of("queue", "absent", "from", "FIRST"));
-    }
-
-    /** Returns whether the node's release has locks, counters and schedules. */
-    public boolean hasLocks() {
-        return knows("lock.list", Map.of());
-    }
-
-    private boolean knows(String operation, Map<String, ?> fields) {
-        try {
-            ask(operation, fields);
-            return true;
-        } catch (RequestRefused e) {
-            return !e.isUnknownOperation();
-        }
+    /** Returns the reply to {@code cluster.registry}. */
+    public Fields registry() {
+        return ask("cluster.registry", Map.of());
     }
 
     /** Returns why the node is not yet a current member of a cluster with these nodes. */
@@ -184,9 +158,10 @@ public final class NodeProbe implements AutoCloseable {
         if (!alive.containsAll(nodes)) {
             return Optional.of(node + " has found only " + alive);
         }
-        return registry()
-                .filter(registry -> !registry.flag("current"))
-                .map(registry -> node + " is not current: " + registry.fields());
+        Fields registry = registry();
+        return registry.flag("current")
+                ? Optional.empty()
+                : Optional.of(node + " is not current: " + registry.fields());
     }
 
     /** Waits until each of the nodes has all of them in its view, and is current. */

@@ -8,7 +8,6 @@ public final class RequestRefused extends IllegalStateException {
     private static final long serialVersionUID = 1L;
 
     private final String code;
-    private final boolean unknownOperation;
     private final boolean uncertain;
 
     RequestRefused(String node, String operation, Fields reply) {
@@ -16,8 +15,6 @@ public final class RequestRefused extends IllegalStateException {
                 "%s refused %s with %s: %s"
                         .formatted(node, operation, reply.text("code"), reply.text("message", "")));
         code = reply.text("code");
-        unknownOperation =
-                reply.has("details") && "op".equals(reply.object("details").fields().get("field"));
         uncertain = reply.has("details") && reply.object("details").flag("uncertain", false);
     }
 
@@ -29,10 +26,5 @@ public final class RequestRefused extends IllegalStateException {
     /** Returns whether the node was unavailable, and is certain that nothing has happened. */
     public boolean isWithoutEffect() {
         return code.equals(ErrorCode.UNAVAILABLE.id()) && !uncertain;
-    }
-
-    /** Returns whether the node's release lacks the operation. */
-    boolean isUnknownOperation() {
-        return unknownOperation;
     }
 }
