@@ -125,6 +125,9 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-failsafe-plugin</artifactId>
+        <configuration>
+          <excludedGroups>faults</excludedGroups>
+        </configuration>
         <executions>
           <execution>
             <goals>
@@ -136,4 +139,28 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <!-- The tests tagged faults. The script run skips all others. -->
+    <profile>
+      <id>faults</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-failsafe-plugin</artifactId>
+            <configuration>
+              <skipTests>false</skipTests>
+              <groups>faults</groups>
+              <excludedGroups combine.self="override"/>
+              <failIfNoTests>true</failIfNoTests>
+              <failIfNoSpecifiedTests>true</failIfNoSpecifiedTests>
+              <!-- The upgrade comes first, and archives the servers' classes for all later starts. -->
+              <runOrder>alphabetical</runOrder>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
 </project>

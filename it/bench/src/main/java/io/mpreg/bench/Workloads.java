@@ -202,10 +202,10 @@ public final class Workloads {
                             .takes("cuts rate seed port mpreg.*"),
                     WorkloadSpec.of("cluster-faults", ClusterFaultsWorkload::new)
                             .on("mixed", StartMode.BRIEF)
-                            .takes("rounds faults sleep seed port"),
+                            .takes("rounds faults sleep timed seed port"),
                     WorkloadSpec.of("replicated-kill", ReplicatedKillWorkload::new)
                             .on("mixed", StartMode.BRIEF)
-                            .takes("rounds cuts restarts rate seed port"),
+                            .takes("rounds cuts restarts rate timed seed port"),
                     WorkloadSpec.of("backup", BackupWorkload::new)
                             .on("liberty", StartMode.ARCHIVED)
                             .takes("messages bytes rounds nodes port mpreg.*"),

@@ -44,6 +44,7 @@ public final class ClusterFaultsWorkload implements Workload {
         int rounds = options.number("rounds", quick ? faults.size() : 100);
         int sleep = options.number("sleep", quick ? 0 : 60);
         int seed = options.number("seed", 1);
+        boolean timed = options.choice("timed", "true", "false").equals("true");
         Random random = new Random(seed);
         Timings timings = new Timings(lines);
         try (Rig rig = new Rig(root, plan)) {
@@ -63,7 +64,8 @@ public final class ClusterFaultsWorkload implements Workload {
                         random.nextInt(1_000));
             }
         }
-        timings.report(Map.of("on", plan.on(), "rounds", rounds, "sleep", sleep, "seed", seed));
+        timings.report(
+                timed, Map.of("on", plan.on(), "rounds", rounds, "sleep", sleep, "seed", seed));
     }
 
     /** The times until agreement, by fault. */
@@ -103,10 +105,10 @@ public final class ClusterFaultsWorkload implements Workload {
             late += millis > LIMIT_MS ? 1 : 0;
         }
 
-        void report(Map<String, ?> settings) {
+        void report(boolean timed, Map<String, ?> settings) {
             series.forEach((metric, values) -> lines.result(metric, values, settings));
             lines.result("over_10_s", Series.of(late), settings);
-            if (late > 0) {
+            if (timed && late > 0) {
                 throw new IllegalStateException(late + " agreements took more than 10 s");
             }
         }

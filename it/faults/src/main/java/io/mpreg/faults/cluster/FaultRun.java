@@ -101,6 +101,11 @@ final class FaultRun implements AutoCloseable {
         once.recover(whole);
     }
 
+    /** Waits until each flow of messages has delivered one that is sent from now on. */
+    void awaitTraffic() throws InterruptedException {
+        load.awaitTraffic();
+    }
+
     /** Returns the nodes whose consumers may lose their queues. */
     private List<RigNode> detachedBy(Fault fault, RigNode victim) {
         if (fault == Fault.CUT_LINK) {

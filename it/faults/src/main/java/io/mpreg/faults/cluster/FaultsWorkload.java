@@ -139,7 +139,8 @@ public final class FaultsWorkload implements Workload {
                 .orElseThrow(() -> new IllegalStateException("the registry has no leader"));
     }
 
-    private static void judge(FaultRun run, Lines lines, Map<String, ?> settings)
+    /** Ends the load, prints the findings of all audits, and throws if there is a violation. */
+    static void judge(FaultRun run, Lines lines, Map<String, ?> settings)
             throws InterruptedException {
         Map<String, String> backlog = run.drain();
         lines.result("unhandled", Series.of(run.unhandled()), settings);

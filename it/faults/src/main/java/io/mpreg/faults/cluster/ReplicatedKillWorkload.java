@@ -30,6 +30,7 @@ import java.util.concurrent.TimeUnit;
  */
 public final class ReplicatedKillWorkload implements Workload {
     private static final int STALL_LIMIT_MS = 5_000;
+    private static final String LONG_STALLS = "stalls_over_5_s";
 
     /** A queue without replicas, which takes part only in the rolling restart. */
     private static final Receiver HANDED_OVER = Receiver.queue("audited.single", 1);
@@ -51,6 +52,7 @@ public final class ReplicatedKillWorkload implements Workload {
         int restarts = options.number("restarts", quick ? 1 : plan.nodes());
         int rate = options.number("rate", 100);
         int seed = options.number("seed", 1);
+        boolean timed = options.choice("timed", "true", "false").equals("true");
         Random random = new Random(seed);
         DeliveryAudit audit = new DeliveryAudit();
         try (Rig rig = new Rig(root, plan)) {
@@ -76,6 +78,7 @@ public final class ReplicatedKillWorkload implements Workload {
                     rounds.end("kill", victim);
                 }
                 rounds.report(
+                        timed,
                         Map.of(
                                 "on", plan.on(),
                                 "rounds", kills,
@@ -145,9 +148,7 @@ public final class ReplicatedKillWorkload implements Workload {
             Series series = stalls.computeIfAbsent(kind, key -> new Series());
             series.add((double) stall);
             // A consumer that is cut off holds its ordering keys until its node is excluded.
-            fault(
-                    "stalls_over_5_s",
-                    (kind.equals("cut") ? ofSends : stall) > STALL_LIMIT_MS ? 1 : 0);
+            fault(LONG_STALLS, (kind.equals("cut") ? ofSends : stall) > STALL_LIMIT_MS ? 1 : 0);
             List<String> failures = flow.takeFailures();
             lines.progress(
                     "%d s, %s %d of %s: stall %d ms (sends %d); so far %d sent; %d sends failed %s"
@@ -168,7 +169,7 @@ public final class ReplicatedKillWorkload implements Workload {
             faults.merge(name, count, Long::sum);
         }
 
-        void report(Map<String, ?> settings) throws InterruptedException {
+        void report(boolean timed, Map<String, ?> settings) throws InterruptedException {
             RigNode first = rig.nodes().get(0);
             load.rest(first);
             fault("queues_not_empty", FlowArrivals.awaitEmpty(first, "").size());
@@ -177,6 +178,9 @@ public final class ReplicatedKillWorkload implements Workload {
             stalls.forEach((kind, series) -> lines.result(kind + "_stall_ms", series, settings));
             faults.forEach((name, count) -> lines.result(name, Series.of(count), settings));
             AuditReport.print(findings, lines, settings);
+            if (!timed) {
+                faults.remove(LONG_STALLS);
+            }
             faults.values().removeIf(count -> count == 0);
             if (!faults.isEmpty()) {
                 throw new IllegalStateException("replicated queues have failed: " + faults);

@@ -56,19 +56,21 @@ final class Stage {
         this.scenario = scenario;
     }
 
-    /** Plays a scenario, prints its verdict, and returns whether the cluster has passed. */
-    static boolean judge(Path root, Rig rig, String name, Scenario.Steps steps, Lines lines)
-            throws InterruptedException {
+    /** Plays a scenario, prints its verdict, and returns the reason if it has failed. */
+    static Optional<String> judge(
+            Path root, Rig rig, String name, Scenario.Steps steps, Lines lines)
+            throws IOException, InterruptedException {
         Stage stage = new Stage(root, rig, name);
         String where = rig.plan().nodes() + " " + rig.plan().on() + " nodes, ";
         try {
             steps.play(stage);
             stage.checkAudit();
             lines.verdict(name, true, where + stage.audit.check());
-            return true;
+            return Optional.empty();
         } catch (IOException | RuntimeException e) {
-            lines.verdict(name, false, where + (e.getMessage() == null ? e : e.getMessage()));
-            return false;
+            String reason = where + (e.getMessage() == null ? e : e.getMessage());
+            lines.verdict(name, false, reason);
+            return Optional.of(name + ": " + reason + "; the logs are in " + rig.keepLogs(name));
         } finally {
             stage.closers.forEach(Runnable::run);
         }

@@ -60,10 +60,7 @@ public final class UpgradeWorkload implements Workload {
                 }
                 lines.progress("starting the servers for " + way);
                 rig.makeWhole();
-                if (!Stage.judge(root, rig, way, steps, lines)) {
-                    failed.add(way);
-                    lines.progress("its logs are in " + rig.keepLogs(way));
-                }
+                Stage.judge(root, rig, way, steps, lines).ifPresent(failed::add);
             }
         }
         lines.result(

@@ -9,7 +9,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The rule that no process outlives the benchmark that started it. */
+/** The rule that no process outlives the benchmark or check that started it. */
 public final class ChildProcesses {
 
     private static final long GRACE_MS = 2_000;
@@ -26,7 +26,7 @@ public final class ChildProcesses {
     private ChildProcesses() {}
 
     /** Ends all descendants of this JVM when it ends. A watchdog process covers SIGKILL. */
-    static void endWithThisJvm() throws IOException {
+    public static void endWithThisJvm() throws IOException {
         Process watchdog =
                 new ProcessBuilder("sh", "-c", WATCHDOG)
                         .redirectErrorStream(true)
