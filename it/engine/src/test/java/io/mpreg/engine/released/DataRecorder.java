@@ -131,6 +131,7 @@ final class DataRecorder {
         all.put("provisional", IncidentRecorder::provisional);
         all.put("workflow-move", IncidentRecorder::move);
         all.put("workflow-shift", IncidentRecorder::shift);
+        all.put("message-move", IncidentRecorder::messageMove);
         all.put("queue-sealed", archive -> IncidentRecorder.queueMove(archive, "SEALED"));
         all.put("queue-arrived", archive -> IncidentRecorder.queueMove(archive, "ARRIVED"));
         for (Map.Entry<String, Recording> one : all.entrySet()) {

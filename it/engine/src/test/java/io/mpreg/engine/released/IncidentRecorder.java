@@ -9,12 +9,19 @@ import static io.mpreg.engine.released.SignalRecorder.PAID;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.mpreg.api.MpregClient;
+import io.mpreg.api.codec.Codecs;
 import io.mpreg.api.queue.QueueClient;
 import io.mpreg.api.queue.QueueSpec;
+import io.mpreg.api.queue.RedriveSpec;
 import io.mpreg.api.workflow.EndTarget;
 import io.mpreg.api.workflow.Flow;
+import io.mpreg.engine.gate.Caller;
+import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.node.Archives;
+import io.mpreg.engine.node.LocalNode;
 import io.mpreg.engine.node.NodesOnFiles;
+import io.mpreg.engine.queue.MessageAdministration;
+import io.mpreg.engine.queue.spi.client.MessageState;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -168,6 +175,28 @@ final class IncidentRecorder {
             nodes.run(() -> List.of("1", "2", "3").forEach(text -> queues.send("moving", text)));
             nodes.run(nodes.node("c").departure()::drain);
             awaitStored(nodes, data, stage);
+            Archives.pack(data, archive);
+        }
+    }
+
+    /** Records a message that an operator is moving from a queue of a to one of c. Both have it. */
+    static void messageMove(Path archive) throws IOException {
+        Path data = Files.createTempDirectory("mpreg-release");
+        try (NodesOnFiles nodes = DataRecorder.secured(data, START)) {
+            nodes.startAll(CLUSTER);
+            nodes.run(() -> nodes.client("c").queues().create(QueueSpec.named("elsewhere")));
+            nodes.run(
+                    () ->
+                            DataRecorder.user(nodes, "a", "ann")
+                                    .queues()
+                                    .send("source", "misplaced"));
+            LocalNode a = nodes.node("a");
+            ClientContext operator =
+                    new ClientContext(Caller.NODE, Codecs.plain(), a.gate(), Runnable::run);
+            MessageAdministration messages = a.queues().administration(operator).messages();
+            RedriveSpec all = RedriveSpec.all().to("elsewhere");
+            nodes.call(() -> messages.move("source", MessageState.READY, all, false)).begin();
+            awaitStored(nodes, data.resolve("c"), "misplaced");
             Archives.pack(data, archive);
         }
     }

@@ -134,6 +134,24 @@ class ReleasedIncidentsTest {
 
     @Nested
     @ParameterizedClass
+    @ValueSource(strings = "0.4.0/message-move")
+    class MessageMove extends OpenedArchive {
+
+        MessageMove(String name) {
+            super(name);
+        }
+
+        @Test
+        void aMessageThatTwoQueuesHaveStaysOnlyInItsTarget() throws IOException {
+            openWithoutReplicas(SOON);
+            expect("source");
+            assertThat(nodes.call(() -> queues.purge("source"))).isZero();
+            assertThat(nodes.waiting("a", "elsewhere")).containsExactly("misplaced");
+        }
+    }
+
+    @Nested
+    @ParameterizedClass
     @ValueSource(strings = "0.4.0/damaged-stores")
     class DamagedStores extends OpenedArchive {
 
