@@ -17,6 +17,7 @@ import io.mpreg.executor.ServerPlatform;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.file.Path;
@@ -44,7 +45,9 @@ final class ConfigOutput {
                                 settings,
                                 server.platform(),
                                 configuration.operator().effective(key -> "test"))) {
-            HttpServer http = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+            HttpServer http =
+                    HttpServer.create(
+                            new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
             http.createContext(API, exchange -> answer(rest, exchange));
             http.start();
             try {

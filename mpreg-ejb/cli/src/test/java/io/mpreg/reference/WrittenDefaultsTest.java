@@ -3,7 +3,9 @@ package io.mpreg.reference;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.mpreg.api.MpregConfigException;
+import io.mpreg.api.cdi.config.ApplicationSettings;
 import io.mpreg.api.cdi.config.Configuration;
+import io.mpreg.api.codec.Compatibility;
 import io.mpreg.config.DevDefaults;
 import io.mpreg.config.NodeConfiguration;
 import io.mpreg.config.OperatorKeys;
@@ -26,6 +28,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.junit.platform.commons.support.ReflectionSupport;
 
@@ -82,6 +85,53 @@ class WrittenDefaultsTest {
         dev.putAll(reference(node(dev).keys()));
 
         assertThat(effectOnNode(dev)).isEqualTo(effectOnNode(Map.of()));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "",
+                "mpreg.client.url=ws://127.0.0.1/mpreg/ws",
+                "mpreg.client.transactions=JOIN mpreg.client.outbox=jdbc/shop"
+            })
+    void theClientKeysOfTheReference(String others) throws IOException {
+        Map<String, String> defaults = optionsOf(Compatibility.CURRENT);
+        String page = Files.readString(ReferencePage.of("configuration.md").file());
+        defaults.putAll(
+                reference(
+                        ApplicationSettings.KEYS.keys().stream()
+                                .filter(key -> page.contains("| `" + key + "` |"))
+                                .toList()));
+
+        assertThat(defaults).containsOnlyKeys(ApplicationSettings.KEYS.keys());
+        assertUnchanged(keys(others), defaults, WrittenDefaultsTest::effectOnClient);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void theOptionsOfEachEdition(Compatibility edition) throws IOException {
+        assertUnchanged(
+                Map.of(Compatibility.KEY, edition.number()),
+                optionsOf(edition),
+                WrittenDefaultsTest::effectOnClient);
+    }
+
+    /** Returns one column of the page of editions. */
+    private static Map<String, String> optionsOf(Compatibility edition) throws IOException {
+        int column = 2 + Compatibility.oldestFirst().indexOf(edition);
+        Map<String, String> options = new TreeMap<>();
+        for (String line : Files.readAllLines(ReferencePage.of("editions.md").file())) {
+            if (line.startsWith("| `mpreg.client.")) {
+                String[] cells = line.replace("`", "").split(" ?\\| ?", -1);
+                options.put(cells[1], cells[column]);
+            }
+        }
+        return options;
+    }
+
+    private static List<?> effectOnClient(Map<String, String> keys) {
+        ApplicationSettings settings = ApplicationSettings.read(source(keys));
+        return List.of(settings, settings.keysWithoutEffect(source(keys)));
     }
 
     /** Adds the defaults to some given keys, singly and all together. */

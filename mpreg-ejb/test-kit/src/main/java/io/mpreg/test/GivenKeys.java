@@ -99,7 +99,9 @@ final class GivenKeys {
                     || key.equals(ApplicationSettings.URL)
                     || (key.startsWith("mpreg.cluster.")
                             && !(member && SIMULATED.matcher(key).matches()))) {
-                problems.add(key + " cannot be set: a test node has neither files nor sockets");
+                if (!hasDefault(key)) {
+                    problems.add(key + " cannot be set: a test node has neither files nor sockets");
+                }
             }
         }
         if (problems.isEmpty()) {
@@ -113,6 +115,22 @@ final class GivenKeys {
             }
         }
         throw MpregConfigException.of(problems);
+    }
+
+    private boolean hasDefault(String key) {
+        if (key.equals(ApplicationSettings.URL)) {
+            return own(key).orElse("").isBlank();
+        }
+        try {
+            NodeConfiguration usual = NodeConfiguration.read(any -> Optional.empty());
+            NodeConfiguration set =
+                    NodeConfiguration.read(
+                            Configuration.from(
+                                    any -> any.equals(key) ? own(key) : Optional.empty()));
+            return set.node().equals(usual.node()) && set.fabric().equals(usual.fabric());
+        } catch (MpregConfigException invalid) {
+            return false;
+        }
     }
 
     NodeSettings node() {

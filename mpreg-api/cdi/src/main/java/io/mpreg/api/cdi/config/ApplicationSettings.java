@@ -135,7 +135,7 @@ public record ApplicationSettings(
         Duration patience = reading.duration(PATIENCE, DEFAULT_PATIENCE);
         Duration maxRunTime =
                 reading.duration(MAX_RUN_TIME, dev ? DevProfile.PATIENCE : DEFAULT_MAX_RUN_TIME);
-        Duration timeout = reading.duration(TIMEOUT, dev ? DevProfile.PATIENCE : DEFAULT_TIMEOUT);
+        Duration timeout = reading.duration(TIMEOUT, defaultTimeout(dev));
         Optional<RemoteOptions> remote =
                 reading.remote().map(options -> options.timeout(timeout).patience(patience));
         TransactionSettings transactions = reading.transactions(edition);
@@ -149,9 +149,14 @@ public record ApplicationSettings(
                 remote, patience, maxRunTime, transactions, identity, edition, dev);
     }
 
-    /** Returns the keys that are set but have no effect, because they need {@value #URL}. */
+    private static Duration defaultTimeout(boolean dev) {
+        return dev ? DevProfile.PATIENCE : DEFAULT_TIMEOUT;
+    }
+
+    /** Returns the keys that are changed but have no effect, because they need {@value #URL}. */
     public List<String> keysWithoutEffect(Function<String, Optional<String>> source) {
         Parser parser = new Parser(source);
+        Duration timeout = defaultTimeout(dev);
         return KEYS.keys().stream()
                 .filter(
                         key ->
@@ -163,6 +168,10 @@ public record ApplicationSettings(
                 .filter(key -> !TransactionSettings.KEYS.contains(key))
                 .filter(key -> !IdentitySettings.KEYS.contains(key))
                 .filter(key -> parser.text(key).isPresent())
+                .filter(
+                        key ->
+                                !key.equals(TIMEOUT)
+                                        || !parser.duration(key, timeout).equals(timeout))
                 .toList();
     }
 
@@ -233,21 +242,26 @@ public record ApplicationSettings(
                                 + TransactionSettings.MODE
                                 + "; set that to JOIN");
             }
-            needs(TransactionSettings.TAKEOVER, TransactionSettings.OUTBOX, "a data source");
-            needs(TransactionSettings.RETENTION, TransactionSettings.OUTBOX, "a data source");
             return new TransactionSettings(
                     mode,
                     text(TransactionSettings.OUTBOX),
-                    duration(TransactionSettings.TAKEOVER, TransactionSettings.DEFAULTS.takeover()),
-                    duration(
+                    outboxTime(
+                            TransactionSettings.TAKEOVER, TransactionSettings.DEFAULTS.takeover()),
+                    outboxTime(
                             TransactionSettings.RETENTION,
                             TransactionSettings.DEFAULTS.retention()));
         }
 
-        private void needs(String key, String other, String value) {
-            if (text(key).isPresent() && text(other).isEmpty()) {
-                problems.add(key + " needs " + other + "; set that to " + value);
+        private Duration outboxTime(String key, Duration otherwise) {
+            Duration time = duration(key, otherwise);
+            if (!time.equals(otherwise) && text(TransactionSettings.OUTBOX).isEmpty()) {
+                problems.add(
+                        key
+                                + " needs "
+                                + TransactionSettings.OUTBOX
+                                + "; set that to a data source");
             }
+            return time;
         }
 
         Optional<RemoteOptions> remote() {

@@ -216,4 +216,12 @@ class ApplicationSettingsTest {
         assertThat(read(local).keysWithoutEffect(name -> Optional.ofNullable(local.get(name))))
                 .containsExactly(key);
     }
+
+    @Test
+    void aChangedTimeOfTheOutboxNeedsAnOutbox() {
+        for (String key : List.of(TransactionSettings.TAKEOVER, TransactionSettings.RETENTION)) {
+            assertThatThrownBy(() -> read(Map.of(key, "2h")))
+                    .hasMessageContaining(key + " needs mpreg.client.outbox");
+        }
+    }
 }
