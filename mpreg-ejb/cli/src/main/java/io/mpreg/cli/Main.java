@@ -3,6 +3,7 @@ package io.mpreg.cli;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.mpreg.api.Guarantee;
+import io.mpreg.api.MpregConfigException;
 import io.mpreg.api.stream.StreamPosition;
 import io.mpreg.cli.connection.Connector;
 import io.mpreg.cli.terminal.CommandFailure;
@@ -106,13 +107,21 @@ public final class Main {
     private static int execute(Terminal terminal, ParseResult parsed) {
         for (String argument : parsed.originalArgs()) {
             if (!Terminal.isIntact(argument)) {
-                terminal.report(CommandFailure.undecodable("an argument"));
-                List<CommandLine> commands = parsed.asCommandLineList();
-                return commands.get(commands.size() - 1).getCommandSpec().exitCodeOnInvalidInput();
+                return refuse(terminal, parsed, CommandFailure.undecodable("an argument"));
             }
         }
-        FileArguments.check(parsed);
+        try {
+            FileArguments.prepare(parsed, terminal.edition());
+        } catch (MpregConfigException e) {
+            return refuse(terminal, parsed, CommandFailure.of(e));
+        }
         return new CommandLine.RunLast().execute(parsed);
+    }
+
+    private static int refuse(Terminal terminal, ParseResult parsed, CommandFailure failure) {
+        terminal.report(failure);
+        List<CommandLine> commands = parsed.asCommandLineList();
+        return commands.get(commands.size() - 1).getCommandSpec().exitCodeOnInvalidInput();
     }
 
     private static int wrongUse(Terminal terminal, ParameterException failure, String[] arguments) {

@@ -73,6 +73,20 @@ public enum EditionOption {
      */
     TEST_TRANSACTIONS(false, false, true, true),
 
+    /**
+     * On the command line, {@code -} is the standard input or output for {@code call}, {@code
+     * backup}, {@code restore} and {@code --file}. If false, it is a string for {@code call}, and
+     * otherwise the name of a file.
+     */
+    DASH_STREAMS(false, false, true, true),
+
+    /**
+     * The command line refuses a retention such as {@code 6M}, an import with an empty {@code
+     * --only}, and an empty path. If false, they mean minutes, all sections, and the working
+     * folder.
+     */
+    STRICT_COMMANDS(false, false, true, true),
+
     /** An exception of a receiver fails a test of the kit, unless the test expects it. */
     TEST_FAILURES(false, true, true, true),
 

@@ -1,6 +1,7 @@
 package io.mpreg.cli.command;
 
 import io.mpreg.api.Payload;
+import io.mpreg.api.edition.EditionOption;
 import io.mpreg.api.rpc.Command;
 import io.mpreg.api.rpc.RpcRequest;
 import io.mpreg.api.rpc.RpcResult;
@@ -62,7 +63,7 @@ public final class CallCommand extends BaseCommand implements Runnable {
     }
 
     private Payload value(String argument) {
-        return argument.equals("-")
+        return argument.equals("-") && terminal.edition().has(EditionOption.DASH_STREAMS)
                 ? new PayloadSource().whole(terminal, argument)
                 : Payloads.parse(argument);
     }

@@ -1,5 +1,6 @@
 package io.mpreg.cli.command;
 
+import io.mpreg.api.edition.EditionOption;
 import io.mpreg.cli.connection.Connector;
 import io.mpreg.cli.connection.RestClient;
 import io.mpreg.cli.terminal.CommandFailure;
@@ -80,6 +81,9 @@ public final class DefinitionsCommands extends BaseCommand {
 
     @Command(name = "import", description = "Checks a file, and makes the cluster agree with it.")
     void importFile(@Mixin Source source, @Mixin Confirmation confirmation) {
+        if ("".equals(source.only) && !isStrict()) {
+            source.only = null;
+        }
         Row body = body(source.file);
         Row plan = post("import", source, source.query().with("dryRun", true), body);
         List<Row> destroying =
@@ -114,11 +118,18 @@ public final class DefinitionsCommands extends BaseCommand {
     private Row body(String file) {
         try (InputStream in =
                 file.equals("-") ? terminal.in() : Files.newInputStream(Path.of(file))) {
-            return Row.of(
-                    "base64", Base64.getEncoder().encodeToString(in.readNBytes(MAX_BYTES + 1)));
+            byte[] bytes = in.readNBytes(MAX_BYTES + 1);
+            if (!isStrict() && bytes.length <= MAX_BYTES) {
+                bytes = MinuteRetentions.inFile(bytes);
+            }
+            return Row.of("base64", Base64.getEncoder().encodeToString(bytes));
         } catch (IOException e) {
             throw CommandFailure.ofFile(file, e);
         }
+    }
+
+    private boolean isStrict() {
+        return terminal.edition().has(EditionOption.STRICT_COMMANDS);
     }
 
     private Row post(String verb, Source source, Row query, Row body) {

@@ -4,6 +4,7 @@ import static io.mpreg.cli.connection.RestClient.path;
 
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregRequestException;
+import io.mpreg.api.edition.EditionOption;
 import io.mpreg.cli.connection.Connector;
 import io.mpreg.cli.terminal.CommandFailure;
 import io.mpreg.cli.terminal.Formats;
@@ -311,7 +312,7 @@ public final class QueueCommands extends BaseCommand {
         return Formats.count((long) count, "message");
     }
 
-    private static Row body(Map<String, String> settings) {
+    private Row body(Map<String, String> settings) {
         Map<String, Object> body = new LinkedHashMap<>();
         settings.forEach(
                 (name, text) -> {
@@ -324,6 +325,9 @@ public final class QueueCommands extends BaseCommand {
                         body.put(name, value);
                     }
                 });
+        if (!terminal.edition().has(EditionOption.STRICT_COMMANDS)) {
+            body.replaceAll(MinuteRetentions::inSetting);
+        }
         try {
             return new Row(SpelledSettings.toFields(body));
         } catch (MpregRequestException e) {

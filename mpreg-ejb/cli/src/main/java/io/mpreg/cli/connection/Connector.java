@@ -1,7 +1,6 @@
 package io.mpreg.cli.connection;
 
 import io.mpreg.api.MpregConfigException;
-import io.mpreg.api.edition.Edition;
 import io.mpreg.cli.terminal.CommandFailure;
 import io.mpreg.cli.terminal.Terminal;
 import io.mpreg.client.ConnectionState;
@@ -113,7 +112,7 @@ public final class Connector implements AutoCloseable {
     public RemoteMpregClient client() {
         if (client == null) {
             dialled = true;
-            client = MpregClients.connect(remote(), Edition.ofProcess());
+            client = MpregClients.connect(remote(), terminal.edition());
         }
         return client;
     }

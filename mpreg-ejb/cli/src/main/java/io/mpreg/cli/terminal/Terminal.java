@@ -1,6 +1,8 @@
 package io.mpreg.cli.terminal;
 
 import io.mpreg.api.ErrorCode;
+import io.mpreg.api.edition.Edition;
+import io.mpreg.wire.text.ProcessKeys;
 import java.io.BufferedReader;
 import java.io.Console;
 import java.io.IOException;
@@ -105,6 +107,11 @@ public final class Terminal {
             throw CommandFailure.undecodable("$" + name);
         }
         return Optional.ofNullable(environment.get(name)).filter(value -> !value.isBlank());
+    }
+
+    /** Returns the edition that the calling script was written for. */
+    public Edition edition() {
+        return Edition.read(key -> ProcessKeys.value(key, environment));
     }
 
     /** Returns the number of columns; a pipe has no limit. */
