@@ -6,7 +6,6 @@ import io.mpreg.api.queue.Durability;
 import io.mpreg.engine.cluster.spi.ErrorCodec;
 import io.mpreg.engine.cluster.spi.Member;
 import io.mpreg.engine.queue.cluster.directory.OwnerContext;
-import io.mpreg.engine.queue.cluster.directory.QueueDirectory;
 import io.mpreg.engine.queue.definition.KnownQueue;
 import io.mpreg.engine.queue.definition.QueueHome;
 import io.mpreg.engine.queue.definition.ReplicaChange;
@@ -44,7 +43,6 @@ final class RelocationAttempt {
 
     final long number;
     private final OwnerContext context;
-    private final QueueDirectory directory;
     private final KnownQueue known;
     private final HostedQueue source;
     private final LiveQueue queue;
@@ -70,7 +68,6 @@ final class RelocationAttempt {
      */
     RelocationAttempt(
             OwnerContext context,
-            QueueDirectory directory,
             KnownQueue known,
             LiveQueue queue,
             int replicas,
@@ -78,7 +75,6 @@ final class RelocationAttempt {
             BooleanSupplier stopping) {
         this.stopping = stopping;
         this.context = context;
-        this.directory = directory;
         this.known = known;
         this.queue = queue;
         this.number = context.shared().random.nextLong() | 1;

@@ -272,8 +272,7 @@ final class Relocations {
         }
         int next = last.isPresent() ? last.get().turn + 1 : turn++;
         RelocationAttempt attempt =
-                new RelocationAttempt(
-                        context, directory, known, queue, replicas, wanted, () -> stopping);
+                new RelocationAttempt(context, known, queue, replicas, wanted, () -> stopping);
         List<Member> successors = directory.hosts().successors();
         running.put(name, new Running(attempt.number, queue.load(), queue.stream().isPresent()));
         arrivedAt.remove(name);
