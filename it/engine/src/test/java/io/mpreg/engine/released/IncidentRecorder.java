@@ -179,7 +179,10 @@ final class IncidentRecorder {
         }
     }
 
-    /** Records a message that an operator is moving from a queue of a to one of c. Both have it. */
+    /**
+     * Records a message that an operator is moving from a queue of a to one of c. The source has
+     * noted the move, and the target has nothing yet.
+     */
     static void messageMove(Path archive) throws IOException {
         Path data = Files.createTempDirectory("mpreg-release");
         try (NodesOnFiles nodes = DataRecorder.secured(data, START)) {
@@ -196,7 +199,7 @@ final class IncidentRecorder {
             MessageAdministration messages = a.queues().administration(operator).messages();
             RedriveSpec all = RedriveSpec.all().to("elsewhere");
             nodes.call(() -> messages.move("source", MessageState.READY, all, false)).begin();
-            awaitStored(nodes, data.resolve("c"), "misplaced");
+            awaitStored(nodes, data.resolve("a/queues"), "elsewhere");
             Archives.pack(data, archive);
         }
     }

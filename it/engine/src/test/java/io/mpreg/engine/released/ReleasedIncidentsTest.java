@@ -142,7 +142,7 @@ class ReleasedIncidentsTest {
         }
 
         @Test
-        void aMessageThatTwoQueuesHaveStaysOnlyInItsTarget() throws IOException {
+        void theInterruptedMoveOfAMessageIsCompleted() throws IOException {
             openWithoutReplicas(SOON);
             expect("source");
             assertThat(nodes.call(() -> queues.purge("source"))).isZero();
