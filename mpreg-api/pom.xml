@@ -14,16 +14,11 @@
 
   <properties>
     <maven.javadoc.skip>false</maven.javadoc.skip>
+    <sources.skip>false</sources.skip>
+    <sources.includes>core/src/main/**,client/src/main/**,cdi/src/main/**</sources.includes>
   </properties>
 
   <dependencies>
-    <!-- Optional, because this jar contains the classes of its parts. -->
-    <dependency>
-      <groupId>io.mpreg</groupId>
-      <artifactId>mpreg-api-cdi</artifactId>
-      <version>${project.version}</version>
-      <optional>true</optional>
-    </dependency>
     <dependency>
       <groupId>jakarta.platform</groupId>
       <artifactId>jakarta.jakartaee-api</artifactId>
@@ -81,6 +76,22 @@
   </build>
 
   <profiles>
+    <!-- Always active in a clone. The published POM leaves out these modules, which no repository has. -->
+    <profile>
+      <id>unpublished</id>
+      <activation>
+        <file><exists>${basedir}/src</exists></file>
+      </activation>
+      <dependencies>
+        <!-- Optional, because this jar contains the classes of its parts. -->
+        <dependency>
+          <groupId>io.mpreg</groupId>
+          <artifactId>mpreg-api-cdi</artifactId>
+          <version>${project.version}</version>
+          <optional>true</optional>
+        </dependency>
+      </dependencies>
+    </profile>
     <profile>
       <id>release</id>
       <build>

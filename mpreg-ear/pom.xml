@@ -13,6 +13,10 @@
   <name>MPREG :: EAR</name>
   <description>The deployable archive; the API comes from the server's library or module</description>
 
+  <properties>
+    <sources.skip>false</sources.skip>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.mpreg</groupId>
@@ -34,10 +38,6 @@
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-jdk14</artifactId>
       <scope>runtime</scope>
-    </dependency>
-    <dependency>
-      <groupId>io.mpreg</groupId>
-      <artifactId>mpreg-packaging</artifactId>
     </dependency>
   </dependencies>
 
@@ -107,4 +107,20 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <!-- Always active in a clone. The published POM leaves out these modules, which no repository has. -->
+    <profile>
+      <id>unpublished</id>
+      <activation>
+        <file><exists>${basedir}/src</exists></file>
+      </activation>
+      <dependencies>
+        <dependency>
+          <groupId>io.mpreg</groupId>
+          <artifactId>mpreg-packaging</artifactId>
+        </dependency>
+      </dependencies>
+    </profile>
+  </profiles>
 </project>

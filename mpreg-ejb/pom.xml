@@ -15,6 +15,9 @@
 
   <properties>
     <javac.lint>-Xlint:all,-processing,-classfile</javac.lint>
+    <sources.skip>false</sources.skip>
+    <sources.includes>src/main/**,*/src/main/**</sources.includes>
+    <sources.excludes>cli/**,test-kit/**,${simulators}</sources.excludes>
   </properties>
 
   <dependencies>
@@ -22,13 +25,6 @@
       <groupId>io.mpreg</groupId>
       <artifactId>mpreg-api</artifactId>
       <scope>provided</scope>
-    </dependency>
-    <!-- Optional, because this jar contains the classes of its parts. -->
-    <dependency>
-      <groupId>io.mpreg</groupId>
-      <artifactId>mpreg-engine-node</artifactId>
-      <version>${project.version}</version>
-      <optional>true</optional>
     </dependency>
     <!-- The users of this jar do not see its parts, so it repeats their libraries. -->
     <dependency>
@@ -170,11 +166,11 @@
         <configuration>
           <target>
             <sync todir="${project.build.outputDirectory}/io/mpreg/engine">
-              <fileset dir="core/target/classes/io/mpreg/engine"/>
-              <fileset dir="journal/target/classes/io/mpreg/engine"/>
-              <fileset dir="cluster/target/classes/io/mpreg/engine"/>
+              <fileset dir="core/target/classes/io/mpreg/engine" excludes="${simulators}"/>
+              <fileset dir="journal/target/classes/io/mpreg/engine" excludes="${simulators}"/>
+              <fileset dir="cluster/target/classes/io/mpreg/engine" excludes="${simulators}"/>
               <fileset dir="cache/target/classes/io/mpreg/engine"/>
-              <fileset dir="queue/target/classes/io/mpreg/engine"/>
+              <fileset dir="queue/target/classes/io/mpreg/engine" excludes="${simulators}"/>
               <fileset dir="pubsub/target/classes/io/mpreg/engine"/>
               <fileset dir="rpc/target/classes/io/mpreg/engine"/>
               <fileset dir="federation/target/classes/io/mpreg/engine"/>
@@ -242,6 +238,22 @@
   </build>
 
   <profiles>
+    <!-- Always active in a clone. The published POM leaves out these modules, which no repository has. -->
+    <profile>
+      <id>unpublished</id>
+      <activation>
+        <file><exists>${basedir}/src</exists></file>
+      </activation>
+      <dependencies>
+        <!-- Optional, because this jar contains the classes of its parts. -->
+        <dependency>
+          <groupId>io.mpreg</groupId>
+          <artifactId>mpreg-engine-node</artifactId>
+          <version>${project.version}</version>
+          <optional>true</optional>
+        </dependency>
+      </dependencies>
+    </profile>
     <!-- An IDE compiles by itself and packs no parts, so it must see them as dependencies. -->
     <profile>
       <id>ide</id>

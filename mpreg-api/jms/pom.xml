@@ -18,6 +18,7 @@
   <properties>
     <maven.javadoc.skip>false</maven.javadoc.skip>
     <javac.lint>-Xlint:all,-processing,-classfile</javac.lint>
+    <sources.skip>false</sources.skip>
   </properties>
 
   <dependencies>

@@ -16,6 +16,10 @@
   <name>MPREG :: Resource adapter</name>
   <description>The provider of Jakarta Messaging, for Open Liberty and WildFly</description>
 
+  <properties>
+    <sources.skip>false</sources.skip>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.mpreg</groupId>

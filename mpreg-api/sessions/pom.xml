@@ -17,6 +17,7 @@
 
   <properties>
     <javac.lint>-Xlint:all,-processing,-classfile</javac.lint>
+    <sources.skip>false</sources.skip>
   </properties>
 
   <dependencies>

@@ -52,8 +52,15 @@
     </dependency>
     <dependency>
       <groupId>io.mpreg</groupId>
-      <artifactId>mpreg-cli</artifactId>
+      <artifactId>mpreg-installer</artifactId>
       <version>${project.version}</version>
+      <type>zip</type>
+    </dependency>
+    <dependency>
+      <groupId>io.mpreg</groupId>
+      <artifactId>mpreg-bom</artifactId>
+      <version>${project.version}</version>
+      <type>pom</type>
     </dependency>
     <dependency>
       <groupId>io.mpreg</groupId>
@@ -88,16 +95,10 @@
                 <property name="folder" location="${project.build.directory}/${release}"/>
                 <delete dir="${folder}"/>
                 <delete file="${folder}.zip"/>
-                <copy file="${io.mpreg:mpreg-ear:ear}" tofile="${folder}/mpreg.ear"/>
-                <copy file="${io.mpreg:mpreg-api:jar}" tofile="${folder}/mpreg-api.jar"/>
-                <copy file="${io.mpreg:mpreg-jms:jar}" tofile="${folder}/mpreg-jms.jar"/>
-                <copy file="${io.mpreg:mpreg-jms-rar:rar}" tofile="${folder}/mpreg-jms.rar"/>
-                <copy file="${io.mpreg:mpreg-jcache:jar}" tofile="${folder}/mpreg-jcache.jar"/>
-                <copy file="${io.mpreg:mpreg-sessions:jar}" tofile="${folder}/mpreg-sessions.jar"/>
-                <copy file="${io.mpreg:mpreg-reactive:jar}" tofile="${folder}/mpreg-reactive.jar"/>
+                <unzip src="${io.mpreg:mpreg-installer:zip}" dest="${folder}"/>
                 <copy file="${root}/mpreg-api/target/mpreg-api-${project.version}-javadoc.jar" tofile="${folder}/mpreg-api-javadoc.jar"/>
-                <copy todir="${folder}/bin" flatten="true">
-                  <fileset dir="${root}/mpreg-ejb/cli" includes="mpreg,mpreg.cmd,target/mpreg-cli.jar"/>
+                <copy todir="${folder}/bin">
+                  <fileset dir="${root}/mpreg-ejb/cli/src/main/bin"/>
                 </copy>
                 <copy todir="${folder}">
                   <fileset dir="${root}/liberty-config/src/main"/>

@@ -143,6 +143,7 @@
                     <include>io/mpreg/engine/journal/**</include>
                     <include>io/mpreg/engine/time/**</include>
                   </includes>
+                  <excludes>${simulators}</excludes>
                 </filter>
                 <!-- It would look like the licence of the whole jar. THIRD-PARTY.txt has its text. -->
                 <filter>

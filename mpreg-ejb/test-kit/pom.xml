@@ -17,6 +17,10 @@
 
   <properties>
     <maven.javadoc.skip>false</maven.javadoc.skip>
+    <sources.skip>false</sources.skip>
+    <sources.folder>..</sources.folder>
+    <sources.includes>test-kit/src/main/**,${simulators}</sources.includes>
+    <sources.excludes>**/target/**,**/src/test/**</sources.excludes>
   </properties>
 
   <dependencies>
@@ -109,43 +113,52 @@
 
   <build>
     <plugins>
-      <!-- The kit ships the simulated clock, disk and network of the engine's own tests. -->
+      <!-- The kit ships the simulated clock, disk and network of the engine's modules. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-antrun-plugin</artifactId>
+        <configuration>
+          <target>
+            <copy todir="${project.build.outputDirectory}">
+              <fileset dir="../core/target/classes" includes="${simulators}"/>
+              <fileset dir="../journal/target/classes" includes="${simulators}"/>
+              <fileset dir="../cluster/target/classes" includes="${simulators}"/>
+              <fileset dir="../queue/target/classes" includes="${simulators}"/>
+            </copy>
+          </target>
+        </configuration>
+        <!-- Before and after the compiler, for the same reasons as in mpreg-ejb. -->
         <executions>
           <execution>
-            <id>simulators</id>
-            <phase>generate-sources</phase>
+            <id>simulators-for-compiler</id>
+            <phase>process-resources</phase>
             <goals><goal>run</goal></goals>
-            <configuration>
-              <target>
-                <sync todir="${project.build.directory}/generated-sources/engine">
-                  <fileset dir="../core/src/test/java" includes="**/VirtualTime.java"/>
-                  <fileset dir="../journal/src/test/java" includes="**/HeapFolder.java"/>
-                  <fileset dir="../cluster/src/test/java" includes="**/SimulatedGroup.java,**/SimulatedNetwork.java"/>
-                  <fileset dir="../queue/src/test/java" includes="**/HeapStreams.java,**/MemoryStore.java"/>
-                </sync>
-              </target>
-            </configuration>
           </execution>
-        </executions>
-      </plugin>
-      <plugin>
-        <groupId>org.codehaus.mojo</groupId>
-        <artifactId>build-helper-maven-plugin</artifactId>
-        <executions>
           <execution>
             <id>simulators</id>
-            <goals><goal>add-source</goal></goals>
-            <configuration>
-              <sources>
-                <source>${project.build.directory}/generated-sources/engine</source>
-              </sources>
-            </configuration>
+            <phase>compile</phase>
+            <goals><goal>run</goal></goals>
           </execution>
         </executions>
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <!-- Always active in a clone. The published POM leaves out these modules, which no repository has. -->
+    <profile>
+      <id>unpublished</id>
+      <activation>
+        <file><exists>${basedir}/src</exists></file>
+      </activation>
+      <dependencies>
+        <dependency>
+          <groupId>io.mpreg</groupId>
+          <artifactId>mpreg-engine-queue</artifactId>
+          <version>${project.version}</version>
+          <optional>true</optional>
+        </dependency>
+      </dependencies>
+    </profile>
+  </profiles>
 </project>

@@ -113,6 +113,15 @@ class ArchitectureTest {
                     .dependOnClassesThat()
                     .resideInAPackage("org.apache.activemq.artemis..");
 
+    /** The root POM lists the simulators. The compiler sees them, but the EAR lacks them. */
+    @ArchTest
+    static final ArchRule onlyTestsUseTheSimulators =
+            noClasses()
+                    .should()
+                    .dependOnClassesThat()
+                    .haveNameMatching(
+                            ".*\\.(VirtualTime|HeapFolder|Simulated(Group|Network)|HeapStreams|MemoryStore).*");
+
     @ArchTest
     static final ArchRule enginePackagesFormNoCycle =
             slices().matching("io.mpreg.engine.(*)..").should().beFreeOfCycles();

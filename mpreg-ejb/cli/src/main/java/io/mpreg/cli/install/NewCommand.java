@@ -67,7 +67,7 @@ public final class NewCommand implements Runnable {
                 "Created " + folder + ". Run mvn liberty:dev there; its README.md has the rest.");
     }
 
-    private Starter starter(String name) {
+    private Starter starter(String name) throws IOException {
         if (!name.matches("[A-Za-z][\\w.-]{0,63}")
                 || name.matches("(?i)mpreg|health|metrics|java")) {
             throw CommandFailure.wrongUse(
@@ -87,11 +87,13 @@ public final class NewCommand implements Runnable {
             throw CommandFailure.wrongUse(
                     "--group is '" + group + "', should be a name such as com.example");
         }
-        URI url = repository == null ? Release.own().repository().toUri() : repository;
-        if (!url.isAbsolute()) {
+        URI url =
+                repository == null
+                        ? Release.own().repository(Release.version()).orElse(null)
+                        : repository;
+        if (url != null && !url.isAbsolute()) {
             throw CommandFailure.wrongUse("--repository must begin with https: or file:");
         }
-        return new Starter(
-                name, group.isEmpty() ? "org.example" : group, javaPackage, url.toASCIIString());
+        return new Starter(name, group.isEmpty() ? "org.example" : group, javaPackage, url);
     }
 }

@@ -8,6 +8,8 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The files to install, by their names in the unpacked release. A built clone has them elsewhere.
@@ -61,21 +63,43 @@ record Release(Path folder) {
         return Files.readAllBytes(file);
     }
 
-    Path repository() {
+    /** Returns the repository that a new project must name, or none after {@code mvn install}. */
+    Optional<URI> repository(String version) throws IOException {
         Path found =
-                folder.resolve(
-                                isClone()
-                                        ? "mpreg-ear/release/target/mpreg-"
-                                                + Release.class
-                                                        .getPackage()
-                                                        .getImplementationVersion()
-                                        : "")
+                folder.resolve(isClone() ? "mpreg-ear/release/target/mpreg-" + version : "")
                         .resolve("repository");
-        if (!Files.isDirectory(found)) {
+        if (Files.isDirectory(found)) {
+            return Optional.of(found.toUri());
+        }
+        if (!isClone()) {
             throw CommandFailure.wrongUse(
                     found + " is missing; use the command of the release, or give --repository");
         }
-        return found;
+        if (!isInstalled(version)) {
+            throw CommandFailure.wrongUse(
+                    "MPREG "
+                            + version
+                            + " is not in your local Maven repository; run 'mvn install -DskipTests' in "
+                            + folder
+                            + ", or give --repository");
+        }
+        return Optional.empty();
+    }
+
+    private boolean isInstalled(String version) throws IOException {
+        Path note = folder.resolve("mpreg-ear/installer/target/local-repository.txt");
+        if (!Files.isRegularFile(note)) {
+            return false;
+        }
+        Path group = Path.of(Files.readString(note), "io", "mpreg");
+        // Maven installs the installer after all other artifacts that a project needs.
+        return Stream.of("mpreg-bom", "mpreg-installer")
+                .map(name -> group.resolve(Path.of(name, version, name + "-" + version + ".pom")))
+                .allMatch(Files::isRegularFile);
+    }
+
+    static String version() {
+        return Release.class.getPackage().getImplementationVersion();
     }
 
     String text(String name) throws IOException {
@@ -86,12 +110,6 @@ record Release(Path folder) {
         String module = MODULES.get(name);
         return module == null
                 ? "liberty-config/src/main/" + name
-                : module
-                        + "/target/"
-                        + name.replace(
-                                ".jar",
-                                "-"
-                                        + Release.class.getPackage().getImplementationVersion()
-                                        + ".jar");
+                : module + "/target/" + name.replace(".jar", "-" + version() + ".jar");
     }
 }

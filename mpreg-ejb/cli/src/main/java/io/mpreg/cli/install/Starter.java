@@ -2,6 +2,7 @@ package io.mpreg.cli.install;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -11,12 +12,15 @@ import java.util.Objects;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The files of a new project. The templates are the project {@code shop} of the group {@code
  * org.example}.
+ *
+ * @param repository null if the local Maven repository has MPREG
  */
-record Starter(String name, String group, String javaPackage, String repository) {
+record Starter(String name, String group, String javaPackage, @Nullable URI repository) {
 
     private static final List<String> FILES =
             List.of(
@@ -37,14 +41,20 @@ record Starter(String name, String group, String javaPackage, String repository)
     private static final Pattern VARIABLE =
             Pattern.compile("(?<=package )(shop)|\\bshop\\b|org\\.example|REPOSITORY");
 
+    private static final Pattern REPOSITORY_ELEMENTS =
+            Pattern.compile("(?s) *<(mpreg\\.repository|repositories)>.*?</\\1>\\R+");
+
     void writeTo(Path folder) throws IOException {
         for (String file : FILES) {
             try (InputStream template =
                     Objects.requireNonNull(
                             Starter.class.getResourceAsStream("/starter/" + file), file)) {
-                String text =
-                        VARIABLE.matcher(
-                                        new String(template.readAllBytes(), StandardCharsets.UTF_8))
+                String text = new String(template.readAllBytes(), StandardCharsets.UTF_8);
+                if (repository == null) {
+                    text = REPOSITORY_ELEMENTS.matcher(text).replaceAll("");
+                }
+                text =
+                        VARIABLE.matcher(text)
                                 .replaceAll(found -> Matcher.quoteReplacement(value(found)));
                 Path target =
                         folder.resolve(
@@ -60,7 +70,7 @@ record Starter(String name, String group, String javaPackage, String repository)
         return switch (found.group()) {
             case "shop" -> found.group(1) == null ? name : javaPackage;
             case "org.example" -> group;
-            default -> repository.replace("&", "&amp;");
+            default -> Objects.requireNonNull(repository).toASCIIString().replace("&", "&amp;");
         };
     }
 }

@@ -1,0 +1,102 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0"
+         xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 https://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+
+  <parent>
+    <groupId>io.mpreg</groupId>
+    <artifactId>mpreg</artifactId>
+    <version>0.5.0</version>
+    <relativePath>../../pom.xml</relativePath>
+  </parent>
+  <artifactId>mpreg-bom</artifactId>
+  <packaging>pom</packaging>
+  <name>MPREG :: BOM</name>
+  <description>The versions of MPREG's artifacts</description>
+
+  <dependencyManagement>
+    <dependencies>
+      <dependency>
+        <groupId>io.mpreg</groupId>
+        <artifactId>mpreg-api</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.mpreg</groupId>
+        <artifactId>mpreg-jms</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.mpreg</groupId>
+        <artifactId>mpreg-jms-rar</artifactId>
+        <version>${project.version}</version>
+        <type>rar</type>
+      </dependency>
+      <dependency>
+        <groupId>io.mpreg</groupId>
+        <artifactId>mpreg-jcache</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.mpreg</groupId>
+        <artifactId>mpreg-sessions</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.mpreg</groupId>
+        <artifactId>mpreg-reactive</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.mpreg</groupId>
+        <artifactId>mpreg-test</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.mpreg</groupId>
+        <artifactId>mpreg-ejb</artifactId>
+        <version>${project.version}</version>
+        <type>ejb</type>
+      </dependency>
+      <dependency>
+        <groupId>io.mpreg</groupId>
+        <artifactId>mpreg-web</artifactId>
+        <version>${project.version}</version>
+        <type>war</type>
+      </dependency>
+      <dependency>
+        <groupId>io.mpreg</groupId>
+        <artifactId>mpreg-ear</artifactId>
+        <version>${project.version}</version>
+        <type>ear</type>
+      </dependency>
+      <dependency>
+        <groupId>io.mpreg</groupId>
+        <artifactId>mpreg-ejb</artifactId>
+        <version>${project.version}</version>
+        <classifier>health</classifier>
+      </dependency>
+      <dependency>
+        <groupId>io.mpreg</groupId>
+        <artifactId>mpreg-installer</artifactId>
+        <version>${project.version}</version>
+        <type>zip</type>
+      </dependency>
+    </dependencies>
+  </dependencyManagement>
+
+  <build>
+    <plugins>
+      <!-- With its parent, the BOM would also impose the versions of MPREG's libraries. -->
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>flatten-maven-plugin</artifactId>
+        <configuration>
+          <updatePomFile>true</updatePomFile>
+          <pomElements><dependencyManagement>interpolate</dependencyManagement></pomElements>
+        </configuration>
+      </plugin>
+    </plugins>
+  </build>
+</project>
