@@ -143,13 +143,8 @@
     <server.tags>smoke</server.tags>
     <!-- The quick tests of a module end before a second JVM pays. -->
     <engine.forks>1</engine.forks>
-    <tier.left>
-      Left to .ci/run: format and lint, the tests tagged slow or external, the rest of the contract suite, adapters and faults on servers, coverage.
-      ${release.left}
-    </tier.left>
-    <release.left>Left to .ci/run release: zip, Javadoc, tutorial, chart, the contract suite of 0.3.0.</release.left>
     <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
-    <!-- A named test is in one module of many. BuildReport fails if it is in none. -->
+    <!-- A named test is in one module of many. The execution named-test-ran fails if it is in none. -->
     <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
     <failsafe.failIfNoSpecifiedTests>false</failsafe.failIfNoSpecifiedTests>
     <jacoco.skip>true</jacoco.skip>
@@ -424,6 +419,8 @@
           <configuration>
             <argLine>${test.argLine} ${short-lived.argLine}</argLine>
             <groups>${unit.tags}</groups>
+            <!-- Only the failures and totals of a module. .mvn/jvm.config quietens the other plugins. -->
+            <statelessTestsetInfoReporter><disable>true</disable></statelessTestsetInfoReporter>
           </configuration>
         </plugin>
         <plugin>
@@ -433,6 +430,7 @@
           <configuration>
             <argLine>${test.argLine} ${short-lived.argLine}</argLine>
             <groups>${server.tags}</groups>
+            <statelessTestsetInfoReporter><disable>true</disable></statelessTestsetInfoReporter>
           </configuration>
         </plugin>
         <plugin>
@@ -504,6 +502,29 @@
           <groupId>org.codehaus.mojo</groupId>
           <artifactId>build-helper-maven-plugin</artifactId>
           <version>3.6.0</version>
+          <executions>
+            <!-- Only with -Dtest or -Dit.test: the module that needs all others fails if none has run a test. -->
+            <execution>
+              <id>named-test-ran</id>
+              <phase>none</phase>
+              <goals><goal>bsh-property</goal></goals>
+              <configuration>
+                <source><![CDATA[
+                  modules = session.getProjects();
+                  none = session.getProjectDependencyGraph().getUpstreamProjects(project, true).size() == modules.size() - 1;
+                  if (none) for (module : modules) for (plugin : new String[] {"surefire", "failsafe"}) {
+                    reports = new File(module.getBuild().getDirectory(), plugin + "-reports").listFiles();
+                    if (reports != null) for (report : reports)
+                      if (report.getName().startsWith("TEST-") && report.lastModified() >= session.getStartTime().getTime()) none = false;
+                  }
+                  if (none) {
+                    log.error("No test in these modules has the given name.");
+                    throw new IllegalArgumentException();
+                  }
+                ]]></source>
+              </configuration>
+            </execution>
+          </executions>
         </plugin>
         <plugin>
           <groupId>org.codehaus.mojo</groupId>
@@ -742,7 +763,6 @@
         <unit.tags>slow | external</unit.tags>
         <engine.forks>2</engine.forks>
         <server.tags>!smoke</server.tags>
-        <tier.left>${release.left}</tier.left>
       </properties>
     </profile>
     <!-- The quick and the slow tests in one run. -->
@@ -752,7 +772,6 @@
         <unit.tags>!release</unit.tags>
         <engine.forks>2</engine.forks>
         <server.tags>any() | none()</server.tags>
-        <tier.left>${release.left}</tier.left>
       </properties>
     </profile>
     <!-- Records which lines of the engine the tests run. it/coverage reports them. -->
@@ -768,7 +787,6 @@
       <properties>
         <unit.tags>release</unit.tags>
         <skipITs>true</skipITs>
-        <tier.left/>
       </properties>
       <modules>
         <module>mpreg-ear/release</module>
@@ -810,6 +828,17 @@
       <properties>
         <unit.tags>any() | none()</unit.tags>
       </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>build-helper-maven-plugin</artifactId>
+            <executions>
+              <execution><id>named-test-ran</id><phase>test</phase></execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
     </profile>
     <!-- Likewise on a server. -->
     <profile>
@@ -820,6 +849,17 @@
       <properties>
         <server.tags>any() | none()</server.tags>
       </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>build-helper-maven-plugin</artifactId>
+            <executions>
+              <execution><id>named-test-ran</id><phase>verify</phase></execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
     </profile>
     <!-- With -pl MODULE -am: builds the modules that it needs, without running their tests. -->
     <profile>
@@ -843,41 +883,15 @@
         </plugins>
       </build>
     </profile>
-    <!-- Short output, by it/report. With -Dlong-output, Maven prints its own. -->
+    <!-- Leaves the tests on servers. The opposite is -DskipITs. -->
     <profile>
-      <id>short-output</id>
-      <activation>
-        <property><name>!long-output</name></property>
-      </activation>
+      <id>no-unit-tests</id>
       <build>
         <plugins>
-          <!-- Maven takes extensions only from a repository, so this compiles and loads the listener. -->
           <plugin>
-            <groupId>org.codehaus.mojo</groupId>
-            <artifactId>build-helper-maven-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>report</id>
-                <inherited>false</inherited>
-                <phase>validate</phase>
-                <goals><goal>bsh-property</goal></goals>
-                <configuration>
-                  <source>
-                    sources = new File(project.getBasedir(), "it/report/src/main/java");
-                    classes = new File(project.getBuild().getDirectory(), "report");
-                    maven = session.getClass().getClassLoader();
-                    libraries = "";
-                    for (jar : maven.getURLs()) libraries += new File(jar.toURI()) + File.pathSeparator;
-                    status = com.sun.tools.javac.Main.compile(new String[] {"-proc:none", "-nowarn", "-cp", libraries, "-d", "" + classes,
-                        sources + "/io/mpreg/it/report/BuildReport.java", sources + "/io/mpreg/it/report/TestResults.java"});
-                    if (status == 0) {
-                      report = new URLClassLoader(new URL[] {classes.toURI().toURL()}, maven).loadClass("io.mpreg.it.report.BuildReport");
-                      report.getMethod("install", new Class[] {session.getClass()}).invoke(null, new Object[] {session});
-                    }
-                  </source>
-                </configuration>
-              </execution>
-            </executions>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <configuration><skip>true</skip></configuration>
           </plugin>
         </plugins>
       </build>

@@ -10,14 +10,36 @@
   </parent>
   <artifactId>mpreg-it-report</artifactId>
   <name>MPREG :: Output of the build</name>
-  <description>A line for each module, and the failed tests last. This module lints and tests the code, which the root pom loads</description>
+  <description>The last module of a build, which counts the tests of all modules</description>
 
   <dependencies>
+    <!-- These put this module last. No other module depends on them. -->
     <dependency>
-      <groupId>org.apache.maven</groupId>
-      <artifactId>maven-core</artifactId>
-      <version>3.8.6</version>
-      <scope>provided</scope>
+      <groupId>io.mpreg</groupId><artifactId>mpreg-bom</artifactId><version>${project.version}</version><type>pom</type><scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.mpreg</groupId><artifactId>mpreg-installer</artifactId><version>${project.version}</version><type>pom</type><scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.mpreg</groupId><artifactId>mpreg-it-engine</artifactId><version>${project.version}</version><type>pom</type><scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.mpreg</groupId><artifactId>mpreg-it-compatibility</artifactId><version>${project.version}</version><type>pom</type><scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.mpreg</groupId><artifactId>mpreg-it-rules</artifactId><version>${project.version}</version><type>pom</type><scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.mpreg</groupId><artifactId>mpreg-container-tests</artifactId><version>${project.version}</version><type>pom</type><scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.mpreg</groupId><artifactId>mpreg-it-tutorial</artifactId><version>${project.version}</version><type>pom</type><scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.mpreg</groupId><artifactId>mpreg-it-liberty</artifactId><version>${project.version}</version><type>pom</type><scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.mpreg</groupId><artifactId>mpreg-it-wildfly</artifactId><version>${project.version}</version><type>pom</type><scope>test</scope>
     </dependency>
     <dependency>
       <groupId>org.jspecify</groupId>
@@ -35,4 +57,30 @@
       <scope>test</scope>
     </dependency>
   </dependencies>
+
+  <build>
+    <plugins>
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>exec-maven-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>summary</id>
+            <phase>verify</phase>
+            <goals><goal>java</goal></goals>
+            <configuration>
+              <!-- .ci/run prints the summary itself, also after a failure. -->
+              <skip>${summary.skip}</skip>
+              <mainClass>io.mpreg.it.report.TestSummary</mainClass>
+              <arguments>
+                <argument>${project.basedir}/../..</argument>
+                <argument>${maven.build.timestamp}</argument>
+                <argument>All modules are built. The lint and the slower tests run with .ci/run.</argument>
+              </arguments>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+    </plugins>
+  </build>
 </project>

@@ -1,6 +1,6 @@
 /**
- * The output of the Maven build. The root pom compiles this package and loads it into Maven before
- * any module is built. Start at {@link io.mpreg.it.report.BuildReport}.
+ * The summary of the tests, with which {@code mvn verify} and {@code .ci/run} end. Start at {@link
+ * io.mpreg.it.report.TestSummary}.
  */
 @NullMarked
 package io.mpreg.it.report;

@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.time.Instant;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -72,6 +73,17 @@ class TestResultsTest {
 
         assertThat(TestResults.read(target, START).failures())
                 .contains("ATest.fails: not ok 2 - breaks", "no space left");
+    }
+
+    @Test
+    void theSummaryCountsNestedModulesButNoProjectThatATestBuilt() throws IOException {
+        for (String module : List.of("./", "a/", "a/b/", "a/target/shop/")) {
+            report(module + "target/surefire", module.equals("a/b/") ? FAILED : PASSED);
+            Files.createFile(target.resolve(module + "pom.xml"));
+        }
+
+        assertThat(String.join("\n", TestSummary.lines(target, START).toList()))
+                .startsWith("2 passed, 1 failed, 0 skipped\nFailed tests:\n  ATest.fails");
     }
 
     private Path report(String plugin, String tests) throws IOException {
