@@ -1,0 +1,71 @@
+# Runs each part of .ci/run as a job. The release tier and the faults run nightly and on request.
+name: CI
+
+on:
+  push:
+    branches: [main]
+  pull_request:
+  schedule:
+    - cron: "17 2 * * *"
+  workflow_dispatch:
+
+permissions:
+  contents: read
+
+concurrency:
+  group: ${{ github.event_name }}-${{ github.ref }}
+  cancel-in-progress: ${{ github.event_name == 'pull_request' }}
+
+jobs:
+  part:
+    name: ${{ matrix.part }}
+    strategy:
+      fail-fast: false
+      matrix:
+        part: >-
+          ${{ fromJSON((github.event_name == 'push' || github.event_name == 'pull_request')
+          && '["lint", "unit", "servers"]'
+          || '["lint", "unit", "servers", "release", "faults"]') }}
+    runs-on: ubuntu-24.04
+    timeout-minutes: 120
+    # .ci/install names the packages of Debian. The init process reaps the servers that tests kill.
+    container:
+      image: node:20-bookworm
+      options: --init --shm-size=1g
+    env:
+      LANG: C.UTF-8
+    steps:
+      # The checks of compatibility and upgrade build the last release from its commit.
+      - uses: actions/checkout@v5
+        with:
+          fetch-depth: 0
+          persist-credentials: false
+      - name: Install Maven
+        run: apt-get update && apt-get install -y --no-install-recommends maven
+      # The last version is the default.
+      - uses: actions/setup-java@v5
+        with:
+          distribution: temurin
+          java-version: |
+            25
+            17
+      - uses: actions/cache@v4
+        with:
+          path: /root/.m2/repository
+          key: maven-${{ matrix.part }}-${{ hashFiles('**/pom.xml', '!**/target/**') }}
+          restore-keys: maven-${{ matrix.part }}-
+      - uses: azure/setup-helm@v4
+        if: matrix.part == 'release'
+      - name: .ci/run ${{ matrix.part }}
+        run: |
+          git config --global --add safe.directory "$PWD"
+          JAVA25_HOME=$JAVA_HOME_25_X64 .ci/run ${{ matrix.part }}
+      - uses: actions/upload-artifact@v4
+        if: failure() || cancelled()
+        with:
+          name: reports-${{ matrix.part }}
+          retention-days: 14
+          path: |
+            **/target/*-reports/
+            **/target/**/*.log
+            it/*/target/console/
