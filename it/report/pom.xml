@@ -13,7 +13,7 @@
   <description>The last module of a build, which counts the tests of all modules</description>
 
   <dependencies>
-    <!-- These put this module last. No other module depends on them. -->
+    <!-- These put this module last. -->
     <dependency>
       <groupId>io.mpreg</groupId><artifactId>mpreg-bom</artifactId><version>${project.version}</version><type>pom</type><scope>test</scope>
     </dependency>
@@ -40,6 +40,15 @@
     </dependency>
     <dependency>
       <groupId>io.mpreg</groupId><artifactId>mpreg-it-wildfly</artifactId><version>${project.version}</version><type>pom</type><scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.mpreg</groupId><artifactId>mpreg-faults</artifactId><version>${project.version}</version><type>pom</type><scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.mpreg</groupId><artifactId>mpreg-adapters</artifactId><version>${project.version}</version><type>pom</type><scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.mpreg</groupId><artifactId>mpreg-billing</artifactId><version>${project.version}</version><type>pom</type><scope>test</scope>
     </dependency>
     <dependency>
       <groupId>org.jspecify</groupId>

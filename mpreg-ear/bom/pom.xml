@@ -94,7 +94,7 @@
         <artifactId>flatten-maven-plugin</artifactId>
         <configuration>
           <updatePomFile>true</updatePomFile>
-          <pomElements><dependencyManagement>interpolate</dependencyManagement></pomElements>
+          <pomElements><dependencyManagement>keep</dependencyManagement></pomElements>
         </configuration>
       </plugin>
     </plugins>
