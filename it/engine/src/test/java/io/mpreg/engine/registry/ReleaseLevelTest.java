@@ -115,6 +115,8 @@ class ReleaseLevelTest {
     void aNodeBelowTheLevelIsRefusedByNameAndLeadsNoNewcomerAstray() {
         form(V0_5, "a", "b", "c");
         start(V0_4, "old");
+        // The simulator offers a newcomer the node that has run longest first.
+        List.of("a", "b", "c").forEach(id -> start(V0_5, id));
         start(V0_5, "new");
 
         for (String id : List.of("a", "new")) {
@@ -148,6 +150,8 @@ class ReleaseLevelTest {
     void aNodeThatSkipsAReleaseWaitsForTheOthers() {
         form(V0_3, "a", "b");
         lab.create("a", "orders");
+        // After a crash, b still has the unlimited lease of a pair.
+        lab.kill("b");
         start(V0_5, "b");
 
         assertThat(cluster("b").standing().isCurrent()).isFalse();
