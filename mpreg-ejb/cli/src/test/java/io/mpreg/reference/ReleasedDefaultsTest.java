@@ -2,11 +2,18 @@ package io.mpreg.reference;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.mpreg.api.edition.Edition;
+import io.mpreg.api.edition.EditionOption;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -23,15 +30,26 @@ class ReleasedDefaultsTest {
     private static final Map<String, String> RESTATED =
             Map.of(
                     // These limits dropped confirmed messages only if the key was set.
-                    "mpreg.pubsub.durable-time", "`never`",
-                    "mpreg.queue.group-time", "`never`",
-                    "mpreg.queue.max-dead-letters", "`never`",
-                    "mpreg.rpc.durable-time", "`never`",
+                    "mpreg.pubsub.durable-time",
+                    "`never`",
+                    "mpreg.queue.group-time",
+                    "`never`",
+                    "mpreg.queue.max-dead-letters",
+                    "`never`",
+                    "mpreg.rpc.durable-time",
+                    "`never`",
+                    // The edition without a key had no name.
+                    "mpreg.client.compatibility",
+                    "`0.4`",
                     // These were described in words that are no value of the key.
-                    "mpreg.client.transactions", "`WARN`",
-                    "mpreg.queue.max-fan-out", "`never`",
-                    "mpreg.queue.replicas", "",
-                    "mpreg.federation.allow", "");
+                    "mpreg.client.transactions",
+                    "`WARN`",
+                    "mpreg.queue.max-fan-out",
+                    "`never`",
+                    "mpreg.queue.replicas",
+                    "",
+                    "mpreg.federation.allow",
+                    "");
 
     private static final Pattern ROW = Pattern.compile("(?m)^\\| `(mpreg\\.[^`]+)` \\|([^|]*)\\|");
 
@@ -60,6 +78,22 @@ class ReleasedDefaultsTest {
                                                         + current.getOrDefault(key, "no key")))
                 .as("changed defaults; a better default belongs in an edition")
                 .isEmpty();
+    }
+
+    @Test
+    void noReleasedEditionHasChanged() throws IOException {
+        assertThat(Edition.read(key -> Optional.empty()).release().number()).isEqualTo("0.4");
+        assertThat(Stream.of(EditionOption.values()).map(ReleasedDefaultsTest::releasedColumns))
+                .as(
+                        "the defaults in 0.2, 0.3 and 0.4; a new option adds a line with the behaviour of these releases")
+                .hasSameElementsAs(
+                        Files.readAllLines(Path.of("src/test/resources/released/editions.txt")));
+    }
+
+    private static String releasedColumns(EditionOption option) {
+        return Stream.of("0.2", "0.3", "0.4")
+                .map(release -> Edition.of(release).value(option))
+                .collect(Collectors.joining(" ", option.key() + " ", ""));
     }
 
     private static Map<String, String> defaults(String tables) {

@@ -38,7 +38,10 @@ public enum Compatibility {
      */
     V0_5("0.5");
 
-    /** The release whose behaviour the client keeps, also as a system property outside a server. */
+    /**
+     * The release that the application was written for, from {@code 0.2} to {@code 0.5}. It sets
+     * the defaults of further keys. See {@code docs/reference/editions.md}. Default: {@code 0.4}.
+     */
     public static final String KEY = "mpreg.client.compatibility";
 
     private static final Pattern VERSION =

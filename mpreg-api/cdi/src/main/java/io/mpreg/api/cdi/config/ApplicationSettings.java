@@ -82,12 +82,6 @@ public record ApplicationSettings(
      */
     public static final String SCHEDULES_OFF = "mpreg.client.schedules-off";
 
-    /**
-     * The release that the application was written for, from {@code 0.2} to {@code 0.5}. It sets
-     * the defaults of further keys. See {@code docs/reference/editions.md}. Default: {@code 0.4}.
-     */
-    static final String COMPATIBILITY = "mpreg.client.compatibility";
-
     /** All configuration keys of a client. */
     public static final KnownKeys KEYS =
             new KnownKeys(
