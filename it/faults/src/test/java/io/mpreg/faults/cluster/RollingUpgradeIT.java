@@ -1,7 +1,10 @@
 package io.mpreg.faults.cluster;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.contentOf;
 
+import io.mpreg.bench.Await;
 import io.mpreg.bench.report.Lines;
 import io.mpreg.bench.server.Build;
 import io.mpreg.faults.load.NameFlow;
@@ -10,6 +13,9 @@ import io.mpreg.faults.rig.Rig;
 import io.mpreg.faults.rig.RigNode;
 import io.mpreg.faults.rig.RigPlan;
 import io.mpreg.faults.tier.FaultTier;
+import io.mpreg.wire.Fields;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -56,6 +62,7 @@ class RollingUpgradeIT extends FaultTier {
                 assertServes(rig, run, List.of());
                 FaultsWorkload.judge(run, lines, Map.of("seed", seed()));
             }
+            assertRefusesTheLastRelease(rig, rig.nodes().get(0));
         }
     }
 
@@ -73,6 +80,12 @@ class RollingUpgradeIT extends FaultTier {
                     .filteredOn(member -> lastRelease().equals(versions.get(member.id())))
                     .as("the old nodes, as %s sees them: %s", node, versions)
                     .hasSameElementsAs(outdated);
+            if (!outdated.contains(node)) {
+                awaitLevel(
+                        node,
+                        outdated.isEmpty() ? versions.get(node.id()) : lastRelease(),
+                        outdated);
+            }
         }
         lines.progress(
                 "%s: %s, %d confirmed"
@@ -80,6 +93,47 @@ class RollingUpgradeIT extends FaultTier {
                                 run.phase(),
                                 versionsSeenBy(rig.nodes().get(0)),
                                 run.findings().confirmed()));
+    }
+
+    /* The level never falls, so this wait also fails for a level that has risen too early. */
+    private static void awaitLevel(RigNode node, String version, List<RigNode> outdated)
+            throws InterruptedException {
+        String level = levelOf(version);
+        List<String> holders = outdated.stream().map(RigNode::id).sorted().toList();
+        Await.until(
+                () ->
+                        "the level %s, held by %s, in %s"
+                                .formatted(level, holders, node.probe().registry().fields()),
+                () -> {
+                    Fields registry = node.probe().registry();
+                    return registry.text("level").equals(level)
+                            && registry.texts("heldBackBy").equals(holders);
+                });
+    }
+
+    private void assertRefusesTheLastRelease(Rig rig, RigNode node)
+            throws IOException, InterruptedException {
+        rig.wipe(List.of(node));
+        rig.awaitExclusion(node, rig.others(node));
+        rig.deploy(node, Optional.of(old));
+        rig.start(node);
+
+        String refusal = "node '%s' runs release %s".formatted(node, levelOf(lastRelease()));
+        for (RigNode witness : rig.nodes()) {
+            Path log = witness.spec().log();
+            Await.until(
+                    () -> "\"" + refusal + "\" in " + log,
+                    () -> contentOf(log.toFile(), ISO_8859_1).contains(refusal));
+        }
+        assertThat(versionsSeenBy(node)).isEqualTo(Map.of(node.id(), lastRelease()));
+        rig.awaitCurrent(rig.others(node));
+        assertThat(rig.others(node))
+                .flatMap(other -> other.probe().members())
+                .doesNotContain(node.id());
+    }
+
+    private static String levelOf(String version) {
+        return version.substring(0, version.lastIndexOf('.'));
     }
 
     private static Map<String, String> versionsSeenBy(RigNode node) {
