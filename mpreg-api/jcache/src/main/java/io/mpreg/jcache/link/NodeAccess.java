@@ -6,7 +6,7 @@ import io.mpreg.api.MpregClient;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.MpregUnavailableException;
 import io.mpreg.api.cache.CacheClient;
-import io.mpreg.api.edition.Edition;
+import io.mpreg.api.codec.Codecs;
 import io.mpreg.client.ClientThreads;
 import io.mpreg.client.ConnectionState;
 import io.mpreg.client.MpregClients;
@@ -124,8 +124,10 @@ public final class NodeAccess implements AutoCloseable {
             throw new IllegalStateException("the cache manager is closed");
         }
         if (remote == null) {
+            // Not the edition of the process, because 0.2 would open the guarded regions of
+            // sessions.
             RemoteMpregClient made =
-                    MpregClients.connect(settings.remote().orElseThrow(), Edition.DEFAULT);
+                    MpregClients.connect(settings.remote().orElseThrow(), Codecs.plain().edition());
             made.onState(
                     state -> {
                         if (state == ConnectionState.CONNECTED) {
