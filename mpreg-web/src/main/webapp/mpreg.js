@@ -457,7 +457,8 @@ function sharedEventDemandOf({ commands, oneEventEach }) {
   const refers = (value) => value instanceof Object && !("$lit" in value) && ("$event" in value || Object.values(value).some(refers));
   const waits = (command) => command?.after?.length > 0 || refers([command?.args, command?.kwargs]);
   const shares = oneEventEach === false && commands.filter(waits).length > 1;
-  return shares ? { field: "oneEventEach", feature: "workflowOptions", what: "this option" } : undefined;
+  const what = "one event that ends several waits, as editions before 0.4 have it";
+  return shares ? { field: "oneEventEach", feature: "workflowOptions", what } : undefined;
 }
 
 /* Returns the options of an edition. One that the program sets beats its default. */

@@ -375,15 +375,7 @@ public class MpregExtension implements Extension {
 
     private void checkPayloads(AfterDeploymentValidation validation) {
         try {
-            // A wrong transaction mode fails the application's operations, and not its deployment.
-            Function<String, Optional<String>> keys = configuration.get();
-            Edition edition =
-                    Edition.read(
-                            key ->
-                                    key.equals(EditionOption.TRANSACTIONS.key())
-                                            ? Optional.empty()
-                                            : keys.apply(key));
-            boolean lenient = !edition.has(EditionOption.TYPED_PAYLOADS);
+            boolean lenient = !editionToDeploy().has(EditionOption.TYPED_PAYLOADS);
             codec.rules()
                     .map(payloads::check)
                     .orElse(List.of())
@@ -393,8 +385,20 @@ public class MpregExtension implements Extension {
                                     : text ->
                                             validation.addDeploymentProblem(
                                                     new DeploymentException(text)));
-        } catch (MpregConfigException e) {
+        } catch (MpregConfigException | DeploymentException e) {
             validation.addDeploymentProblem(e);
+        }
+    }
+
+    /* A wrong transaction mode fails the application's operations, and not its deployment. */
+    private Edition editionToDeploy() {
+        Function<String, Optional<String>> keys = configuration.get();
+        String mode = EditionOption.TRANSACTIONS.key();
+        try {
+            return Edition.read(key -> key.equals(mode) ? Optional.empty() : keys.apply(key));
+        } catch (MpregConfigException e) {
+            // Open Liberty logs only the message of the outermost exception.
+            throw new DeploymentException(e.code().id() + ": " + e.getMessage(), e);
         }
     }
 

@@ -5,6 +5,7 @@ import io.mpreg.api.Headers;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.MpregRequestException;
 import io.mpreg.api.Payload;
+import io.mpreg.api.edition.EditionOption;
 import io.mpreg.api.monitor.TraceContext;
 import io.mpreg.api.queue.QueueMessage;
 import io.mpreg.api.rpc.RpcRequest;
@@ -186,7 +187,11 @@ public final class Request {
                             && calls.get().stream()
                                     .filter(this::isWorkflow)
                                     .anyMatch(NewerFields::sharesEvents)) {
-                        refuse(WorkflowOptions.ONE_EVENT_EACH, "this option");
+                        refuse(
+                                WorkflowOptions.ONE_EVENT_EACH,
+                                "one event that ends several waits, as editions before 0.4 have it ("
+                                        + EditionOption.ONE_EVENT_EACH.key()
+                                        + ")");
                     }
                 };
         return this;

@@ -234,7 +234,9 @@ public record ApplicationSettings(
                         TransactionSettings.OUTBOX
                                 + " needs "
                                 + TransactionSettings.MODE
-                                + "; set that to JOIN");
+                                + "; set that to JOIN, or "
+                                + Compatibility.KEY
+                                + " to 0.5");
             }
             return new TransactionSettings(
                     mode,

@@ -253,6 +253,12 @@ class JoiningTest extends TransactionFixture {
     }
 
     @Test
+    void aFutureEditionFailsTheDeploymentWithItsCode() {
+        assertThatThrownBy(() -> start(Map.of("mpreg.client.compatibility", "0.6")))
+                .hasMessageContaining("MPREG-2001: mpreg.client.compatibility is '0.6'");
+    }
+
+    @Test
     void aWrongModeIsNamed() throws Exception {
         start(Map.of("mpreg.client.transactions", "true"));
         assertSendFails(
