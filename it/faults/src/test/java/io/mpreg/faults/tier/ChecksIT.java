@@ -1,6 +1,5 @@
 package io.mpreg.faults.tier;
 
-
 import io.mpreg.bench.Options;
 import io.mpreg.bench.Workload;
 import io.mpreg.bench.report.Lines;
