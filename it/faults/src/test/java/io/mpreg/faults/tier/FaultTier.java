@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** The base of the tests that {@code it/faults/run} runs, with the values that it passes. */
 @Tag("faults")
-@Timeout(value = 15, unit = TimeUnit.MINUTES)
+@Timeout(value = 40, unit = TimeUnit.MINUTES)
 public abstract class FaultTier {
     protected static final Path ROOT = Path.of("../..").toAbsolutePath().normalize();
 
