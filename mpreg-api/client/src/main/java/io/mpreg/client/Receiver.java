@@ -16,8 +16,8 @@ import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
 /**
- * One method, channel or bean that MPREG calls: its state, and the rule for failures that are not
- * the message's fault. Such a failure costs no attempt, and pauses the receiver.
+ * One method, channel or bean that MPREG calls, with its state. {@link FailureRule} judges its
+ * failures.
  *
  * <p><b>Threads.</b> Thread-safe.
  *
@@ -160,7 +160,10 @@ public final class Receiver {
         }
     }
 
-    /** Returns whether a failure costs the message no attempt. */
+    /**
+     * Returns whether a failure is an outage that the message cannot have caused, or for which it
+     * has an excuse left.
+     */
     public boolean excuses(Ulid message, Throwable cause) {
         Outage outage = Outage.of(cause);
         return outage.isCertain() || (outage != Outage.NONE && takeExcuse(message));

@@ -108,6 +108,13 @@ final class AnnotationDeclarations {
                 ObservedSubscriberInterceptor.class,
                 new ObservedSubscriber.Literal(),
                 Integer.MAX_VALUE - 1);
+        interceptor(
+                discovery,
+                Guarded.class,
+                GuardedInterceptor.class,
+                new Guarded.Literal(),
+                WITHIN_TRANSACTIONS + 3);
+        bind(discovery, GuardedInterceptor.Inside.class, new Guarded.Literal(), Integer.MAX_VALUE);
     }
 
     /**

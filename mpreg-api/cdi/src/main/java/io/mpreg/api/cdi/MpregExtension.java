@@ -56,6 +56,7 @@ import jakarta.enterprise.context.Initialized;
 import jakarta.enterprise.event.Observes;
 import jakarta.enterprise.event.Shutdown;
 import jakarta.enterprise.event.Startup;
+import jakarta.enterprise.inject.Stereotype;
 import jakarta.enterprise.inject.spi.AfterBeanDiscovery;
 import jakarta.enterprise.inject.spi.AfterDeploymentValidation;
 import jakarta.enterprise.inject.spi.BeanManager;
@@ -211,6 +212,12 @@ public class MpregExtension implements Extension {
     void retries(
             @Observes @WithAnnotations(InterceptorBinding.class) ProcessAnnotatedType<?> type) {
         AnnotationDeclarations.observeRetries(type);
+    }
+
+    void guards(
+            @Observes @WithAnnotations({InterceptorBinding.class, Stereotype.class})
+                    ProcessAnnotatedType<?> type) {
+        GuardedMethods.bind(type);
     }
 
     void type(

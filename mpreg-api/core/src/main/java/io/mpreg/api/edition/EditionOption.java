@@ -23,6 +23,19 @@ public enum EditionOption {
      * Sender} waits.
      */
     TRANSACTIONS(List.of("WARN", "JOIN", "IGNORE"), "WARN", "WARN", "WARN", "JOIN"),
+    /**
+     * With {@code JOIN}, a function by topic and a shared persistent subscriber handle a guaranteed
+     * message in a transaction with the inbox, as a consumer does. If false, only consumers and
+     * scheduled methods have that.
+     */
+    DURABLE_TRANSACTIONS(false, false, false, true),
+    /**
+     * The failures within a receiver's method that cost no attempt. With {@code PAUSE}, the whole
+     * receiver waits for an absent database or node. With {@code PASS}, only the message waits,
+     * also for the breaker of another bean or a full queue. With {@code NONE}, each failure costs
+     * an attempt.
+     */
+    FREE_FAILURES(List.of("PAUSE", "PASS", "NONE"), "PAUSE", "PAUSE", "PASS", "NONE"),
 
     /**
      * The sends of a failed try of {@code @Retry} are taken out of the caller's transaction. If

@@ -80,8 +80,8 @@ public enum Outage {
     }
 
     /**
-     * Returns whether no message can have caused it, so that waiting for its end never costs an
-     * attempt.
+     * Returns whether no message can have caused it, so that an edition which waits for its end
+     * does so without a limit.
      */
     public boolean isCertain() {
         return this == UNREACHABLE || this == CALL_REFUSED;

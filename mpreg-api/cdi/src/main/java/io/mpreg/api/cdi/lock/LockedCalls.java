@@ -2,6 +2,8 @@ package io.mpreg.api.cdi.lock;
 
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
+import io.mpreg.api.MpregTimeoutException;
+import io.mpreg.api.MpregUnavailableException;
 import io.mpreg.api.cdi.definition.Annotations;
 import io.mpreg.api.cdi.definition.DefinitionErrors;
 import io.mpreg.api.cdi.node.NodeTracker;
@@ -12,6 +14,7 @@ import io.mpreg.api.cdi.transaction.TransactionGuard;
 import io.mpreg.api.lock.FencedLock;
 import io.mpreg.api.lock.LockSpec;
 import io.mpreg.api.lock.MpregLocked;
+import io.mpreg.api.spi.BeforeBody;
 import io.mpreg.wire.text.LogText;
 import jakarta.enterprise.inject.spi.AnnotatedMethod;
 import jakarta.enterprise.inject.spi.AnnotatedType;
@@ -100,7 +103,7 @@ public final class LockedCalls {
                 Optional.ofNullable(running.get(ofThread))
                         .or(() -> transactions.guard(ofTransaction).map(Grant.class::cast))
                         .filter(Grant::share)
-                        .orElseGet(() -> new Grant(locks.hold(spec)));
+                        .orElseGet(() -> new Grant(hold(spec, call.getMethod())));
         boolean outermost = running.putIfAbsent(ofThread, grant) == null;
         try {
             grant.check();
@@ -116,6 +119,15 @@ public final class LockedCalls {
                 running.remove(ofThread);
             }
             grant.release();
+        }
+    }
+
+    private FencedLock hold(LockSpec spec, Method method) {
+        try {
+            return locks.hold(spec);
+        } catch (MpregTimeoutException | MpregUnavailableException e) {
+            BeforeBody.LOCK.note(e, method);
+            throw e;
         }
     }
 

@@ -175,6 +175,11 @@ record ConsumerMethod(
     }
 
     @Override
+    public Optional<ConsumerTransaction> around() {
+        return Optional.of(transaction);
+    }
+
+    @Override
     public MethodRole role() {
         if (annotation.queue().startsWith(MpregSchedule.QUEUES)) {
             return MethodRole.SCHEDULE;

@@ -6,8 +6,10 @@ import io.mpreg.api.cdi.definition.MethodSignature;
 import io.mpreg.api.cdi.node.NodeTracker;
 import io.mpreg.api.cdi.node.TrackedRegistration;
 import io.mpreg.api.cdi.security.MethodGuard;
+import io.mpreg.api.cdi.transaction.ConsumerTransaction;
 import io.mpreg.client.Receiver;
 import jakarta.enterprise.inject.spi.Bean;
+import java.util.Optional;
 
 /** A method of a bean that a node calls. */
 interface ServedMethod {
@@ -19,6 +21,11 @@ interface ServedMethod {
     MethodGuard guard();
 
     MethodRole role();
+
+    /** Returns the transaction that MPREG may begin around its calls. */
+    default Optional<ConsumerTransaction> around() {
+        return Optional.empty();
+    }
 
     /**
      * Creates the registration of this method.

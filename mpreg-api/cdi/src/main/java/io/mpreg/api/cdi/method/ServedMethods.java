@@ -117,12 +117,9 @@ public final class ServedMethods {
         bindings.all().forEach(binding -> node.early().expect(EarlyDeclaration.of(binding)));
     }
 
-    /** Returns the transactions of the consumer methods. */
+    /** Returns the transactions that MPREG may begin around the methods. */
     public List<ConsumerTransaction> consumerTransactions() {
-        return found.stream()
-                .filter(ConsumerMethod.class::isInstance)
-                .map(method -> ((ConsumerMethod) method).transaction())
-                .toList();
+        return found.stream().flatMap(method -> method.around().stream()).toList();
     }
 
     /** Returns the number of calls that the consumer methods may make at once. */

@@ -8,7 +8,6 @@ import io.mpreg.api.Ulid;
 import io.mpreg.api.cdi.config.TransactionSettings;
 import io.mpreg.api.cdi.node.Application;
 import io.mpreg.api.cdi.node.NodeTracker;
-import io.mpreg.api.queue.Delivery;
 import io.mpreg.api.spi.Identity;
 import io.mpreg.api.transaction.DeferredOperation;
 import io.mpreg.api.transaction.TransactionClient;
@@ -151,32 +150,30 @@ public final class JdbcOutbox {
      *
      * @return false if it has done so before; the transaction must then be rolled back
      */
-    public boolean claim(Delivery<?> delivery, String group) {
-        String source = InboxTable.source(delivery);
+    public boolean claim(InboxKey key) {
         return database.joined(
                 connection ->
                         inbox.insert(
                                 connection,
                                 database.dialect(),
-                                source,
-                                group,
-                                delivery.messageId()));
+                                key.source(),
+                                key.group(),
+                                key.message()));
     }
 
     /**
      * Returns whether the caller's transaction still has its {@link #claim}. A database that has
      * rolled back at a deadlock goes on in a new transaction, without it.
      */
-    public boolean hasClaim(Delivery<?> delivery, String group) {
-        String source = InboxTable.source(delivery);
+    public boolean hasClaim(InboxKey key) {
         return database.joined(
                 connection ->
                         inbox.contains(
                                 connection,
                                 database.dialect(),
-                                source,
-                                group,
-                                delivery.messageId()));
+                                key.source(),
+                                key.group(),
+                                key.message()));
     }
 
     private Optional<TransactionClient> reachable(Identity caller) {

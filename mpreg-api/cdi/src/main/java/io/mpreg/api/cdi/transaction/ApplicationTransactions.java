@@ -115,6 +115,10 @@ public final class ApplicationTransactions {
         return tries;
     }
 
+    Application application() {
+        return node.application();
+    }
+
     Optional<TransactionMode> mode() {
         return parts().mode();
     }

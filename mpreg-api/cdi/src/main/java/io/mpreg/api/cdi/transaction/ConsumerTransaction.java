@@ -1,7 +1,10 @@
 package io.mpreg.api.cdi.transaction;
 
+import io.mpreg.api.Ulid;
 import io.mpreg.api.cdi.definition.DefinitionErrors;
+import io.mpreg.api.cdi.outbox.InboxKey;
 import io.mpreg.api.cdi.outbox.JdbcOutbox;
+import io.mpreg.api.edition.EditionOption;
 import io.mpreg.api.jta.MpregTransactions;
 import io.mpreg.api.jta.TransactionMode;
 import io.mpreg.api.queue.Delivery;
@@ -11,15 +14,17 @@ import io.mpreg.wire.text.LogText;
 import jakarta.enterprise.inject.spi.AnnotatedMethod;
 import jakarta.enterprise.inject.spi.AnnotatedType;
 import jakarta.enterprise.inject.spi.Bean;
+import java.lang.reflect.Method;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 
 /**
- * The transaction that MPREG begins around each call of one consumer method. The inbox row, the
- * method's work and its sends are one commit.
+ * The transaction that MPREG begins around each call of one consumer method, or of another durable
+ * receiver. The inbox row, the method's work and its sends are one commit.
  *
  * <p><b>Threads.</b> Thread-safe.
  */
@@ -28,6 +33,8 @@ public final class ConsumerTransaction {
     private static final System.Logger LOG = System.getLogger(ConsumerTransaction.class.getName());
 
     private final ApplicationTransactions transactions;
+    private final Method member;
+    private final boolean byEdition;
     private final String name;
     private final Optional<TransactionMode> chosen;
     private final boolean hidesItsEnd;
@@ -41,7 +48,30 @@ public final class ConsumerTransaction {
             Bean<?> bean,
             AnnotatedType<?> type,
             AnnotatedMethod<?> method) {
+        this(transactions, bean, type, method, false);
+    }
+
+    /**
+     * Creates that of a function or subscriber, which has one only by {@link
+     * EditionOption#DURABLE_TRANSACTIONS} or its own annotation.
+     */
+    public static ConsumerTransaction byEdition(
+            ApplicationTransactions transactions,
+            Bean<?> bean,
+            AnnotatedType<?> type,
+            AnnotatedMethod<?> method) {
+        return new ConsumerTransaction(transactions, bean, type, method, true);
+    }
+
+    private ConsumerTransaction(
+            ApplicationTransactions transactions,
+            Bean<?> bean,
+            AnnotatedType<?> type,
+            AnnotatedMethod<?> method,
+            boolean byEdition) {
         this.transactions = transactions;
+        this.member = method.getJavaMember();
+        this.byEdition = byEdition;
         this.name = DefinitionErrors.name(method.getJavaMember());
         this.chosen =
                 Optional.ofNullable(method.getAnnotation(MpregTransactions.class))
@@ -55,6 +85,15 @@ public final class ConsumerTransaction {
     }
 
     boolean isJoining() {
+        if (byEdition
+                && chosen.isEmpty()
+                && !transactions
+                        .application()
+                        .settings()
+                        .edition()
+                        .has(EditionOption.DURABLE_TRANSACTIONS)) {
+            return false;
+        }
         return (chosen.isPresent() ? chosen : transactions.mode()).orElse(null)
                 == TransactionMode.JOIN;
     }
@@ -131,30 +170,16 @@ public final class ConsumerTransaction {
             DeliveryListener<Object> method)
             throws Exception {
         TransactedDelivery transacted = new TransactedDelivery(delivery);
-        AtomicBoolean called = new AtomicBoolean();
         try {
-            Jta jta = Objects.requireNonNull(transactions.findJta());
-            jta.transact(
+            transact(
+                    InboxKey.of(delivery, group),
                     timeout,
                     () -> {
-                        if (!claim(delivery, group)) {
-                            return false;
-                        }
-                        called.set(true);
                         method.onDelivery(transacted);
                         return transacted.finish().isEmpty();
-                    },
-                    () -> hasClaim(delivery, group));
+                    });
         } catch (Exception e) {
-            if (!called.get()) {
-                throw new MethodNotCalledException(e);
-            }
-            if (Jta.isNesting(e)) {
-                apart = Optional.of("its own UserTransaction");
-                LOG.log(
-                        System.Logger.Level.WARNING,
-                        "{0} begins its own UserTransaction and runs apart from now on; declare that with @MpregTransactions(IGNORE)",
-                        name);
+            if (Jta.isNesting(e) && apart.isPresent()) {
                 return Optional.of(Refusal.release());
             }
             if (transacted.finish().isEmpty()) {
@@ -168,20 +193,68 @@ public final class ConsumerTransaction {
         return transacted.finish();
     }
 
-    private boolean claim(Delivery<?> delivery, String group) {
+    /**
+     * Runs the call for a message in a new transaction, unless the inbox has that message. It fails
+     * like the call for a delivery.
+     *
+     * @param receiver a name that stays the same in all instances and versions of the application,
+     *     and that no queue of a consumer has
+     * @return false if the work has committed earlier
+     */
+    public boolean run(String receiver, Ulid message, Duration timeout, Callable<?> body)
+            throws Exception {
+        return transact(
+                new InboxKey(receiver, transactions.application().name(), message),
+                timeout,
+                () -> {
+                    body.call();
+                    return true;
+                });
+    }
+
+    /** Returns whether it has called the work, which says whether to commit. */
+    private boolean transact(InboxKey key, Duration timeout, Callable<Boolean> work)
+            throws Exception {
+        AtomicBoolean called = new AtomicBoolean();
+        try {
+            Objects.requireNonNull(transactions.findJta())
+                    .transact(
+                            timeout,
+                            () -> {
+                                called.set(claim(key));
+                                return called.get() && work.call();
+                            },
+                            () -> hasClaim(key));
+            return called.get();
+        } catch (Exception e) {
+            if (called.get()) {
+                if (!Jta.isNesting(e)) {
+                    throw e;
+                }
+                apart = Optional.of("its own UserTransaction");
+                LOG.log(
+                        System.Logger.Level.WARNING,
+                        "{0} begins its own UserTransaction and runs apart from now on; declare that with @MpregTransactions(IGNORE)",
+                        name);
+            }
+            throw new MethodNotCalledException(e, member);
+        }
+    }
+
+    private boolean claim(InboxKey key) {
         Optional<JdbcOutbox> outbox = transactions.outbox();
-        if (outbox.isEmpty() || outbox.get().claim(delivery, group)) {
+        if (outbox.isEmpty() || outbox.get().claim(key)) {
             return true;
         }
         LOG.log(
                 System.Logger.Level.INFO,
                 "{0} skips message {1}, which is in the inbox",
                 name,
-                delivery.messageId());
+                key.message());
         return false;
     }
 
-    private boolean hasClaim(Delivery<?> delivery, String group) {
-        return transactions.outbox().map(outbox -> outbox.hasClaim(delivery, group)).orElse(true);
+    private boolean hasClaim(InboxKey key) {
+        return transactions.outbox().map(outbox -> outbox.hasClaim(key)).orElse(true);
     }
 }

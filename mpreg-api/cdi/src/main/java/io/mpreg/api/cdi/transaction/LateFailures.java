@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * The wrappers of an asynchronous method's result that let an interceptor see its failure before
  * the caller does.
  */
-final class LateFailures {
+public final class LateFailures {
 
     private LateFailures() {}
 
@@ -22,7 +22,7 @@ final class LateFailures {
      * Returns a result with the same outcome. One of another type than {@code CompletionStage} or
      * {@code Future} stays as it is.
      */
-    static @Nullable Object observed(
+    public static @Nullable Object observed(
             Class<?> type, @Nullable Object result, Consumer<Throwable> observer) {
         if (type == CompletionStage.class && result instanceof CompletableFuture<?> stage) {
             return observed(stage, observer);
