@@ -49,7 +49,7 @@ const RECONNECTING = 4000;
 const DRAIN_POLL_MS = 20;
 const ACK_RETRY_MS = 1000;
 /** The features of a node without which it would ignore an option. */
-const FEATURES = ["streams", "shared", "throttle", "atomics", "workflows", "copies", "pull", "selectors", "unused", "signals", "workflowOptions"];
+const FEATURES = ["streams", "shared", "throttle", "atomics", "workflows", "copies", "pull", "selectors", "unused", "signals", "workflowOptions", "retries"];
 const EDITIONS = ["0.2", "0.3", "0.4", "0.5"];
 /** The options whose defaults depend on the edition, see docs/reference/editions.md. */
 const EDITION_OPTIONS = {
@@ -57,6 +57,7 @@ const EDITION_OPTIONS = {
   strictIds: [false, false, true, true],
   stepTimeouts: [false, true, true, true],
   typedReferences: [false, true, true, true],
+  longRetries: [false, false, false, true],
 };
 /** Operations that carry commands. */
 const WITH_COMMANDS = /^rpc\.(call|submit|explain)$/;
@@ -192,11 +193,12 @@ export function inOrder(...commands) {
  * @typedef {object} Options
  * @property {string} [client] the name of the application, for the node
  * @property {"0.2"|"0.3"|"0.4"|"0.5"} [compatibility] the release that the program was written for; "0.4" unless set. It sets the
- *   defaults of the next four options, see docs/reference/editions.md
+ *   defaults of the next five options, see docs/reference/editions.md
  * @property {boolean} [oneEventEach] whether consecutive steps that wait for the same pattern need an event each
  * @property {boolean} [strictIds] whether a workflow is refused while an absent node may have its id
  * @property {boolean} [stepTimeouts] whether a workflow's `timeoutMs` limits each step, and not all together
  * @property {boolean} [typedReferences] whether the arguments of `invoke` are always data
+ * @property {boolean} [longRetries] whether a message that a consumer rejects gets 20 tries over a day
  * @property {number} [timeoutMs] the request timeout; 30 000 unless set
  * @property {number} [patienceMs] the time that a request waits for a connection; 10 000 unless set
  * @property {number} [heartbeatMs] the time between two pings; 20 000 unless set
@@ -233,7 +235,8 @@ export function inOrder(...commands) {
  * @property {number} [epoch] in a stream, a number that changes when the group is moved: a repeat within one epoch is a redelivery
  * @property {number} missed the messages of a stream that the group has lost since its last delivery; 0 if none
  * @property {() => Promise<boolean>} ack acknowledges it; false if it was settled before
- * @property {(refusal?: {action?: "REQUEUE"|"DELAY"|"DEAD_LETTER", delayMs?: number, reason?: string}) => Promise<any>} nack rejects it
+ * @property {(refusal?: {action?: "REQUEUE"|"DELAY"|"DEAD_LETTER"|"POSTPONE", delayMs?: number, reason?: string,
+ *   exception?: {type: string, stack: string}}) => Promise<any>} nack rejects it
  * @property {(ms: number) => Promise<any>} extend allows more time
  */
 
@@ -492,6 +495,15 @@ function withEdition(fields, { oneEventEach, strictIds, stepTimeouts }) {
   };
 }
 
+/* Returns the class and frames of an error, for a dead letter. The node keeps no more of them. */
+function exceptionOf(failure) {
+  if (!(failure instanceof Error)) {
+    return undefined;
+  }
+  const stack = String(failure.stack ?? "").replace(`: ${failure.message}`, "");
+  return { type: failure.constructor.name, stack: stack.slice(0, 4096) };
+}
+
 /* Returns the option by which a consumer or a page chooses its messages, if there is one. */
 function choiceOf({ selector, keyAffinity, delayed }) {
   return (selector && "selector") || (keyAffinity && "keyAffinity") || (delayed === false && "delayed");
@@ -535,6 +547,9 @@ function demandOf(op, fields) {
   }
   if (op === "publish" && fields.headers?.["mpreg.copies"] != null) {
     return { field: "mpreg.copies", feature: "copies", what: "options of copies" };
+  }
+  if (CHOOSING.test(op) && fields.longRetries) {
+    return { field: "longRetries", feature: "retries", what: "the long retries of edition 0.5" };
   }
   const choice = CHOOSING.test(op) && choiceOf(fields);
   if (choice) {
@@ -2410,6 +2425,9 @@ export class Mpreg {
       if (startsWorkflow(op, fields)) {
         fields = withEdition(fields, this.#options);
       }
+      if (this.#options.longRetries && (op === "queue.consume" || op === "queue.pull")) {
+        fields = { ...fields, longRetries: fields.longRetries ?? true };
+      }
       if (callHeaders && CORRELATED.test(op)) {
         const chain = /^(publish|queue)/.test(op) ? callHeaders["mpreg.chain"] : undefined;
         const trace = fields.headers?.traceparent ? undefined : traceOf(callHeaders);
@@ -2718,7 +2736,7 @@ export class Mpreg {
     } catch (failure) {
       console.warn("MPREG: the callback of a consumer failed", failure);
       if (!consumer.fields.autoAck) {
-        nack({ reason: String(failure?.message ?? failure) }).catch(() => {});
+        nack({ reason: String(failure?.message ?? failure), exception: exceptionOf(failure) }).catch(() => {});
       }
     }
   }

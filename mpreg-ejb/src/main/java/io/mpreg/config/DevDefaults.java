@@ -19,6 +19,8 @@ public final class DevDefaults {
                     PATIENT,
                     "mpreg.queue.ack-timeout",
                     PATIENT,
+                    "mpreg.queue.long-backoff",
+                    "5s",
                     "mpreg.cache.load-timeout",
                     PATIENT,
                     "mpreg.pubsub.log-unmatched",

@@ -57,6 +57,7 @@ final class QueueKeys {
         return new QueueEngineSettings(
                 queue(preset.queue()),
                 keys.duration("mpreg.queue.max-backoff", preset.maxBackoff(), NONE, YEAR),
+                keys.duration("mpreg.queue.long-backoff", preset.longBackoff(), NONE, YEAR),
                 keys.size("mpreg.queue.max-bytes", preset.maxBytes(), 1, LARGE),
                 keys.number("mpreg.queue.max-queues", preset.maxQueues(), 1, MANY),
                 keys.flag("mpreg.queue.auto-create", preset.autoCreate()),

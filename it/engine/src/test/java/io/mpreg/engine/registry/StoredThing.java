@@ -102,7 +102,7 @@ enum StoredThing {
                             .detached(NAMED)
                             .client()
                             .queues()
-                            .attach(ConsumerSpec.of(queue()).id("audit"), delivery -> {});
+                            .attach(ConsumerSpec.of(queue()).id("audit"), false, delivery -> {});
             lab.pass(100);
             lab.send("a", queue(), QueueMessage.of(1).guarantee(Guarantee.BROADCAST));
             lab.pass(100);

@@ -2,6 +2,7 @@ package io.mpreg.client.queue;
 
 import io.mpreg.api.MpregException;
 import io.mpreg.api.MpregRequestException;
+import io.mpreg.api.edition.EditionOption;
 import io.mpreg.api.queue.ConsumerSpec;
 import io.mpreg.api.queue.QueueSpec;
 import io.mpreg.api.queue.pull.BrowseSpec;
@@ -11,6 +12,7 @@ import io.mpreg.client.connection.FeatureProbe;
 import io.mpreg.client.request.Request;
 import io.mpreg.wire.Fields;
 import io.mpreg.wire.bin.Feature;
+import io.mpreg.wire.queue.ConsumerForms;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -24,6 +26,8 @@ import java.util.function.Supplier;
 final class NewerOptions {
 
     private static final String CHOICES = "selectors and key affinity";
+    private static final String RETRIES =
+            "the long retries of edition 0.5 (" + EditionOption.LONG_RETRIES.key() + ")";
 
     private final Connection connection;
 
@@ -76,7 +80,12 @@ final class NewerOptions {
     }
 
     /** Returns a request that starts a consumer, once its node is known to heed all options. */
-    Request checked(Request request, ConsumerSpec spec) {
+    Request checked(Request request, ConsumerSpec spec, boolean longRetries) {
+        if (longRetries) {
+            // A node with this feature has the older ones too.
+            return checked(
+                    request, Feature.RETRIES, RETRIES, ConsumerForms.LONG_RETRIES, spec.queue());
+        }
         Request checked =
                 choiceOf(spec)
                         .map(field -> checked(request, Feature.PULL, CHOICES, field, spec.queue()))
@@ -86,27 +95,32 @@ final class NewerOptions {
                 : checked(checked, Feature.STREAMS, "streams", "from", spec.queue());
     }
 
-    /** Restores a consumer on a new link, unless its node would choose other messages for it. */
+    /** Restores a consumer on a new link, unless its node would ignore one of its options. */
     static CompletionStage<Fields> whenHeeded(
-            Connection connection, ConsumerSpec spec, Supplier<CompletionStage<Fields>> restore) {
-        Optional<String> field = choiceOf(spec);
+            Connection connection,
+            ConsumerSpec spec,
+            boolean longRetries,
+            Supplier<CompletionStage<Fields>> restore) {
+        Optional<String> field =
+                longRetries ? Optional.of(ConsumerForms.LONG_RETRIES) : choiceOf(spec);
         if (field.isEmpty()) {
             return restore.get();
         }
-        return new FeatureProbe(connection, Feature.PULL)
+        return new FeatureProbe(connection, longRetries ? Feature.RETRIES : Feature.PULL)
                 .askEarly()
                 .thenCompose(
                         offered -> {
                             if (!offered) {
-                                throw tooOld(CHOICES, field.get(), spec.queue());
+                                throw tooOld(
+                                        longRetries ? RETRIES : CHOICES, field.get(), spec.queue());
                             }
                             return restore.get();
                         });
     }
 
-    /** Returns whether a node has refused a consumer for its kind or its choice of messages. */
+    /** Returns whether a node has refused a consumer for its kind or one of its options. */
     static boolean isTooNew(MpregException why) {
-        return Set.of("op", "selector", "keyAffinity")
+        return Set.of("op", "selector", "keyAffinity", ConsumerForms.LONG_RETRIES)
                 .contains(String.valueOf(why.details().get("field")));
     }
 

@@ -4,8 +4,10 @@ import io.mpreg.api.Correlation;
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.MpregRequestException;
+import io.mpreg.api.edition.EditionOption;
 import io.mpreg.api.queue.Consumer;
 import io.mpreg.api.queue.ConsumerSpec;
+import io.mpreg.api.queue.ExceptionText;
 import io.mpreg.api.queue.Refusal;
 import io.mpreg.api.spi.DistantConsumer;
 import io.mpreg.api.spi.TraceScope;
@@ -50,6 +52,7 @@ final class RemoteConsumer<T> implements Consumer, DistantConsumer, Restorable {
 
     private static final int MAX_RETRIES = 240;
 
+    final boolean longRetries;
     private final String id;
     private final Operation<ConsumerSpec, ConsumerForms.Started> operation;
     private final ConsumerSpec spec;
@@ -74,6 +77,7 @@ final class RemoteConsumer<T> implements Consumer, DistantConsumer, Restorable {
         this.operation = operation;
         this.spec = spec;
         this.listener = listener;
+        this.longRetries = listener.codec().edition().has(EditionOption.LONG_RETRIES);
         this.connection = connection;
         this.warnings = new RateLimit(WARNING_PAUSE, connection.threads()::nanos);
         this.ended = ended;
@@ -84,8 +88,11 @@ final class RemoteConsumer<T> implements Consumer, DistantConsumer, Restorable {
 
     Request request() {
         // The client acknowledges for its listener, so that a crash loses no message.
-        return Request.of(
-                operation, spec.id(id).autoAck(false).prefetch(Math.max(0, spec.prefetch())));
+        Request request =
+                Request.of(
+                        operation,
+                        spec.id(id).autoAck(false).prefetch(Math.max(0, spec.prefetch())));
+        return longRetries ? request.with(ConsumerForms.LONG_RETRIES, true) : request;
     }
 
     /** Takes the reply to the first request. */
@@ -101,7 +108,8 @@ final class RemoteConsumer<T> implements Consumer, DistantConsumer, Restorable {
     @Override
     public CompletionStage<?> restore() {
         long link = connection.epoch();
-        return NewerOptions.whenHeeded(connection, spec, () -> connection.requestEarly(request()))
+        return NewerOptions.whenHeeded(
+                        connection, spec, longRetries, () -> connection.requestEarly(request()))
                 .exceptionallyCompose(
                         failure -> {
                             MpregException why = ClientFailures.unwrapped(failure);
@@ -196,7 +204,7 @@ final class RemoteConsumer<T> implements Consumer, DistantConsumer, Restorable {
             delivery.convert(listener);
         } catch (RuntimeException e) {
             logUnreadable(e);
-            settled(delivery.nack(UnreadablePayload.refusal(e)));
+            settled(delivery.nack(UnreadablePayload.refusal(e), ExceptionText.of(e)));
             Correlation.leave(before);
             return;
         }
@@ -207,7 +215,7 @@ final class RemoteConsumer<T> implements Consumer, DistantConsumer, Restorable {
             listener.listener().onDelivery(delivery);
         } catch (Exception | AssertionError | LinkageError | StackOverflowError e) {
             logRejection(e);
-            settled(delivery.nack(reason(e)));
+            settled(delivery.nack(Refusal.requeue(reason(e)), ExceptionText.of(e)));
         } finally {
             delivery.passed();
             Correlation.leave(before);

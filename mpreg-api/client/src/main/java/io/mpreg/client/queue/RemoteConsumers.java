@@ -17,8 +17,8 @@ import io.mpreg.wire.form.ErrorForms;
 import io.mpreg.wire.form.Operation;
 import io.mpreg.wire.queue.ConsumerForms;
 import java.lang.reflect.Type;
-import java.time.Duration;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
@@ -95,7 +95,7 @@ public final class RemoteConsumers {
                         new QueueListener<>(codec, type, listener),
                         connection,
                         live::remove);
-        Request request = newer.checked(made.request(), spec);
+        Request request = newer.checked(made.request(), spec, made.longRetries);
         // A former consumer, perhaps of another queue, gets the deliveries that precede the reply.
         live.putIfAbsent(id, made);
         AtomicReference<@Nullable RemoteConsumer<?>> former = new AtomicReference<>();
@@ -132,9 +132,7 @@ public final class RemoteConsumers {
         } else {
             // The consumer was closed while the delivery was in flight.
             var release =
-                    new ConsumerForms.Nack(
-                            push.delivery(),
-                            new Refusal(Refusal.Action.RELEASE, Duration.ZERO, ""));
+                    new ConsumerForms.Nack(push.delivery(), Refusal.release(), Optional.empty());
             connection.request(Request.of(ConsumerForms.NACK, release).onLink(connection.epoch()));
         }
     }

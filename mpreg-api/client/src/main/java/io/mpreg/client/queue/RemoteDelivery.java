@@ -4,15 +4,18 @@ import io.mpreg.api.Headers;
 import io.mpreg.api.Payload;
 import io.mpreg.api.Ulid;
 import io.mpreg.api.queue.Delivery;
+import io.mpreg.api.queue.ExceptionText;
 import io.mpreg.api.queue.Refusal;
 import io.mpreg.api.spi.DistantConsumer;
 import io.mpreg.client.connection.Connection;
 import io.mpreg.client.request.BinaryReplies;
+import io.mpreg.client.request.ClientFailures;
 import io.mpreg.client.request.Request;
 import io.mpreg.wire.Fields;
 import io.mpreg.wire.bin.QueueCodec;
 import io.mpreg.wire.bin.StreamMark;
 import io.mpreg.wire.queue.ConsumerForms;
+import io.mpreg.wire.queue.Postponements;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -157,9 +160,35 @@ final class RemoteDelivery<T> implements Delivery<T>, DistantConsumer.Delivered 
 
     @Override
     public CompletionStage<Boolean> nack(Refusal refusal) {
-        return settle(
-                Request.of(ConsumerForms.NACK, new ConsumerForms.Nack(id(), refusal)),
-                ConsumerForms.NACK.reply()::read);
+        return nack(refusal, Optional.empty());
+    }
+
+    @Override
+    public CompletionStage<Boolean> nack(Refusal refusal, ExceptionText exception) {
+        return nack(refusal, Optional.of(exception));
+    }
+
+    private CompletionStage<Boolean> nack(Refusal refusal, Optional<ExceptionText> exception) {
+        boolean postpones = Postponements.is(refusal);
+        CompletionStage<Boolean> outcome =
+                settle(rejection(refusal, exception), ConsumerForms.NACK.reply()::read);
+        return postpones
+                ? outcome.exceptionallyCompose(failure -> keepIfUnknown(refusal, failure))
+                : outcome;
+    }
+
+    private Request rejection(Refusal refusal, Optional<ExceptionText> exception) {
+        return Request.of(ConsumerForms.NACK, new ConsumerForms.Nack(id(), refusal, exception));
+    }
+
+    /* A node that does not know the action has left the delivery unsettled; see Postponements. */
+    private CompletionStage<Boolean> keepIfUnknown(Refusal refusal, Throwable failure) {
+        if (!"action".equals(ClientFailures.unwrapped(failure).details().get("field"))) {
+            return CompletableFuture.failedFuture(failure);
+        }
+        Request release = rejection(Refusal.release(), Optional.empty()).onLink(link);
+        connection.threads().after(refusal.delay(), () -> connection.request(release));
+        return prolong(refusal.delay().plus(Postponements.GRACE), true);
     }
 
     private CompletionStage<Boolean> settle(Request request, Function<Fields, Boolean> outcome) {
@@ -189,6 +218,10 @@ final class RemoteDelivery<T> implements Delivery<T>, DistantConsumer.Delivered 
         if (isStale() || settled.get()) {
             return CompletableFuture.completedFuture(false);
         }
+        return prolong(time, atLeast);
+    }
+
+    private CompletionStage<Boolean> prolong(Duration time, boolean atLeast) {
         var extension = new ConsumerForms.Extension(id(), time, atLeast);
         return connection.ask(
                 Request.of(ConsumerForms.EXTEND, extension).onLink(link), reply -> true);

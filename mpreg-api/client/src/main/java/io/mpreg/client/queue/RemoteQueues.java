@@ -10,6 +10,7 @@ import io.mpreg.api.queue.Consumer;
 import io.mpreg.api.queue.ConsumerSpec;
 import io.mpreg.api.queue.DeadLetter;
 import io.mpreg.api.queue.DeliveryListener;
+import io.mpreg.api.queue.ExceptionText;
 import io.mpreg.api.queue.QueueBinding;
 import io.mpreg.api.queue.QueueClient;
 import io.mpreg.api.queue.QueueInfo;
@@ -341,6 +342,17 @@ public final class RemoteQueues implements QueueClient {
     public Optional<DeadLetter> deadLetter(String queue, Ulid messageId) {
         Listing one = new Listing(queue, Optional.of(List.of(messageId)), 1, Optional.empty());
         return connection.call(MessageForms.LIST_DEAD, one).messages().stream().findFirst();
+    }
+
+    @Override
+    public Optional<ExceptionText> deadLetterException(String queue, Ulid messageId) {
+        Request request =
+                Request.of(MessageForms.EXCEPTION, new MessageForms.One(queue, messageId));
+        return MessageForms.EXCEPTION
+                .reply()
+                .read(
+                        ClientFailures.awaitNewOperation(
+                                MessageForms.EXCEPTION.name(), connection.request(request)));
     }
 
     @Override

@@ -44,6 +44,12 @@ public enum EditionOption {
     RETRY_WITHDRAWS(false, false, true, false),
 
     /**
+     * A failed message gets 20 tries, with pauses that grow over a day, unless its queue's {@code
+     * maxRetries} was changed. If false, it gets the queue's four tries in about 8 s.
+     */
+    LONG_RETRIES(false, false, false, true),
+
+    /**
      * Consecutive steps of a workflow that wait for the same pattern need an event each. If false,
      * one event ends all their waits.
      */

@@ -111,6 +111,16 @@ public interface Delivery<T> {
     /** Rejects the message with the given action. */
     CompletionStage<Boolean> nack(Refusal refusal);
 
+    /**
+     * Rejects the message for an exception, which its dead letter keeps if this attempt is the
+     * last.
+     *
+     * @since 0.5
+     */
+    default CompletionStage<Boolean> nack(Refusal refusal, ExceptionText exception) {
+        return nack(refusal);
+    }
+
     /** Allows the given time, counted from now, to settle this delivery. */
     CompletionStage<Boolean> extend(Duration time);
 

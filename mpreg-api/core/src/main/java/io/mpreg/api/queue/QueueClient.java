@@ -288,6 +288,16 @@ public interface QueueClient {
     Optional<DeadLetter> deadLetter(String queue, Ulid messageId);
 
     /**
+     * Returns the exception of a dead letter's last attempt; empty if the queue has no such dead
+     * letter, or that attempt was not rejected for an exception.
+     *
+     * @since 0.5
+     */
+    default Optional<ExceptionText> deadLetterException(String queue, Ulid messageId) {
+        return Optional.empty();
+    }
+
+    /**
      * Sends dead letters again.
      *
      * @param messageIds the dead letters to send; empty for all

@@ -14,8 +14,8 @@ import java.util.Objects;
  * <p><b>Threads.</b> Immutable.
  *
  * @param action the action to take
- * @param delay the delay before redelivery for {@link Action#DELAY}. For {@link Action#REQUEUE}, a
- *     non-zero delay replaces the queue's backoff
+ * @param delay the delay before redelivery for {@link Action#DELAY} and {@link Action#POSTPONE}.
+ *     For {@link Action#REQUEUE}, a non-zero delay replaces the queue's backoff
  * @param reason the text shown in the dead letter and the monitor
  * @since 0.1
  */
@@ -30,7 +30,9 @@ public record Refusal(Action action, Duration delay, String reason) {
         /** No redelivery. */
         DEAD_LETTER,
         /** Immediate redelivery that does not count as an attempt, for an unprocessed delivery. */
-        RELEASE
+        RELEASE,
+        /** Redelivery after a given delay that does not count as an attempt. */
+        POSTPONE
     }
 
     public Refusal {
@@ -50,6 +52,18 @@ public record Refusal(Action action, Duration delay, String reason) {
     /** Creates a rejection that gives back an unprocessed delivery. */
     public static Refusal release() {
         return new Refusal(Action.RELEASE, Duration.ZERO, "");
+    }
+
+    /**
+     * Creates a rejection that costs no attempt, for a message that cannot be processed yet. The
+     * message waits at its queue and keeps its ordering key, while the consumer gets others. A
+     * restart or move of the queue may end the wait early.
+     *
+     * @param delay from 1 ms to 1 day
+     * @since 0.5
+     */
+    public static Refusal postpone(Duration delay, String reason) {
+        return new Refusal(Action.POSTPONE, delay, reason);
     }
 
     /**

@@ -77,6 +77,9 @@ public final class Feature {
     /** The options {@code oneEventEach} and {@code strictIds} of a workflow. */
     public static final String WORKFLOW_OPTIONS = "workflowOptions";
 
+    /** The option {@code longRetries} of a consumer. */
+    public static final String RETRIES = "retries";
+
     /** All features of this version. */
     public static final List<String> ALL =
             List.of(
@@ -102,6 +105,7 @@ public final class Feature {
                     UNUSED,
                     SIGNALS,
                     LATE,
+                    RETRIES,
                     WORKFLOW_OPTIONS);
 
     private Feature() {}

@@ -4,6 +4,7 @@ import static io.mpreg.wire.form.FieldTypes.FLAG;
 import static io.mpreg.wire.form.FieldTypes.TEXT;
 
 import io.mpreg.api.queue.ConsumerSpec;
+import io.mpreg.api.queue.ExceptionText;
 import io.mpreg.api.queue.Refusal;
 import io.mpreg.api.stream.StreamStart;
 import io.mpreg.wire.form.Form;
@@ -24,7 +25,7 @@ public final class ConsumerForms {
     public record Started(String consumer, int prefetch, Optional<StreamStart> start) {}
 
     /** The refusal of a delivery. */
-    public record Nack(String delivery, Refusal refusal) {}
+    public record Nack(String delivery, Refusal refusal, Optional<ExceptionText> exception) {}
 
     /**
      * More time for a delivery.
@@ -42,6 +43,11 @@ public final class ConsumerForms {
 
     /** The withdrawal of a take. */
     public record Withdrawal(String consumer, long take) {}
+
+    /**
+     * The flag of {@link #CONSUME} and {@link #PULL} that a {@link ConsumerSpec} has no room for.
+     */
+    public static final String LONG_RETRIES = "longRetries";
 
     private static final Form<Refusal> REFUSAL =
             Form.builder(Refusal.class)

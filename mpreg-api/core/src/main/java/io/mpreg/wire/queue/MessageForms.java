@@ -5,6 +5,7 @@ import static io.mpreg.wire.form.FieldTypes.NANOS;
 
 import io.mpreg.api.Ulid;
 import io.mpreg.api.queue.DeadLetter;
+import io.mpreg.api.queue.ExceptionText;
 import io.mpreg.api.queue.RedriveSpec;
 import io.mpreg.api.queue.RoutedReceipt;
 import io.mpreg.api.queue.SendStrategy;
@@ -51,6 +52,9 @@ public final class MessageForms {
 
     /** A redrive of the dead letters of a queue. */
     public record Redrive(String queue, RedriveSpec spec) {}
+
+    /** One message of a queue. */
+    public record One(String queue, Ulid messageId) {}
 
     /** Some messages of a queue. */
     public record Named(String queue, List<Ulid> messageIds) {}
@@ -103,6 +107,12 @@ public final class MessageForms {
                             .constant("delayed", true)
                             .build(),
                     page(DEAD));
+
+    public static final Operation<One, Optional<ExceptionText>> EXCEPTION =
+            Operation.of(
+                    "queue.dlq.exception",
+                    Form.of(One.class),
+                    Form.of(ExceptionText.class).optional().in("exception"));
 
     public static final Operation<Redrive, Integer> REDRIVE =
             Operation.of(

@@ -55,8 +55,8 @@ class PersistentNameFaultsTest {
                                 throw new IllegalStateException("unexpected");
                             }
                             if (method.getName().equals("attach")) {
-                                var sink = (DeliverySink<NodeDelivery>) arguments[3];
-                                arguments[3] =
+                                var sink = (DeliverySink<NodeDelivery>) arguments[4];
+                                arguments[4] =
                                         (DeliverySink<NodeDelivery>)
                                                 one ->
                                                         sink.onDelivery(

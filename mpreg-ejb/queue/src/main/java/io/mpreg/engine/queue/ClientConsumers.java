@@ -2,6 +2,7 @@ package io.mpreg.engine.queue;
 
 import io.mpreg.api.MpregRequestException;
 import io.mpreg.api.Payload;
+import io.mpreg.api.edition.EditionOption;
 import io.mpreg.api.queue.ConsumerSpec;
 import io.mpreg.api.queue.DeliveryListener;
 import io.mpreg.api.queue.pull.PullConsumer;
@@ -42,7 +43,7 @@ record ClientConsumers(
         Function<ConsumerRequest, NodeConsumer> scope) {
 
     <T> NodeConsumer consume(ConsumerSpec spec, Type type, DeliveryListener<T> listener) {
-        return attach(spec, type, sink(listener), false);
+        return attach(spec, type, sink(listener), client(hasLongRetries()));
     }
 
     <T> PullConsumer<T> openPull(ConsumerSpec spec, Type type) {
@@ -50,7 +51,16 @@ record ClientConsumers(
                 spec,
                 context.callbacks(),
                 shared.platform.clock()::nanos,
-                listener -> attachPull(spec.autoAck(false), type, sink(listener)));
+                listener ->
+                        attachPull(spec.autoAck(false), type, hasLongRetries(), sink(listener)));
+    }
+
+    private boolean hasLongRetries() {
+        return context.codec().edition().has(EditionOption.LONG_RETRIES);
+    }
+
+    private LocalConsumer.Client client(boolean longRetries) {
+        return new LocalConsumer.Client(context, completions).retrying(longRetries);
     }
 
     private DeliverySink<NodeDelivery> sink(DeliveryListener<?> listener) {
@@ -66,22 +76,33 @@ record ClientConsumers(
         };
     }
 
-    NodeConsumer attach(ConsumerSpec spec, DeliverySink<NodeDelivery> listener) {
-        return attach(spec, Payload.class, listener, false);
+    NodeConsumer attach(
+            ConsumerSpec spec, boolean longRetries, DeliverySink<NodeDelivery> listener) {
+        return attach(spec, Payload.class, listener, client(longRetries));
     }
 
-    NodeTakes attachPull(ConsumerSpec spec, DeliverySink<NodeDelivery> listener) {
+    NodeTakes attachPull(
+            ConsumerSpec spec, boolean longRetries, DeliverySink<NodeDelivery> listener) {
         Taker.check(spec);
-        return attachPull(spec, Payload.class, listener);
+        return attachPull(spec, Payload.class, longRetries, listener);
     }
 
     private NodeTakes attachPull(
-            ConsumerSpec spec, Type type, DeliverySink<NodeDelivery> listener) {
-        return TimedTakes.open(shared.workers, listener, sink -> attach(spec, type, sink, true));
+            ConsumerSpec spec,
+            Type type,
+            boolean longRetries,
+            DeliverySink<NodeDelivery> listener) {
+        return TimedTakes.open(
+                shared.workers,
+                listener,
+                sink -> attach(spec, type, sink, client(longRetries).pulling()));
     }
 
     private NodeConsumer attach(
-            ConsumerSpec spec, Type type, DeliverySink<NodeDelivery> listener, boolean pulls) {
+            ConsumerSpec spec,
+            Type type,
+            DeliverySink<NodeDelivery> listener,
+            LocalConsumer.Client client) {
         if (spec.prefetch() < 0) {
             throw MpregRequestException.field(
                     "prefetch", "it must not be negative, was " + spec.prefetch());
@@ -93,13 +114,12 @@ record ClientConsumers(
         // Parse the selector here only to reject an invalid one. The owner would do that too, but a
         // consumer can start while its queue has no owner.
         MessageSelector.parse("selector", spec.selector());
-        LocalConsumer.Client client = new LocalConsumer.Client(context, completions);
         NodeConsumer consumer =
                 scope.apply(
                         new ConsumerRequest(
                                 spec,
                                 spec.id().orElseGet(() -> shared.ulids.next().toString()),
-                                pulls ? client.pulling() : client,
+                                client,
                                 type,
                                 listener));
         Permissions permissions = context.permissions();

@@ -9,6 +9,7 @@ import io.mpreg.api.queue.Consumer;
 import io.mpreg.api.queue.ConsumerSpec;
 import io.mpreg.api.queue.DeadLetter;
 import io.mpreg.api.queue.DeliveryListener;
+import io.mpreg.api.queue.ExceptionText;
 import io.mpreg.api.queue.QueueBinding;
 import io.mpreg.api.queue.QueueInfo;
 import io.mpreg.api.queue.QueueMessage;
@@ -337,13 +338,15 @@ final class LocalQueues implements NodeQueueClient {
     }
 
     @Override
-    public NodeConsumer attach(ConsumerSpec spec, DeliverySink<NodeDelivery> listener) {
-        return consumers.attach(spec, listener);
+    public NodeConsumer attach(
+            ConsumerSpec spec, boolean longRetries, DeliverySink<NodeDelivery> listener) {
+        return consumers.attach(spec, longRetries, listener);
     }
 
     @Override
-    public NodeTakes attachPull(ConsumerSpec spec, DeliverySink<NodeDelivery> listener) {
-        return consumers.attachPull(spec, listener);
+    public NodeTakes attachPull(
+            ConsumerSpec spec, boolean longRetries, DeliverySink<NodeDelivery> listener) {
+        return consumers.attachPull(spec, longRetries, listener);
     }
 
     @Override
@@ -398,6 +401,12 @@ final class LocalQueues implements NodeQueueClient {
     @Override
     public Optional<DeadLetter> deadLetter(String queue, Ulid messageId) {
         return letters(queue, 1, List.of(messageId)).stream().findFirst();
+    }
+
+    @Override
+    public Optional<ExceptionText> deadLetterException(String queue, Ulid messageId) {
+        var one = new OwnerOperation.Selection(QueuePage.first(queue, 1), true, List.of(messageId));
+        return owner.run(OwnerOperation.LIST, queue, one).exception();
     }
 
     private List<DeadLetter> letters(String queue, int limit, List<Ulid> ids) {

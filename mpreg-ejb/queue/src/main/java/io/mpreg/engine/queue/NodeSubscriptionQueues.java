@@ -155,11 +155,16 @@ final class NodeSubscriptionQueues implements SubscriptionQueues {
 
     @Override
     public NodeConsumer attach(
-            String queue, String id, ConsumerSharing sharing, DeliverySink<NodeDelivery> sink) {
+            String queue,
+            String id,
+            ConsumerSharing sharing,
+            boolean longRetries,
+            DeliverySink<NodeDelivery> sink) {
         LocalConsumer.Client seated =
                 new LocalConsumer.Client(
                                 context, new Completions(context.callbacks(), shared.batches))
-                        .at(new Seat("", 0, 0, sharing));
+                        .at(new Seat("", 0, 0, sharing))
+                        .retrying(longRetries);
         // A subscriber that does not share its subscription must not start before the queue's owner
         // has admitted it, so it attaches as exclusive. Every consumer first waits a limited time
         // for an owner, unless the owner is known to be away. If none has admitted it by then, an

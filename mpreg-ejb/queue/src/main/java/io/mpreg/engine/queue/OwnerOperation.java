@@ -6,6 +6,7 @@ import io.mpreg.api.Headers;
 import io.mpreg.api.Payload;
 import io.mpreg.api.Ulid;
 import io.mpreg.api.queue.DeadLetter;
+import io.mpreg.api.queue.ExceptionText;
 import io.mpreg.api.queue.QueueInfo;
 import io.mpreg.api.queue.RedriveSpec;
 import io.mpreg.api.queue.WaitingMessage;
@@ -142,8 +143,16 @@ final class OwnerOperation<A, R> {
     /** A request for waiting messages, or for the dead letters with some ids. */
     record Selection(QueuePage page, boolean dead, List<Ulid> ids) {}
 
-    /** A page of one of the two kinds. */
-    record Listing(List<WaitingMessage> waiting, List<DeadLetter> dead, Optional<String> cursor) {}
+    /**
+     * A page of one of the two kinds.
+     *
+     * @param exception that of the dead letter, if the request has named just one
+     */
+    record Listing(
+            List<WaitingMessage> waiting,
+            List<DeadLetter> dead,
+            Optional<String> cursor,
+            Optional<ExceptionText> exception) {}
 
     /**
      * A request for a page of a stream.
@@ -259,6 +268,14 @@ final class OwnerOperation<A, R> {
                         : at.browse(
                                 selection.page,
                                 one -> fits.test(one.headers(), one.payload()) && waiting.add(one));
-        return new Listing(waiting, dead, cursor);
+        Optional<ExceptionText> exception =
+                selection.dead && selection.ids.size() == 1
+                        ? at.readable(selection.page.queue())
+                                .call(
+                                        state ->
+                                                state.deadLetters()
+                                                        .exceptionOf(selection.ids.get(0)))
+                        : Optional.empty();
+        return new Listing(waiting, dead, cursor, exception);
     }
 }

@@ -9,6 +9,7 @@ import io.mpreg.api.queue.Consumer;
 import io.mpreg.api.queue.ConsumerSpec;
 import io.mpreg.api.queue.DeadLetter;
 import io.mpreg.api.queue.DeliveryListener;
+import io.mpreg.api.queue.ExceptionText;
 import io.mpreg.api.queue.QueueBinding;
 import io.mpreg.api.queue.QueueClient;
 import io.mpreg.api.queue.QueueInfo;
@@ -240,6 +241,11 @@ final class InjectedQueues implements QueueClient {
     @Override
     public Optional<DeadLetter> deadLetter(String queue, Ulid messageId) {
         return queues(queue).deadLetter(queue, messageId);
+    }
+
+    @Override
+    public Optional<ExceptionText> deadLetterException(String queue, Ulid messageId) {
+        return queues(queue).deadLetterException(queue, messageId);
     }
 
     @Override

@@ -81,13 +81,14 @@ public final class ConsumerOperations {
         int prefetch = Math.min(asked.prefetch(), ConsumerSpec.MAX_PREFETCH);
         ConsumerFeed feed = new ConsumerFeed(session, id, asked.autoAck(), consumers, deliveries);
         ConsumerSpec spec = asked.id(id).prefetch(prefetch).autoAck(false);
+        boolean longRetries = fields.flag(ConsumerForms.LONG_RETRIES);
         NodeConsumer consumer;
         if (pulls) {
-            NodeTakes takes = session.client().queues().attachPull(spec, feed);
+            NodeTakes takes = session.client().queues().attachPull(spec, longRetries, feed);
             feed.attach(takes);
             consumer = takes.consumer();
         } else {
-            consumer = session.client().queues().attach(spec, feed);
+            consumer = session.client().queues().attach(spec, longRetries, feed);
             feed.attach(consumer, prefetch);
         }
         // Replace only now, so that a refused request leaves the existing consumer intact.
@@ -250,7 +251,8 @@ public final class ConsumerOperations {
 
     private CompletionStage<Boolean> nack(ConsumerForms.Nack nack) {
         // If the nack is refused, the delivery must remain unsettled.
-        CompletionStage<Boolean> outcome = find(nack.delivery()).nack(nack.refusal());
+        CompletionStage<Boolean> outcome =
+                find(nack.delivery()).reject(nack.refusal(), nack.exception());
         take(nack.delivery());
         return outcome;
     }

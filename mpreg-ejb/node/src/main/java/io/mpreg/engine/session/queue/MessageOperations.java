@@ -28,6 +28,11 @@ public final class MessageOperations {
         rows.add(MessageForms.BROWSE, BROWSE, WORKER, MessageOperations::browse);
         rows.add(MessageForms.LIST_DEAD, BROWSE, WORKER, MessageOperations::deadLetters);
         rows.add(
+                MessageForms.EXCEPTION,
+                BROWSE,
+                WORKER,
+                (on, q) -> on.client().queues().deadLetterException(q.queue(), q.messageId()));
+        rows.add(
                 MessageForms.REMOVE,
                 ADMINISTER,
                 WORKER,

@@ -206,7 +206,8 @@ final class InternalName implements TopicCollector {
             return;
         }
         Feed feed = new Feed();
-        NodeConsumer attached = queues.attach(queue, name.name(), ConsumerSharing.SOLE, feed);
+        NodeConsumer attached =
+                queues.attach(queue, name.name(), ConsumerSharing.SOLE, false, feed);
         consumer = attached;
         feed.from.complete(attached);
         attached.ended().whenComplete((none, failure) -> ended(attached, failure));

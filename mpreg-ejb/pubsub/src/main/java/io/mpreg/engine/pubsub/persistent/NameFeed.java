@@ -92,7 +92,8 @@ final class NameFeed implements CooperativeTask {
         this.listener = request.listener();
         this.terms = request.terms();
         this.lock = new SubscriberLock(shared.platform.clock());
-        this.consumer = queues.attach(queue, request.listener().id(), tenancy, this::received);
+        this.consumer =
+                queues.attach(queue, request.listener().id(), tenancy, false, this::received);
         directory.add(this);
         consumer.ended().whenComplete((none, failure) -> consumerEnded(failure));
     }
@@ -111,7 +112,7 @@ final class NameFeed implements CooperativeTask {
         if (to == null) {
             return;
         }
-        NodeConsumer next = queues.attach(other, to.id(), tenancy, this::received);
+        NodeConsumer next = queues.attach(other, to.id(), tenancy, false, this::received);
         boolean moves;
         synchronized (lock) {
             moves = !released;

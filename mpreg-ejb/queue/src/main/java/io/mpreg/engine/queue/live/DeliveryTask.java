@@ -4,6 +4,7 @@ import io.mpreg.api.Correlation;
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.Payload;
+import io.mpreg.api.queue.ExceptionText;
 import io.mpreg.api.queue.Refusal;
 import io.mpreg.api.spi.TraceScope;
 import io.mpreg.concurrent.CooperativeTask;
@@ -23,6 +24,7 @@ import java.lang.System.Logger;
 import java.lang.reflect.Type;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
@@ -246,7 +248,11 @@ final class DeliveryTask implements CooperativeTask {
         try {
             delivery.body(body(content.payload()));
         } catch (RuntimeException e) {
-            live.settlements().reject(delivery, UnreadablePayload.refusal(e));
+            live.settlements()
+                    .reject(
+                            delivery,
+                            UnreadablePayload.refusal(e),
+                            Optional.of(ExceptionText.of(e)));
             return;
         }
         Object before =
@@ -270,7 +276,11 @@ final class DeliveryTask implements CooperativeTask {
             if (live.shared().stopping.get()) {
                 live.run(s -> s.deliveries().postpone(delivery, POSTPONE_MS));
             } else {
-                live.settlements().reject(delivery, Refusal.requeue(LocalConsumer.reason(e)));
+                live.settlements()
+                        .reject(
+                                delivery,
+                                Refusal.requeue(LocalConsumer.reason(e)),
+                                Optional.of(ExceptionText.of(e)));
             }
         } finally {
             Correlation.leave(before);

@@ -75,6 +75,7 @@ public final class LiveQueue implements StreamHost, RecordHost {
     private final AcknowledgeRate rate;
     private final QueueWriter writer;
     private final Settlements settlements;
+    private final DeadLetterLog deaths;
     private final Optional<LiveSubscription> subscription;
     private final Optional<RecordTable> records;
     private final QueuePins pins;
@@ -112,6 +113,7 @@ public final class LiveQueue implements StreamHost, RecordHost {
         this.refusals = new FullQueueRefusals(this, capacity);
         this.writer = new QueueWriter(this, capacity, refusals);
         this.settlements = new Settlements(this);
+        this.deaths = new DeadLetterLog(name, shared.workers);
         this.records =
                 RecordTable.of(
                         this,
@@ -363,6 +365,7 @@ public final class LiveQueue implements StreamHost, RecordHost {
             for (int i = 0; i < sequences.length; i++) {
                 settlements.report(effects.failures().get(i), sequences[i]);
             }
+            effects.lastDeath().ifPresent(deaths::add);
         } finally {
             if (effects.onSubscription() != null) {
                 subscription.orElseThrow().carryOut(effects.onSubscription());
@@ -466,7 +469,7 @@ public final class LiveQueue implements StreamHost, RecordHost {
         if (stream == null && !from.equals(StreamPosition.NEXT)) {
             throw QueueArguments.noStream("from", name, "a start at " + from);
         }
-        DispatchOptions options = DispatchOptions.of(spec, client.pulls());
+        DispatchOptions options = DispatchOptions.of(spec, client.pulls(), client.longRetries());
         checkSelector(options);
         LocalConsumer.Request request =
                 new LocalConsumer.Request(spec, options, id, client, type, listener);
@@ -526,7 +529,7 @@ public final class LiveQueue implements StreamHost, RecordHost {
     /** Applies other settings, which are not stored yet. */
     void settings(QueueSettings changed) {
         settings = changed;
-        run(s -> s.configure(changed, shared.settings.maxBackoff()));
+        run(s -> s.configure(changed));
     }
 
     public void pause(boolean paused) {

@@ -96,7 +96,8 @@ public final class LocalConsumer extends ConsumerState implements NodeConsumer {
             long maxUnsettledBytes,
             Optional<String> otherNode,
             Seat seat,
-            boolean pulls) {
+            boolean pulls,
+            boolean longRetries) {
         /** Creates the client of a consumer whose settlements renew its credit. */
         public Client(
                 ClientContext context,
@@ -104,7 +105,7 @@ public final class LocalConsumer extends ConsumerState implements NodeConsumer {
                 long maxUnsettledBytes,
                 Optional<String> otherNode,
                 Seat seat) {
-            this(context, completions, maxUnsettledBytes, otherNode, seat, false);
+            this(context, completions, maxUnsettledBytes, otherNode, seat, false, false);
         }
 
         /** Creates a client on this node, whose deliveries only the prefetch limits. */
@@ -114,12 +115,20 @@ public final class LocalConsumer extends ConsumerState implements NodeConsumer {
 
         /** Returns this client for a consumer that follows its queue. */
         public Client at(Seat place) {
-            return new Client(context, completions, maxUnsettledBytes, otherNode, place, pulls);
+            return new Client(
+                    context, completions, maxUnsettledBytes, otherNode, place, pulls, longRetries);
         }
 
         /** Returns this client for a pull consumer. */
         public Client pulling() {
-            return new Client(context, completions, maxUnsettledBytes, otherNode, seat, true);
+            return new Client(
+                    context, completions, maxUnsettledBytes, otherNode, seat, true, longRetries);
+        }
+
+        /** Returns this client for a consumer with or without long retries. */
+        public Client retrying(boolean isLong) {
+            return new Client(
+                    context, completions, maxUnsettledBytes, otherNode, seat, pulls, isLong);
         }
 
         /**

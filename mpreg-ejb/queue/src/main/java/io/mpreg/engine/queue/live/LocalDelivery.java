@@ -5,6 +5,7 @@ import io.mpreg.api.Headers;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.Payload;
 import io.mpreg.api.Ulid;
+import io.mpreg.api.queue.ExceptionText;
 import io.mpreg.api.queue.Refusal;
 import io.mpreg.concurrent.Futures;
 import io.mpreg.engine.monitor.Activity;
@@ -280,8 +281,9 @@ public final class LocalDelivery extends DeliveryState implements NodeDelivery {
     }
 
     @Override
-    public CompletionStage<Boolean> nack(Refusal refusal) {
-        return consumer.forApplication(consumer.live.settlements().reject(this, refusal));
+    public CompletionStage<Boolean> reject(Refusal refusal, Optional<ExceptionText> exception) {
+        return consumer.forApplication(
+                consumer.live.settlements().reject(this, refusal, exception));
     }
 
     @Override

@@ -8,6 +8,7 @@ import io.mpreg.api.Ulid;
 import io.mpreg.api.queue.Dedupe;
 import io.mpreg.api.queue.Durability;
 import io.mpreg.api.queue.SendReceipt;
+import io.mpreg.api.schedule.ScheduleClient;
 import io.mpreg.api.spi.RefusedStage;
 import io.mpreg.engine.queue.capacity.QueueCapacity;
 import io.mpreg.engine.queue.spi.DeadLetterCause;
@@ -21,6 +22,7 @@ import io.mpreg.engine.queue.state.Deduplication.FirstSend;
 import io.mpreg.engine.queue.state.PendingAddressees;
 import io.mpreg.engine.queue.stream.LiveStream;
 import io.mpreg.engine.time.Deadlines;
+import io.mpreg.engine.time.MessageSeries;
 import java.lang.System.Logger;
 import java.util.ArrayList;
 import java.util.List;
@@ -178,6 +180,7 @@ public final class QueueWriter {
         }
         PendingSend pending = new PendingSend(queue, message, stream != null, keys, onStored);
         if (!keys.isEmpty()) {
+            endEarlierRuns(message);
             FirstSend first = claim(pending, onStored != null);
             if (first != null) {
                 return first.outcome().thenApply(sent -> duplicate(message, first));
@@ -263,6 +266,17 @@ public final class QueueWriter {
             capacity.release(pending.size);
         }
         withdraw(pending);
+    }
+
+    /* A run that is retried for a day would make its schedule skip all due times meanwhile. */
+    private void endEarlierRuns(StoredMessage message) {
+        Ulid id = message.head().id();
+        DedupeKey.InSeries key = message.head().terms().seriesKey(id);
+        if (key != null
+                && key.rule() != MessageSeries.Rule.EXTRA
+                && message.content().headers().get(ScheduleClient.SCHEDULE).isPresent()) {
+            queue.run(s -> s.deliveries().endRunsBefore(id));
+        }
     }
 
     /** Undoes the claims of a send, and leaves its capacity taken. */

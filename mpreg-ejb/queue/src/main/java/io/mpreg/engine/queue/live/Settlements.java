@@ -3,6 +3,7 @@ package io.mpreg.engine.queue.live;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.MpregRequestException;
 import io.mpreg.api.queue.Durability;
+import io.mpreg.api.queue.ExceptionText;
 import io.mpreg.api.queue.Refusal;
 import io.mpreg.api.spi.Rollbacks;
 import io.mpreg.concurrent.RateLimit;
@@ -15,6 +16,7 @@ import io.mpreg.engine.queue.state.DeliveryState;
 import io.mpreg.engine.queue.state.HeldCopies.Settlement;
 import io.mpreg.engine.queue.state.QueueEffects;
 import io.mpreg.engine.time.Deadlines;
+import io.mpreg.wire.queue.Postponements;
 import io.mpreg.wire.queue.UnreadablePayload;
 import io.mpreg.wire.rpc.CallDenial;
 import io.mpreg.wire.text.LogText;
@@ -24,7 +26,7 @@ import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import org.jspecify.annotations.Nullable;
+import java.util.function.Predicate;
 
 /**
  * Settles the deliveries of a queue.
@@ -150,7 +152,8 @@ public final class Settlements {
     /** Validates a rejection, and returns its delay in milliseconds. */
     public static long delay(Refusal refusal) {
         long delay = Deadlines.millis(QueueArguments.notNegative("delayMs", refusal.delay()));
-        if (delay > 0
+        if (!Postponements.is(refusal)
+                && delay > 0
                 && (refusal.action() == Refusal.Action.DEAD_LETTER
                         || refusal.action() == Refusal.Action.RELEASE)) {
             throw MpregRequestException.field(
@@ -159,23 +162,41 @@ public final class Settlements {
         return delay;
     }
 
-    CompletableFuture<Boolean> reject(LocalDelivery delivery, Refusal refusal) {
+    /** Returns whether a queue with one order takes back the deliveries behind such a rejection. */
+    public static boolean recalls(Refusal refusal) {
+        return refusal.action() != Refusal.Action.DEAD_LETTER
+                && refusal.action() != Refusal.Action.RELEASE;
+    }
+
+    CompletableFuture<Boolean> reject(
+            LocalDelivery delivery, Refusal refusal, Optional<ExceptionText> exception) {
+        Predicate<Deliveries> command = command(delivery, refusal);
+        return settle(
+                all ->
+                        all.beginRejection(delivery, exception, recalls(refusal))
+                                && command.test(all));
+    }
+
+    private Predicate<Deliveries> command(LocalDelivery delivery, Refusal refusal) {
         String error = refusal.reason();
         boolean last = refusal.action() == Refusal.Action.DEAD_LETTER;
         long delay = delay(refusal);
         if (UnreadablePayload.is(refusal)) {
             return unreadable(delivery, error.substring(UnreadablePayload.REASON.length()));
         }
-        boolean release = refusal.action() == Refusal.Action.RELEASE;
-
-        if (release) {
-            return CompletableFuture.completedFuture(
-                    queue.call(s -> s.deliveries().release(delivery)));
+        if (refusal.action() == Refusal.Action.RELEASE) {
+            return all -> all.release(delivery);
+        }
+        if (refusal.action() == Refusal.Action.POSTPONE) {
+            return all -> all.postpone(delivery, delay, error);
         }
         Optional<String> rollback = Rollbacks.reason(refusal);
         if (rollback.isPresent()) {
-            boolean backsOff = shared.settings.hasChosenBackoff(queue.settings());
-            return fail(delivery, rollback.get(), backsOff ? Deliveries.DEFAULT_PAUSE : 0, null);
+            long pause =
+                    shared.settings.hasChosenBackoff(queue.settings())
+                            ? Deliveries.DEFAULT_PAUSE
+                            : Deliveries.ROLLBACK_PAUSE;
+            return all -> all.fail(delivery, rollback.get(), pause, null);
         }
         // A REQUEUE that comes with a delay is treated like DELAY: the redelivery waits for that
         // delay instead of the queue's backoff. DEAD_LETTER and RELEASE cannot have one, because
@@ -186,11 +207,11 @@ public final class Settlements {
         if (last && error.startsWith(CallDenial.REASON) && !delivery.isSettled()) {
             delivery.consumer().recordDenial(delivery, error);
         }
-        return fail(delivery, error, wait, last ? reason : null);
+        return all -> all.fail(delivery, error, wait, last ? reason : null);
     }
 
     /** Keeps a message for a consumer that can decode it, unless there can be none. */
-    private CompletableFuture<Boolean> unreadable(LocalDelivery delivery, String error) {
+    private Predicate<Deliveries> unreadable(LocalDelivery delivery, String error) {
         long wait =
                 delivery.hasCopy() && !isGarbage(delivery)
                         ? Deadlines.millis(shared.settings.unreadableWait())
@@ -207,9 +228,7 @@ public final class Settlements {
                             ? "It is not delivered again; correct its sender"
                             : "Such messages wait for another consumer, and become dead letters after mpreg.queue.unreadable-wait. Deploy a version that can read them, or edit or remove them");
         }
-        PendingSettlement settling = new PendingSettlement();
-        boolean done = queue.call(settling, s -> s.deliveries().unreadable(delivery, error, wait));
-        return done ? settling.outcome : CompletableFuture.completedFuture(false);
+        return all -> all.unreadable(delivery, error, wait);
     }
 
     private static boolean isGarbage(LocalDelivery delivery) {
@@ -224,14 +243,18 @@ public final class Settlements {
 
     /** Makes a damaged message a dead letter, since every redelivery would fail too. */
     void damaged(LocalDelivery delivery, String error) {
-        fail(delivery, error, Deliveries.DEFAULT_PAUSE, UnreadablePayload.REASON + error);
+        settle(
+                all ->
+                        all.fail(
+                                delivery,
+                                error,
+                                Deliveries.DEFAULT_PAUSE,
+                                UnreadablePayload.REASON + error));
     }
 
-    private CompletableFuture<Boolean> fail(
-            LocalDelivery delivery, String error, long wait, @Nullable String deadReason) {
+    private CompletableFuture<Boolean> settle(Predicate<Deliveries> command) {
         PendingSettlement settling = new PendingSettlement();
-        boolean done =
-                queue.call(settling, s -> s.deliveries().fail(delivery, error, wait, deadReason));
+        boolean done = queue.call(settling, s -> command.test(s.deliveries()));
         return done ? settling.outcome : CompletableFuture.completedFuture(false);
     }
 

@@ -3,6 +3,7 @@ package io.mpreg.engine.queue.replica;
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.queue.Durability;
+import io.mpreg.api.queue.ExceptionText;
 import io.mpreg.engine.consensus.ConsensusGroups;
 import io.mpreg.engine.consensus.spi.Attachment;
 import io.mpreg.engine.consensus.spi.Leadership;
@@ -276,7 +277,8 @@ final class ReplicatedStore implements QueueStore {
                                     shortened(cause.reason()),
                                     cause.attempts(),
                                     shortened(cause.lastError()),
-                                    cause.diedAt()));
+                                    cause.diedAt(),
+                                    cause.exception().map(this::shortened)));
         }
         byte[] bytes = RecordFormats.bytes(added);
         entries.write(false, progress, batch -> batch.progress(ref, bytes));
@@ -293,9 +295,13 @@ final class ReplicatedStore implements QueueStore {
                 edits.begin(ref, edit, entries.commandBytes / 3, progress));
     }
 
-    /* Cuts a text so that two of them fit into one log entry, at three bytes for each character. */
+    private ExceptionText shortened(ExceptionText exception) {
+        return new ExceptionText(exception.type(), shortened(exception.stack()));
+    }
+
+    /* Cuts a text so that three of them fit into one log entry, at three bytes for each character. */
     private String shortened(String text) {
-        return text.substring(0, Math.min(text.length(), entries.commandBytes / 8));
+        return text.substring(0, Math.min(text.length(), entries.commandBytes / 12));
     }
 
     @Override

@@ -22,6 +22,8 @@ import java.util.Optional;
  *
  * @param queue the defaults for a new queue
  * @param maxBackoff {@code mpreg.queue.max-backoff}: the longest pause before a redelivery
+ * @param longBackoff {@code mpreg.queue.long-backoff}: the longest pause of the long retries of
+ *     edition 0.5, unless you have changed {@code max-backoff}
  * @param maxBytes {@code mpreg.queue.max-bytes}: the approximate size limit of a queue
  * @param maxQueues {@code mpreg.queue.max-queues}: the limit of queues per node, not counting
  *     persistent names
@@ -59,6 +61,7 @@ import java.util.Optional;
 public record QueueEngineSettings(
         QueueSettings queue,
         Duration maxBackoff,
+        Duration longBackoff,
         long maxBytes,
         int maxQueues,
         boolean autoCreate,
@@ -84,6 +87,7 @@ public record QueueEngineSettings(
     public QueueEngineSettings {
         bindings = List.copyOf(bindings);
         notNegative("maxBackoff", maxBackoff);
+        notNegative("longBackoff", longBackoff);
         notNegative("groupTime", groupTime);
         notNegative("quietTime", quietTime);
         notNegative("unreadableWait", unreadableWait);
@@ -111,6 +115,7 @@ public record QueueEngineSettings(
                         Durability.DISK,
                         false),
                 Duration.ofMinutes(5),
+                Duration.ofHours(4),
                 8L << 30,
                 10_000,
                 true,

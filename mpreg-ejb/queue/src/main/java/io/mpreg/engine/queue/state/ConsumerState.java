@@ -87,6 +87,9 @@ public abstract class ConsumerState {
     Activity activity = Activity.BUSY;
     int unsettled;
 
+    /** The times that the deliveries behind a rejected one were taken back. */
+    int recalls;
+
     /** The deliveries at a rate that wait in a buffer on the way to the listener. */
     int buffered;
 
@@ -170,7 +173,7 @@ public abstract class ConsumerState {
         return key.substring(0, key.lastIndexOf('/') + 1);
     }
 
-    /** Keeps the acknowledgement of a subscriber's delivery from renewing its credit. */
+    /** Keeps the settlement of a subscriber's delivery from renewing its credit. */
     final void useCredit() {
         if (sharing != ConsumerSharing.ORDINARY) {
             limit--;

@@ -119,10 +119,13 @@ public sealed class Copy {
     /** The copy waits for a consumer that can decode it. */
     static final int UNREADABLE = 2;
 
+    /** A listener has postponed the copy. */
+    static final int POSTPONED = 4;
+
     /** The crash count at which a copy becomes a dead letter. */
     static final int MAX_CRASHES = 11;
 
-    private static final int FLAG_BITS = 2;
+    private static final int FLAG_BITS = 3;
 
     private final long idHigh;
     private final long idLow;
@@ -144,8 +147,8 @@ public sealed class Copy {
     short failed;
 
     /**
-     * The bits {@link #SEEN} and {@link #UNREADABLE}, and above them the {@link #crashes}. A second
-     * field would cost eight bytes.
+     * The bits {@link #SEEN}, {@link #UNREADABLE} and {@link #POSTPONED}, and above them the {@link
+     * #crashes}. A second field would cost eight bytes.
      */
     private byte flags;
 
@@ -207,7 +210,7 @@ public sealed class Copy {
                 && siblings == null
                 && failed == 0
                 && crashes() == 0
-                && !is(UNREADABLE)
+                && !is(UNREADABLE | POSTPONED)
                 && state == State.READY;
     }
 
@@ -303,7 +306,7 @@ public sealed class Copy {
     final void crashes(int count) {
         flags =
                 (byte)
-                        ((flags & (SEEN | UNREADABLE))
+                        ((flags & (SEEN | UNREADABLE | POSTPONED))
                                 | (Math.min(count, MAX_CRASHES) << FLAG_BITS));
     }
 

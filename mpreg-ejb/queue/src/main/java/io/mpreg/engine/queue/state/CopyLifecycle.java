@@ -124,6 +124,7 @@ final class CopyLifecycle {
                             on(HELD, ACK, DONE, FREE_KEY, RELEASE, STORE_DONE),
                             on(HELD, REMOVED, DONE, FREE_KEY, RELEASE),
                             on(HELD, RETURN, READY, REQUEUE),
+                            on(HELD, BACK_OFF, BACKOFF, STORE_FAILURES, SET_TIMER),
                             on(HELD, GIVE_UP, DEAD, FREE_KEY, RELEASE, STORE_DEAD, KEEP_DEAD),
                             on(HELD, DISCARD, DONE, FREE_KEY, RELEASE, STORE_DONE),
                             on(BACKOFF, OFFER, READY, REQUEUE),
@@ -251,7 +252,7 @@ final class CopyLifecycle {
         this.groups = groups;
         this.counters = counters;
         this.capacity = capacity;
-        this.notes = new FailureNotes<>(capacity);
+        this.notes = new FailureNotes<>(capacity, step);
     }
 
     void configure(QueueSettings settings) {
@@ -283,6 +284,10 @@ final class CopyLifecycle {
         return waitingCopies - schedule.delayed();
     }
 
+    boolean keepsDead() {
+        return keepsDead;
+    }
+
     int depth() {
         return depth;
     }
@@ -299,7 +304,7 @@ final class CopyLifecycle {
 
     /** Applies an event that makes the copy a dead letter. */
     void fire(Copy copy, Event event, DeadLetterCause cause) {
-        fire(copy, event, 0, cause);
+        fire(copy, event, 0, event == GIVE_UP ? dead.bounded(cause) : cause);
     }
 
     private void fire(Copy copy, Event event, long due, @Nullable DeadLetterCause cause) {
@@ -335,6 +340,7 @@ final class CopyLifecycle {
                         storeFailures(copy, row.to() == BACKOFF ? step.ageAt(copy, due) : 0);
                 case STORE_DEAD -> {
                     counters.deadLettered++;
+                    logDeath(copy, Objects.requireNonNull(cause), true);
                     step.effects().deadLetter(copy, Objects.requireNonNull(cause));
                 }
                 case STORE_DONE -> storeDone(copy);
@@ -394,8 +400,15 @@ final class CopyLifecycle {
         } else if (keepsDead) {
             fire(copy, GIVE_UP, cause);
         } else {
+            logDeath(copy, cause, false);
             fire(copy, DISCARD);
         }
+    }
+
+    private void logDeath(Copy copy, DeadLetterCause cause, boolean kept) {
+        boolean known = copy.group >= 0 && (groups.mask() & 1L << copy.group) != 0;
+        String group = known ? groups.at(copy.group).name : null;
+        step.effects().died(copy, Objects.requireNonNullElse(group, ""), cause, kept);
     }
 
     /**

@@ -1,8 +1,12 @@
 package io.mpreg.engine.queue.state;
 
+import io.mpreg.api.Ulid;
+import io.mpreg.api.queue.ExceptionText;
 import io.mpreg.engine.queue.capacity.QueueCapacity;
 import io.mpreg.engine.queue.spi.DeadLetterCause;
 import io.mpreg.engine.queue.spi.QueueEngineSettings;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -11,12 +15,24 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The dead letters of a queue. Guarded by the queue's lock. */
 public final class DeadLetters {
 
-    private final Map<Key, Dead> letters = new LinkedHashMap<>(0);
+    // Causes stay on the heap and in the snapshots of replicas, so the stacks have limits. One
+    // fault must not use up the room of the next.
+    private static final int MAX_STACKS = 256;
+    private static final int MAX_EQUAL_STACKS = 32;
+    private static final int MAX_REMARK = 80;
+    private static final String NO_STACK = "(not kept: ";
+
+    /** The dead letters of each group that has any, by reference. */
+    private final Map<Integer, Map<Long, Dead>> byGroup = new LinkedHashMap<>(0);
+
+    private final List<Dead> withStack = new ArrayList<>(0);
+    private int size;
 
     /** The dead letters whose edits are being stored. */
     final Set<Dead> editing = new HashSet<>(0);
@@ -33,27 +49,91 @@ public final class DeadLetters {
     }
 
     private void recount() {
-        capacity.countDead(drops ? 0 : Math.max(0, letters.size() - limit));
+        capacity.countDead(drops ? 0 : Math.max(0, size - limit));
     }
 
-    /** Adds a dead letter, and returns the oldest one if the limit evicts it. */
+    /**
+     * Returns a cause for a new dead letter, with a remark in place of a stack that has no room.
+     */
+    DeadLetterCause bounded(DeadLetterCause cause) {
+        if (!hasStack(cause)) {
+            return cause;
+        }
+        List<Dead> equal =
+                withStack.stream()
+                        .filter(one -> one.cause.exception().equals(cause.exception()))
+                        .toList();
+        if (equal.size() < MAX_EQUAL_STACKS && withStack.size() < MAX_STACKS) {
+            return cause;
+        }
+        String why =
+                equal.isEmpty()
+                        ? MAX_STACKS + " other dead letters of the queue have stacks"
+                        : "it equals the stack of dead letter " + equal.get(0).copy.id();
+        return cause.with(
+                new ExceptionText(cause.exception().orElseThrow().type(), NO_STACK + why + ")"));
+    }
+
+    private static boolean hasStack(DeadLetterCause cause) {
+        return cause.exception()
+                .map(ExceptionText::stack)
+                .filter(
+                        stack ->
+                                !stack.isEmpty()
+                                        && !(stack.startsWith(NO_STACK)
+                                                && stack.length() < MAX_REMARK))
+                .isPresent();
+    }
+
+    /** Returns the exception of the first dead letter of a message. */
+    public Optional<ExceptionText> exceptionOf(Ulid id) {
+        return after(-1, dead -> dead.copy.id().equals(id), 1).stream()
+                .findFirst()
+                .flatMap(dead -> dead.cause.exception());
+    }
+
+    private Stream<Dead> letters() {
+        return byGroup.values().stream().flatMap(some -> some.values().stream());
+    }
+
+    private Map<Long, Dead> lettersOf(int group) {
+        return byGroup.getOrDefault(group, Map.of());
+    }
+
+    /**
+     * Adds a dead letter, and returns the one that the limit evicts: the oldest of the group that
+     * has the most.
+     */
     @Nullable Dead add(Copy copy, DeadLetterCause cause) {
         Dead dead = new Dead(copy, cause, numbers++);
-        letters.put(Key.of(copy), dead);
-        recount();
-        if (!drops || letters.size() <= limit) {
+        restore(dead);
+        if (!drops || size <= limit) {
             return null;
         }
-        Dead oldest = letters.values().iterator().next();
-        letters.remove(Key.of(oldest.copy));
+        Dead oldest =
+                Collections.max(byGroup.values(), Comparator.comparingInt(Map::size))
+                        .values()
+                        .iterator()
+                        .next();
+        remove(oldest);
         return oldest;
     }
 
     /** Removes a dead letter; returns false if it is already gone. */
     boolean remove(Dead dead) {
-        boolean removed = letters.remove(Key.of(dead.copy), dead);
+        Map<Long, Dead> some = byGroup.get(dead.copy.group());
+        if (some == null || !some.remove(dead.copy.ref, dead)) {
+            return false;
+        }
+        if (some.isEmpty()) {
+            byGroup.remove(dead.copy.group());
+        }
+        if (hasStack(dead.cause)) {
+            withStack.remove(dead);
+        }
+        size--;
         recount();
-        return removed;
+        return true;
     }
 
     /** Removes a dead letter for a redrive; returns false if it is gone, or is being edited. */
@@ -63,36 +143,41 @@ public final class DeadLetters {
 
     /** Returns the dead letter of a copy; empty while a redrive or an edit has it. */
     Optional<Dead> of(Copy copy) {
-        return Optional.ofNullable(letters.get(Key.of(copy)))
+        return Optional.ofNullable(lettersOf(copy.group).get(copy.ref))
                 .filter(dead -> !editing.contains(dead));
     }
 
     /** Puts a dead letter back after a failed redrive. */
     public void restore(Dead dead) {
-        letters.put(Key.of(dead.copy), dead);
+        byGroup.computeIfAbsent(dead.copy.group(), any -> new LinkedHashMap<>())
+                .put(dead.copy.ref, dead);
+        if (hasStack(dead.cause)) {
+            withStack.add(dead);
+        }
+        size++;
         recount();
     }
 
     /** Returns the matching dead letters after a number, in order. */
     public List<Dead> after(long number, Predicate<Dead> wanted, int limit) {
-        return letters.values().stream()
+        return letters()
                 .filter(dead -> dead.number > number && wanted.test(dead))
                 .sorted(Comparator.comparingLong(Dead::number))
                 .limit(limit)
                 .toList();
     }
 
-    boolean isTwiceTheLimit() {
-        return capacity.dead() >= limit;
+    boolean isTwiceTheLimit(ConsumerGroup group) {
+        return lettersOf(group.bit).size() >= 2L * limit;
     }
 
     int size() {
-        return letters.size();
+        return size;
     }
 
     /** Returns all dead letters, in the order of their arrival. */
     public List<Dead> all() {
-        return letters.values().stream().sorted(Comparator.comparingLong(Dead::number)).toList();
+        return letters().sorted(Comparator.comparingLong(Dead::number)).toList();
     }
 
     /**
@@ -101,10 +186,4 @@ public final class DeadLetters {
      * @param number its position in the order of arrival
      */
     public record Dead(Copy copy, DeadLetterCause cause, long number) {}
-
-    private record Key(long ref, int group) {
-        static Key of(Copy copy) {
-            return new Key(copy.ref, copy.group);
-        }
-    }
 }

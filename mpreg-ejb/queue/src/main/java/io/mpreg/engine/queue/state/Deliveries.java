@@ -1,12 +1,17 @@
 package io.mpreg.engine.queue.state;
 
+import io.mpreg.api.Ulid;
+import io.mpreg.api.queue.ExceptionText;
 import io.mpreg.api.queue.QueueSettings;
 import io.mpreg.engine.queue.capacity.QueueMemory;
 import io.mpreg.engine.queue.spi.DeadLetterCause;
 import io.mpreg.engine.queue.spi.DroppedMessage;
+import io.mpreg.engine.queue.spi.QueueEngineSettings;
 import io.mpreg.engine.queue.spi.StoredMessage;
 import io.mpreg.engine.queue.state.Copy.Event;
 import io.mpreg.engine.time.Deadlines;
+import io.mpreg.engine.time.MessageSeries;
+import io.mpreg.engine.topic.QueueKind;
 import io.mpreg.wire.queue.UnreadablePayload;
 import java.time.Duration;
 import java.util.List;
@@ -24,6 +29,9 @@ public final class Deliveries {
     /** The pause that stands for the queue's own backoff. */
     public static final long DEFAULT_PAUSE = -1;
 
+    /** The pause after a rollback: none before the queue's own retries, then that of long ones. */
+    public static final long ROLLBACK_PAUSE = -2;
+
     final AckTimeouts<DeliveryState> inFlight = new AckTimeouts<>();
 
     /** Null unless the deliveries have limits. */
@@ -40,7 +48,10 @@ public final class Deliveries {
     private final QueueCounters counters;
     private final QueueMemory memory;
 
+    private final QueueEngineSettings limits;
+
     private RedeliveryPolicy redelivery;
+    private RedeliveryPolicy lengthened;
     private long nextNumber;
 
     Deliveries(
@@ -51,7 +62,8 @@ public final class Deliveries {
             QueueStep step,
             QueueCounters counters,
             QueueMemory memory,
-            RedeliveryPolicy redelivery,
+            QueueSettings settings,
+            QueueEngineSettings limits,
             long firstNumber) {
         this.crashes = new Crashes(queue, copies, this, step);
         this.copies = copies;
@@ -60,12 +72,17 @@ public final class Deliveries {
         this.step = step;
         this.counters = counters;
         this.memory = memory;
-        this.redelivery = redelivery;
+        this.limits = limits;
+        this.redelivery = new RedeliveryPolicy(settings, limits.maxBackoff());
+        // Nobody chooses the settings of a subscription queue, so the node's apply.
+        this.lengthened =
+                RedeliveryPolicy.lengthened(
+                        QueueKind.of(queue).isSubscription() ? limits.queue() : settings, limits);
         this.nextNumber = firstNumber;
     }
 
     /** Changes the settings. A delivery in flight keeps at least the time that it was given. */
-    void configure(QueueSettings changed, Duration maxBackoff) {
+    void configure(QueueSettings changed) {
         if (changed.ackTimeout().compareTo(redelivery.ackTimeout()) < 0) {
             // Deliveries in flight are listed in the order of delivery, and the timeout check stops
             // at the first that is not due. With a shorter timeout, a new delivery could be due
@@ -73,7 +90,68 @@ public final class Deliveries {
             // unchanged deadlines, to a separate set that is sorted by deadline.
             inFlight.select(any -> true).forEach(d -> inFlight.extend(d, d.deadline()));
         }
-        redelivery = new RedeliveryPolicy(changed, maxBackoff);
+        redelivery = new RedeliveryPolicy(changed, limits.maxBackoff());
+        if (copies.subscription == null) {
+            lengthened = RedeliveryPolicy.lengthened(changed, limits);
+        }
+    }
+
+    /**
+     * Returns the policy of a delivery's consumer. Without one, as for a hold of an earlier life,
+     * the copy's failures so far and its group's consumers tell.
+     */
+    private RedeliveryPolicy policy(Copy failed, @Nullable DeliveryState delivery) {
+        boolean isLong =
+                delivery != null
+                        ? delivery.consumer().options.longRetries()
+                        : lengthened.isLengthenedAt(failed.failed - 1)
+                                || groups.at(failed.group).consumers.stream()
+                                        .anyMatch(one -> one.options.longRetries());
+        return isLong ? lengthened : redelivery;
+    }
+
+    /** Returns whether a copy waits for an attempt that only long retries give it. */
+    boolean awaitsLongRetry(Copy copy) {
+        return copy.state == Copy.State.BACKOFF
+                && lengthened.isLengthenedAt(copy.failed)
+                && copies.notes.move(copy).isEmpty();
+    }
+
+    /** Makes such a copy a dead letter ahead of its time. */
+    void endRetries(Copy copy, String why) {
+        String error = copies.notes.error(copy);
+        copies.giveUp(
+                copy,
+                new DeadLetterCause(
+                        "not processed " + why + ": " + error,
+                        copy.failed,
+                        error,
+                        step.millis(),
+                        copies.notes.exception(copy)));
+    }
+
+    /** Ends the long retries of a schedule's messages, because one with this id is due. */
+    public void endRunsBefore(Ulid due) {
+        copies.notes.failing().stream()
+                .filter(
+                        copy ->
+                                awaitsLongRetry(copy)
+                                        && copy.terms.seriesKey(copy.id()) != null
+                                        && MessageSeries.numberOf(copy.id())
+                                                == MessageSeries.numberOf(due)
+                                        && copy.id().compareTo(due) < 0)
+                .toList()
+                .forEach(copy -> endRetries(copy, "by its schedule's next due time"));
+    }
+
+    /** Returns the {@link #ROLLBACK_PAUSE} of a copy that has attempts left. */
+    long rollbackPause(Copy copy, long delivery) {
+        return lengthened.isLengthenedAt(copy.failed) ? lengthened.pause(copy.failed, delivery) : 0;
+    }
+
+    /** Returns whether no copy may be delivered, because it would pass one that waits. */
+    boolean isBlocked() {
+        return copies.subscription != null && copies.subscription.blocker().isPresent();
     }
 
     /**
@@ -113,6 +191,9 @@ public final class Deliveries {
         consumer.bytesLeft -= copy.size;
         counters.delivered(step.now());
         DeliveryState delivery = consumer.newDelivery(copy, nextNumber++);
+        if (copies.subscription != null && copies.subscription.keepsOrder) {
+            delivery.recalls = consumer.recalls;
+        }
         inFlight.add(delivery, Deadlines.after(step.now(), redelivery.ackTimeoutMs));
         step.tickBy(delivery.deadline());
         crashes.delivered(delivery);
@@ -146,9 +227,37 @@ public final class Deliveries {
     }
 
     /**
+     * Prepares a listener's rejection, whose command follows in the same step.
+     *
+     * @param recalls whether a queue with one order takes back the consumer's later deliveries
+     */
+    public boolean beginRejection(
+            DeliveryState delivery, Optional<ExceptionText> exception, boolean recalls) {
+        if (!delivery.hasCopy() || delivery.settled) {
+            return false;
+        }
+        ConsumerState consumer = delivery.consumer();
+        consumer.useCredit();
+        delivery.exception = exception;
+        if (recalls && delivery.recalls >= 0) {
+            consumer.recalls++;
+            for (DeliveryState later :
+                    inFlight.select(
+                            one -> one.consumer() == consumer && one.number > delivery.number)) {
+                if (later.handedAt() >= 0) {
+                    consumer.useCredit();
+                }
+                release(later);
+            }
+        }
+        return true;
+    }
+
+    /**
      * Fails a delivery. The copy is redelivered unless its attempts are used up or it has expired.
      *
-     * @param pause the milliseconds until the redelivery, or {@link #DEFAULT_PAUSE}
+     * @param pause the milliseconds until the redelivery, {@link #DEFAULT_PAUSE} or {@link
+     *     #ROLLBACK_PAUSE}
      * @param deadReason if not null, the copy becomes a dead letter at once, for this reason
      */
     public boolean fail(
@@ -165,16 +274,23 @@ public final class Deliveries {
         if (copy.failed < Short.MAX_VALUE) {
             copy.failed++;
         }
+        RedeliveryPolicy policy = policy(copy, delivery);
         copies.notes.failed(copy, error);
         copies.endUnreadable(copy);
-        if (deadReason != null || redelivery.isExhausted(copy.failed)) {
-            String reason = deadReason != null ? deadReason : redelivery.exhausted(error);
+        if (deadReason != null || policy.isExhausted(copy.failed)) {
+            String reason = deadReason != null ? deadReason : policy.exhausted(error);
             giveUp(delivery, reason, error);
             return true;
         }
         counters.requeued++;
         step.effects().report(delivery, Optional.of(error), Optional.empty());
-        long wait = pause >= 0 ? pause : redelivery.pause(copy.failed, delivery.number);
+        if (policy.isLengthenedAt(copy.failed)
+                && (copy.isStreamed() || copy.terms.seriesKey(copy.id()) != null)) {
+            // Only these copies can come to endRetries.
+            delivery.exception.ifPresent(exception -> copies.notes.threw(copy, exception));
+        }
+        long given = pause == ROLLBACK_PAUSE ? rollbackPause(copy, delivery.number) : pause;
+        long wait = given >= 0 ? given : policy.pause(copy.failed, delivery.number);
         if (step.hasExpired(copy)) {
             expire(copy, Event.DISCARD);
         } else if (wait > 0) {
@@ -198,7 +314,6 @@ public final class Deliveries {
         }
         Copy copy = delivery.copy();
         ConsumerState consumer = delivery.consumer();
-        consumer.useCredit();
         counters.unreadable++;
         if (wait > 0 && copy instanceof Copy.Directed directed && directed.isOrphan()) {
             return release(delivery);
@@ -234,11 +349,13 @@ public final class Deliveries {
     }
 
     /** Returns the cause with which a copy dies, if its failures have used up its attempts. */
-    Optional<DeadLetterCause> exhaustion(int failures, String error) {
-        return redelivery.isExhausted(failures)
+    Optional<DeadLetterCause> exhaustion(
+            Copy copy, @Nullable DeliveryState delivery, String error) {
+        RedeliveryPolicy policy = policy(copy, delivery);
+        return policy.isExhausted(copy.failed)
                 ? Optional.of(
                         new DeadLetterCause(
-                                redelivery.exhausted(error), failures, error, step.millis()))
+                                policy.exhausted(error), copy.failed, error, step.millis()))
                 : Optional.empty();
     }
 
@@ -286,7 +403,22 @@ public final class Deliveries {
         }
     }
 
-    private void pause(Copy copy, Event event, long millis) {
+    /** Postpones a delivery at its listener's request. Operators see the reason as its error. */
+    public boolean postpone(DeliveryState delivery, long pause, String reason) {
+        if (!delivery.hasCopy() || delivery.settled) {
+            return false;
+        }
+        delivery.copy().flag(Copy.POSTPONED, true);
+        copies.notes.failed(delivery.copy(), reason);
+        copies.endUnreadable(delivery.copy());
+        crashes.released(delivery);
+        counters.requeued++;
+        step.effects().report(delivery, Optional.empty(), Optional.empty());
+        postpone(delivery, pause);
+        return true;
+    }
+
+    void pause(Copy copy, Event event, long millis) {
         copies.fire(copy, event, Deadlines.after(step.now(), millis));
         if (!(copy instanceof Copy.Directed)) {
             groups.at(copy.group).ready.recall(copy);
@@ -368,7 +500,8 @@ public final class Deliveries {
 
     private void giveUp(DeliveryState delivery, String reason, String error) {
         Copy copy = delivery.copy();
-        DeadLetterCause cause = new DeadLetterCause(reason, copy.failed, error, step.millis());
+        DeadLetterCause cause =
+                new DeadLetterCause(reason, copy.failed, error, step.millis(), delivery.exception);
         step.effects().report(delivery, Optional.of(error), Optional.of(cause));
         if (copy instanceof Copy.Directed directed) {
             fanOut.giveUp(directed, cause);

@@ -1,6 +1,8 @@
 package io.mpreg.engine.queue.state;
 
+import io.mpreg.api.queue.ExceptionText;
 import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,6 +23,12 @@ public abstract class DeliveryState extends TimedDelivery<DeliveryState> {
     long aliveUntil = Long.MIN_VALUE;
 
     private volatile long handedAt = -1;
+
+    /** Set before the delivery leaves the step that has made it. */
+    int recalls = -1;
+
+    /** The exception for which it is rejected. */
+    Optional<ExceptionText> exception = Optional.empty();
 
     /** The progress of storing a raised crash count before the listener runs. */
     enum Watch {
@@ -50,6 +58,14 @@ public abstract class DeliveryState extends TimedDelivery<DeliveryState> {
     @Override
     public final long number() {
         return number;
+    }
+
+    /**
+     * Returns how often its consumer's deliveries were recalled before this one; negative unless
+     * the queue keeps one order.
+     */
+    public final int recalls() {
+        return recalls;
     }
 
     public final boolean hasCopy() {

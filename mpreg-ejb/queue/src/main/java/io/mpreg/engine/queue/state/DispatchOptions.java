@@ -9,13 +9,18 @@ import io.mpreg.engine.selector.MessageSelector;
  * The options of a consumer that decide which copies it gets, and when.
  *
  * @param pulls true if it has only {@link OneShotCredit}
+ * @param longRetries true if its failures follow {@link RedeliveryPolicy#lengthened}
  */
-public record DispatchOptions(MessageSelector selector, boolean keyAffinity, boolean pulls) {
+public record DispatchOptions(
+        MessageSelector selector, boolean keyAffinity, boolean pulls, boolean longRetries) {
 
     /** Returns the options of a specification, or refuses its selector. */
-    public static DispatchOptions of(ConsumerSpec spec, boolean pulls) {
+    public static DispatchOptions of(ConsumerSpec spec, boolean pulls, boolean longRetries) {
         return new DispatchOptions(
-                MessageSelector.parse("selector", spec.selector()), spec.keyAffinity(), pulls);
+                MessageSelector.parse("selector", spec.selector()),
+                spec.keyAffinity(),
+                pulls,
+                longRetries);
     }
 
     public boolean selects() {

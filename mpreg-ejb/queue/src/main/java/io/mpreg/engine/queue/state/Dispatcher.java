@@ -163,7 +163,10 @@ public final class Dispatcher {
             into[count++] = urgent;
         }
         ConsumerGroup group = consumer.group;
-        if (!groups.isPaused() && !consumer.gone && !groups.hasTooManyUnreadable(consumer)) {
+        if (!groups.isPaused()
+                && !consumer.gone
+                && !groups.hasTooManyUnreadable(consumer)
+                && !deliveries.isBlocked()) {
             boolean active = groups.isActive(consumer);
             int members = group.consumers.size();
             int fair = members == 1 ? limit : count + group.ready.deliverable() / (2 * members) + 1;

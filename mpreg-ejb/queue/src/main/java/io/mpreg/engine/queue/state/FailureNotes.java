@@ -1,12 +1,14 @@
 package io.mpreg.engine.queue.state;
 
+import io.mpreg.api.queue.ExceptionText;
 import io.mpreg.engine.queue.capacity.QueueCapacity;
 import io.mpreg.engine.queue.spi.Failures;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,20 +26,44 @@ final class FailureNotes<C> {
 
     private static final String NOT_KEPT = "(not kept, because the node was short of memory)";
 
-    private final Map<C, String> errors = new HashMap<>(0);
+    /** The last error of a copy, and the monotonic time at which its first one was noted. */
+    private record Note(String error, Optional<ExceptionText> exception, long since) {}
+
+    private final Map<C, Note> errors = new LinkedHashMap<>(0);
     private final Map<C, Failures.Move> moves = new LinkedHashMap<>(0);
     private final QueueCapacity capacity;
+    private final QueueStep step;
     private long bytes;
 
-    FailureNotes(QueueCapacity capacity) {
+    FailureNotes(QueueCapacity capacity, QueueStep step) {
+        this.step = step;
         this.capacity = capacity;
     }
 
     /** Notes the last error of a copy, without its text if the memory budget is used up. */
     void failed(C copy, String error) {
-        String text = shortened(error);
-        String kept = capacity.tryBookNotes(bytes + size(text)) ? text : NOT_KEPT;
-        book(size(kept) - size(errors.put(copy, kept)));
+        Note before = errors.get(copy);
+        long since = before == null ? step.now() : before.since;
+        if (!tryPut(copy, new Note(shortened(error), Optional.empty(), since))) {
+            put(copy, new Note(NOT_KEPT, Optional.empty(), since));
+        }
+    }
+
+    /** Adds the exception to the last error of a copy, unless the memory budget is used up. */
+    void threw(C copy, ExceptionText exception) {
+        tryPut(copy, new Note(error(copy), Optional.of(exception), since(copy)));
+    }
+
+    private boolean tryPut(C copy, Note note) {
+        boolean fits = capacity.tryBookNotes(bytes + size(note));
+        if (fits) {
+            put(copy, note);
+        }
+        return fits;
+    }
+
+    private void put(C copy, Note note) {
+        book(size(note) - size(errors.put(copy, note)));
     }
 
     private static String shortened(String error) {
@@ -48,11 +74,13 @@ final class FailureNotes<C> {
         return error.substring(0, MAX_ERROR - (splitsPair ? 2 : 1)) + "…";
     }
 
-    private static int size(@Nullable String error) {
-        if (error == null) {
+    private static int size(@Nullable Note note) {
+        if (note == null) {
             return 0;
         }
-        return ENTRY_BYTES + (error.equals(NOT_KEPT) ? 0 : error.length() * Character.BYTES);
+        return ENTRY_BYTES
+                + (note.error.equals(NOT_KEPT) ? 0 : note.error.length() * Character.BYTES)
+                + note.exception.map(one -> one.stack().length()).orElse(0);
     }
 
     private void book(int change) {
@@ -67,7 +95,7 @@ final class FailureNotes<C> {
 
     /** Takes the notes of stored failures. */
     void found(C copy, Failures failures) {
-        if (!failures.error().isEmpty()) {
+        if (failures.count() > 0 || !failures.error().isEmpty()) {
             failed(copy, failures.error());
         }
         failures.move().ifPresent(move -> moves.put(copy, move));
@@ -85,7 +113,17 @@ final class FailureNotes<C> {
 
     /** Returns the last error of a copy; empty if it has none. */
     String error(C copy) {
-        return errors.isEmpty() ? "" : errors.getOrDefault(copy, "");
+        Note note = errors.isEmpty() ? null : errors.get(copy);
+        return note == null ? "" : note.error;
+    }
+
+    Optional<ExceptionText> exception(C copy) {
+        return Optional.ofNullable(errors.get(copy)).flatMap(Note::exception);
+    }
+
+    /** Returns the monotonic time since which a copy has had errors here. It must have one. */
+    long since(C copy) {
+        return Objects.requireNonNull(errors.get(copy)).since;
     }
 
     Optional<Failures.Move> move(C copy) {
@@ -97,9 +135,9 @@ final class FailureNotes<C> {
         return List.copyOf(moves.keySet());
     }
 
-    /** Returns a new list of the copies that have an error, in no order. */
-    List<C> failing() {
-        return List.copyOf(errors.keySet());
+    /** Returns a view of the copies that have an error, the longest first. */
+    Set<C> failing() {
+        return errors.keySet();
     }
 
     /** Returns the failures of a copy as they are stored. */

@@ -136,6 +136,14 @@ public final class GroupFeed {
         return nextToLoad() < end && !hasRoom();
     }
 
+    /**
+     * Returns whether the window is full although the group has settled one of its latest messages.
+     * If all of them fail, further ones would fail too.
+     */
+    boolean isCrowded() {
+        return dying == 0 && isFull() && position - cursor.open.tail() < 4L * LOAD;
+    }
+
     /** Returns true once each time that the group begins to wait for room in its window. */
     public boolean beginsToWait() {
         boolean begins = !full && isFull();

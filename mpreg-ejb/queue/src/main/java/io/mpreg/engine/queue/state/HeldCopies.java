@@ -205,7 +205,7 @@ public final class HeldCopies {
     /** Fails those of some deliveries that are in flight, so that nobody holds them later. */
     public void failUnheld(Set<Claim> claims, Predicate<DeliveryState> own) {
         for (DeliveryState delivery : inFlight(claims, own).values()) {
-            deliveries.fail(delivery, ROLLED_BACK, 0, null);
+            deliveries.fail(delivery, ROLLED_BACK, Deliveries.ROLLBACK_PAUSE, null);
         }
     }
 
@@ -258,7 +258,7 @@ public final class HeldCopies {
         Copy copy = entry.copy;
         counters.failed++;
         copies.notes.failed(copy, ROLLED_BACK);
-        Optional<DeadLetterCause> cause = deliveries.exhaustion(copy.failed, ROLLED_BACK);
+        Optional<DeadLetterCause> cause = deliveries.exhaustion(copy, entry.delivery, ROLLED_BACK);
         if (entry.delivery != null) {
             step.effects().report(entry.delivery, Optional.of(ROLLED_BACK), cause);
         }
@@ -267,8 +267,11 @@ public final class HeldCopies {
             return;
         }
         counters.requeued++;
+        long pause = deliveries.rollbackPause(copy, entry.hold.delivery());
         if (step.hasExpired(copy)) {
             deliveries.expire(copy, Event.DISCARD);
+        } else if (pause > 0) {
+            deliveries.pause(copy, Event.BACK_OFF, pause);
         } else {
             copies.fire(copy, Event.RETURN);
         }

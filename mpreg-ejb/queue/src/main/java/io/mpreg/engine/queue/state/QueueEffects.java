@@ -1,6 +1,7 @@
 package io.mpreg.engine.queue.state;
 
 import io.mpreg.api.MpregException;
+import io.mpreg.api.Ulid;
 import io.mpreg.api.queue.Durability;
 import io.mpreg.engine.queue.spi.ConsumerName;
 import io.mpreg.engine.queue.spi.DeadLetterCause;
@@ -37,6 +38,7 @@ public final class QueueEffects {
 
     private @Nullable StreamEffects stream;
     private @Nullable SubscriptionEffects subscription;
+    private @Nullable Death death;
     private boolean savesQueue;
     private long nextTick = Deadlines.NEVER;
 
@@ -114,6 +116,22 @@ public final class QueueEffects {
      */
     public record FailedDelivery(
             DeliveryState delivery, Optional<String> error, Optional<DeadLetterCause> cause) {}
+
+    /**
+     * A copy that the queue has given up.
+     *
+     * @param kept false if the queue keeps no dead letters
+     * @param count the number of such copies in its step
+     */
+    public record Death(Ulid id, String group, DeadLetterCause cause, boolean kept, int count) {}
+
+    void died(Copy copy, String group, DeadLetterCause cause, boolean kept) {
+        death = new Death(copy.id(), group, cause, kept, death == null ? 1 : death.count + 1);
+    }
+
+    public Optional<Death> lastDeath() {
+        return Optional.ofNullable(death);
+    }
 
     void wake(ConsumerState consumer) {
         if (wake == null) {

@@ -95,7 +95,8 @@ public final class QueueState {
                         step,
                         counters,
                         capacity.memory(),
-                        new RedeliveryPolicy(settings, limits.maxBackoff()),
+                        settings,
+                        limits,
                         seed);
         this.dispatcher = new Dispatcher(deliveries, groups, fanOut, step, counters);
         this.holds = new HeldCopies(name, copies, groups, deliveries, step, counters);
@@ -415,8 +416,8 @@ public final class QueueState {
 
     // Administration
 
-    public void configure(QueueSettings changed, Duration maxBackoff) {
-        deliveries.configure(changed, maxBackoff);
+    public void configure(QueueSettings changed) {
+        deliveries.configure(changed);
         limit(changed);
         if (feeds == null) {
             capacity.messages().limit(changed.maxDepth());

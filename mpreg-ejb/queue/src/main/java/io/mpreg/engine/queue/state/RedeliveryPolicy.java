@@ -2,6 +2,7 @@ package io.mpreg.engine.queue.state;
 
 import io.mpreg.api.queue.QueueSettings;
 import io.mpreg.api.spi.Backoff;
+import io.mpreg.engine.queue.spi.QueueEngineSettings;
 import io.mpreg.engine.time.Deadlines;
 import java.time.Duration;
 
@@ -10,15 +11,47 @@ final class RedeliveryPolicy {
 
     private static final double JITTER = 0.2;
 
+    /** With the default backoffs, the pauses before these retries add up to a day. */
+    private static final int LONG_RETRIES = 19;
+
     final long ackTimeoutMs;
 
     private final long maxBackoff;
     private final QueueSettings settings;
+    private final int maxRetries;
 
     RedeliveryPolicy(QueueSettings settings, Duration maxBackoff) {
+        this(settings, settings.maxRetries(), maxBackoff);
+    }
+
+    private RedeliveryPolicy(QueueSettings settings, int maxRetries, Duration maxBackoff) {
         this.settings = settings;
+        this.maxRetries = maxRetries;
         this.maxBackoff = Deadlines.millis(maxBackoff);
         this.ackTimeoutMs = Deadlines.millis(settings.ackTimeout());
+    }
+
+    /**
+     * Returns the policy for consumers with long retries. It replaces only limits that have their
+     * defaults.
+     */
+    static RedeliveryPolicy lengthened(QueueSettings settings, QueueEngineSettings node) {
+        QueueEngineSettings preset = QueueEngineSettings.defaults();
+        int retries = preset.queue().maxRetries();
+        if (settings.maxRetries() != retries || node.queue().maxRetries() != retries) {
+            return new RedeliveryPolicy(settings, node.maxBackoff());
+        }
+        return new RedeliveryPolicy(
+                settings,
+                LONG_RETRIES,
+                node.maxBackoff().equals(preset.maxBackoff())
+                        ? node.longBackoff()
+                        : node.maxBackoff());
+    }
+
+    /** Returns whether only long retries allow another attempt after this number of failures. */
+    boolean isLengthenedAt(int failed) {
+        return failed > settings.maxRetries() && !isExhausted(failed);
     }
 
     Duration ackTimeout() {
@@ -27,7 +60,7 @@ final class RedeliveryPolicy {
 
     /** Returns whether this number of failures uses up the attempts. */
     boolean isExhausted(int failed) {
-        return failed > settings.maxRetries();
+        return failed > maxRetries;
     }
 
     /**
@@ -45,7 +78,7 @@ final class RedeliveryPolicy {
 
     /** Returns the dead-letter reason for a copy whose last attempt has failed. */
     String exhausted(String error) {
-        return "not processed in " + (settings.maxRetries() + 1L) + " deliveries: " + error;
+        return "not processed in " + (maxRetries + 1L) + " deliveries: " + error;
     }
 
     /* Spreads consecutive numbers evenly over [0, 1) by Fibonacci hashing. */

@@ -127,6 +127,9 @@ public final class StreamFeeds {
                 dropWaiting(group);
                 feed.unload();
             }
+            if (feed.isCrowded() && !group.consumers.isEmpty() && !group.hasWork()) {
+                makeRoom(group);
+            }
             feed.resume();
             groups.wakeToLoad(group);
             busy |= feed.isBusy();
@@ -135,6 +138,26 @@ public final class StreamFeeds {
             step.effects().storeCursors();
         }
         return busy;
+    }
+
+    /* Messages that are retried for a day would fill the window and stop the healthy ones. So the oldest become dead letters early, unless others wait for their keys. */
+    private void makeRoom(ConsumerGroup group) {
+        if (copies.keepsDead() && !groups.isPaused()) {
+            copies.notes.failing().stream()
+                    .filter(
+                            copy ->
+                                    copy.group == group.bit
+                                            && copy.isStreamed()
+                                            && deliveries.awaitsLongRetry(copy)
+                                            && group.ready.waitingBehind(copy) == 0)
+                    .limit(GroupFeed.LOAD)
+                    .toList()
+                    .forEach(
+                            copy ->
+                                    deliveries.endRetries(
+                                            copy,
+                                            "before too many messages of its group were failing"));
+        }
     }
 
     // Loading
@@ -156,10 +179,10 @@ public final class StreamFeeds {
     public Optional<Load> beginLoad(ConsumerState consumer) {
         GroupFeed feed = consumer.group.feed;
         // Loading pauses while a merge appends the messages of another part of this stream (see
-        // beginImport). It also pauses once the dead letters have reached twice their limit. An
+        // beginImport). It also pauses once the group's dead letters reach twice their limit. An
         // ordinary queue bounds its dead letters by refusing sends. That is not enough for a
         // stream, whose retained messages could still fail and add more.
-        if (feed != null && (imports > 0 || copies.dead.isTwiceTheLimit())) {
+        if (feed != null && (imports > 0 || copies.dead.isTwiceTheLimit(consumer.group))) {
             feed.rest();
         }
         return feed == null || !feed.canLoad()

@@ -18,12 +18,14 @@ import io.mpreg.engine.topic.QueueKind;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
@@ -59,6 +61,12 @@ public final class SubscriptionRules {
     private final Consumer<ConsumerState> detach;
     private final QueueCapacity capacity;
     private QueueSubscription terms;
+
+    /** True if no message may pass one that waits for its next try. */
+    final boolean keepsOrder;
+
+    /** The rejected copies that pause, or that an operator is changing. */
+    private final Set<Copy> blockers = new LinkedHashSet<>(0);
 
     /** The waiting copies without a guarantee, the oldest first. */
     private final NavigableSet<Copy> droppable = new TreeSet<>(BY_AGE);
@@ -96,6 +104,7 @@ public final class SubscriptionRules {
             Consumer<ConsumerState> detach,
             QueueCapacity capacity) {
         this.queue = queue;
+        this.keepsOrder = QueueKind.of(queue) == QueueKind.PERSISTENT_NAME;
         this.terms = terms;
         this.copies = copies;
         this.groups = groups;
@@ -145,8 +154,23 @@ public final class SubscriptionRules {
         }
     }
 
+    /** Returns the copy behind which all others wait. */
+    Optional<Copy> blocker() {
+        return blockers.isEmpty() ? Optional.empty() : blockers.stream().findFirst();
+    }
+
     /** Follows a copy out of its state (-1) and into the next one (1). */
     void count(Copy copy, int change) {
+        if (keepsOrder
+                && (copy.state == Copy.State.BACKOFF || copy.state == Copy.State.WITHDRAWN)
+                && (copy.failed > 0 || copy.is(Copy.POSTPONED))) {
+            if (change > 0) {
+                blockers.add(copy);
+            } else {
+                blockers.remove(copy);
+                consumers().forEach(groups::wake);
+            }
+        }
         if (isDroppable(copy.terms) && (copy.isWaiting() || copy.state == Copy.State.DELIVERED)) {
             unguaranteed += change;
             unguaranteedBytes += (long) change * copy.size;

@@ -3,6 +3,7 @@ package io.mpreg.engine.queue.store;
 import io.mpreg.api.Headers;
 import io.mpreg.api.Payload;
 import io.mpreg.api.Ulid;
+import io.mpreg.api.queue.ExceptionText;
 import io.mpreg.engine.queue.spi.ConsumerName;
 import io.mpreg.engine.queue.spi.DeadLetterCause;
 import io.mpreg.engine.queue.spi.Failures;
@@ -28,6 +29,12 @@ final class StateRecord {
     private static final int WITH_PAUSES = 4;
     private static final int WITH_HOLDS = 5;
     private static final int WITH_EDIT = 6;
+
+    /**
+     * The kind of the note with a dead letter's exception, which is added to its group. A note of
+     * the kind 0 has a last error. Earlier releases skip all other kinds.
+     */
+    private static final int EXCEPTION_NOTE = 128;
 
     private StateRecord() {}
 
@@ -68,6 +75,10 @@ final class StateRecord {
         }
         states.edit().ifPresent(edit -> edit(out, edit));
         notes(out, states.failed());
+        states.dead()
+                .forEach(
+                        (group, cause) ->
+                                cause.exception().ifPresent(one -> note(out, group, one)));
         return out.toBytes();
     }
 
@@ -88,6 +99,17 @@ final class StateRecord {
                 });
     }
 
+    private static void note(FieldWriter out, int group, ExceptionText exception) {
+        out.number((long) EXCEPTION_NOTE + group)
+                .text(exception.type() + "\n" + exception.stack())
+                .text(Optional.empty());
+    }
+
+    private static ExceptionText exception(String note) {
+        int end = note.indexOf('\n');
+        return new ExceptionText(note.substring(0, end), note.substring(end + 1));
+    }
+
     private static void move(FieldWriter out, Failures.Move move) {
         out.bits64(move.id().high())
                 .bits64(move.id().low())
@@ -100,11 +122,14 @@ final class StateRecord {
                 target, new Ulid(in.bits64(), in.bits64()), in.number(), in.bits8() != 0);
     }
 
-    private static void notes(FieldReader in, Map<Integer, Failures> failed) {
+    private static void notes(
+            FieldReader in, Map<Integer, Failures> failed, Map<Integer, DeadLetterCause> dead) {
         while (in.hasMore()) {
             int group = (int) in.number();
             String error = in.text();
             Optional<Failures.Move> move = in.optionalText().map(target -> move(in, target));
+            dead.computeIfPresent(
+                    group - EXCEPTION_NOTE, (same, bare) -> bare.with(exception(error)));
             failed.computeIfPresent(
                     group,
                     (same, bare) ->
@@ -212,7 +237,7 @@ final class StateRecord {
         }
         Optional<MessageEdit> edit =
                 version >= WITH_EDIT ? Optional.of(edit(in)) : Optional.empty();
-        notes(in, failed);
+        notes(in, failed, buried);
         return new Parsed(
                 sequence,
                 new StoredCopies(

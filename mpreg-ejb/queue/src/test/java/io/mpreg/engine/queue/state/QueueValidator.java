@@ -56,6 +56,7 @@ public final class QueueValidator {
             hold(copy);
         }
         assertThat(state.copies.notes.failing()).noneMatch(copy -> copy.state.hasEnded());
+        assertThat(state.copies.dead.all()).hasSize(state.copies.dead.size());
         assertThat(state.copies.notes.moving())
                 .noneMatch(copy -> copy.state.hasEnded() || copy.state == Copy.State.READY);
         int[] inFlight = {0};

@@ -207,7 +207,7 @@ final class RandomHistory {
                                                                     ? 0
                                                                     : Deliveries.DEFAULT_PAUSE,
                                                             null));
-            case 9 -> removeAny(open).ifPresent(state.deliveries()::giveBack);
+            case 9 -> removeAny(open).ifPresent(this::giveBackOrPostpone);
             case 10 -> {
                 if (random.nextInt(8) == 0) {
                     outputs.add("purged " + state.purge());
@@ -219,6 +219,14 @@ final class RandomHistory {
             case 33, 34, 35 -> pull();
             case 31, 32 -> send();
             default -> removeAny(awake).ifPresent(this::work);
+        }
+    }
+
+    private void giveBackOrPostpone(DeliveryState delivery) {
+        if (delivery.number() % 2 == 0) {
+            state.deliveries().giveBack(delivery);
+        } else {
+            state.deliveries().postpone(delivery, 500, "later");
         }
     }
 
@@ -345,7 +353,8 @@ final class RandomHistory {
                         new DispatchOptions(
                                 choosy && random.nextBoolean() ? SOME : MessageSelector.ALL,
                                 choosy && random.nextBoolean(),
-                                choosy && random.nextInt(3) == 0));
+                                choosy && random.nextInt(3) == 0,
+                                members.size() % 2 == 1));
         members.add(member);
         state.attach(
                 member,

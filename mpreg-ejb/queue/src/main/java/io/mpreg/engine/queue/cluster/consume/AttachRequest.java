@@ -6,6 +6,12 @@ import io.mpreg.engine.queue.state.ConsumerState.Seat;
 import io.mpreg.wire.form.Form;
 
 /** The request that attaches a consumer of another node to its queue. */
-record AttachRequest(String id, ConsumerSpec spec, Caller caller, Seat seat, boolean pulls) {
+record AttachRequest(
+        String id,
+        ConsumerSpec spec,
+        Caller caller,
+        Seat seat,
+        boolean pulls,
+        boolean longRetries) {
     static final Form<AttachRequest> FORM = Form.exact(AttachRequest.class).build();
 }

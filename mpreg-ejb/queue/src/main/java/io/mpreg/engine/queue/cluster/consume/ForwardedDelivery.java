@@ -4,6 +4,7 @@ import io.mpreg.api.Correlation;
 import io.mpreg.api.Headers;
 import io.mpreg.api.Payload;
 import io.mpreg.api.Ulid;
+import io.mpreg.api.queue.ExceptionText;
 import io.mpreg.api.queue.Refusal;
 import io.mpreg.api.spi.DistantConsumer;
 import io.mpreg.api.spi.TraceScope;
@@ -19,6 +20,7 @@ import io.mpreg.engine.time.Deadlines;
 import io.mpreg.wire.bin.BinaryReader;
 import io.mpreg.wire.bin.BinaryWriter;
 import io.mpreg.wire.bin.StreamMark;
+import io.mpreg.wire.queue.Postponements;
 import io.mpreg.wire.queue.UnreadablePayload;
 import io.mpreg.wire.text.LogText;
 import java.lang.System.Logger;
@@ -68,6 +70,14 @@ final class ForwardedDelivery implements NodeDelivery, DistantConsumer.Delivered
     /** True if the listener has put it into a further buffer. Used by the listener's thread. */
     private boolean buffered;
 
+    /** The value of {@link LocalDelivery#recalls}; negative also if the owner is older. */
+    private final long recalls;
+
+    /** A rejected delivery, by its count of earlier recalls and its number. */
+    record Recall(long count, long number) {
+        static final Recall NONE = new Recall(-1, Long.MAX_VALUE);
+    }
+
     ForwardedDelivery(RemoteAttachment attachment, BinaryReader in) {
         this.attachment = attachment;
         this.arrivedAt = attachment.now();
@@ -85,6 +95,7 @@ final class ForwardedDelivery implements NodeDelivery, DistantConsumer.Delivered
                         in.headers(),
                         new Payload(in.text(), in.sized()));
         this.mark = in.flag() ? StreamMark.read(in) : null;
+        this.recalls = in.hasMoreFields() ? in.number() : -1;
         this.settled = new AtomicBoolean(timeout == 0);
     }
 
@@ -111,6 +122,9 @@ final class ForwardedDelivery implements NodeDelivery, DistantConsumer.Delivered
         out.flag(mark != null);
         if (mark != null) {
             mark.write(out);
+        }
+        if (delivery.recalls() >= 0) {
+            out.number(delivery.recalls());
         }
     }
 
@@ -139,7 +153,7 @@ final class ForwardedDelivery implements NodeDelivery, DistantConsumer.Delivered
                             ? payload()
                             : request.client().context().codec().decode(payload(), request.type());
         } catch (RuntimeException e) {
-            nack(UnreadablePayload.refusal(e));
+            nack(UnreadablePayload.refusal(e), ExceptionText.of(e));
             return;
         }
         Object before =
@@ -163,7 +177,7 @@ final class ForwardedDelivery implements NodeDelivery, DistantConsumer.Delivered
             // A listener that fails while its node stops does not reject the message, which would
             // cost an attempt. The owner takes the delivery back when the node has gone.
             if (!attachment.isStopping()) {
-                nack(LocalConsumer.reason(e));
+                nack(Refusal.requeue(LocalConsumer.reason(e)), ExceptionText.of(e));
             }
         } finally {
             if (!buffered) {
@@ -201,7 +215,13 @@ final class ForwardedDelivery implements NodeDelivery, DistantConsumer.Delivered
 
     @Override
     public boolean isSettled() {
-        return settled.get() || attachment.isAbandoned();
+        return settled.get() || attachment.isAbandoned() || isRecalled();
+    }
+
+    /* The owner made this delivery after a rejected one, and before it heard of that rejection. */
+    private boolean isRecalled() {
+        Recall last = attachment.recall;
+        return recalls < last.count || (recalls == last.count && number > last.number);
     }
 
     @Override
@@ -292,16 +312,33 @@ final class ForwardedDelivery implements NodeDelivery, DistantConsumer.Delivered
     }
 
     @Override
-    public CompletionStage<Boolean> nack(Refusal refusal) {
-        long delay = Settlements.delay(refusal);
+    public CompletionStage<Boolean> reject(Refusal refusal, Optional<ExceptionText> exception) {
+        Settlements.delay(refusal);
+        if (isRecalled() || !settle()) {
+            return CompletableFuture.completedFuture(false);
+        }
+        if (Postponements.is(refusal) && attachment.hasOlderOwner()) {
+            attachment.after(refusal.delay(), () -> send(Refusal.release(), Optional.empty()));
+            long millis = refusal.delay().plus(Postponements.GRACE).toMillis();
+            return ask(true, ConsumerChannel.KEEP_ALIVE, out -> out.number(number).number(millis));
+        }
+        if (recalls >= 0 && Settlements.recalls(refusal)) {
+            attachment.recall = new Recall(recalls, number);
+        }
+        return send(refusal, exception);
+    }
+
+    private CompletionStage<Boolean> send(Refusal refusal, Optional<ExceptionText> exception) {
         return ask(
-                settle(),
+                true,
                 ConsumerChannel.NACK,
-                out ->
-                        out.number(number)
-                                .number(delay)
-                                .text(refusal.action().name())
-                                .text(refusal.reason()));
+                out -> {
+                    out.number(number)
+                            .number(Settlements.delay(refusal))
+                            .text(refusal.action().name())
+                            .text(refusal.reason());
+                    exception.ifPresent(one -> out.text(one.type()).text(one.stack()));
+                });
     }
 
     @Override

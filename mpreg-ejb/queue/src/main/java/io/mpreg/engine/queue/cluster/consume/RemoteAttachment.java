@@ -1,16 +1,20 @@
 package io.mpreg.engine.queue.cluster.consume;
 
 import io.mpreg.api.MpregException;
+import io.mpreg.api.MpregRequestException;
+import io.mpreg.api.edition.EditionOption;
 import io.mpreg.api.stream.StreamStart;
 import io.mpreg.concurrent.CooperativeTask;
 import io.mpreg.engine.cluster.spi.ErrorCodec;
 import io.mpreg.engine.cluster.spi.Member;
+import io.mpreg.engine.cluster.spi.ReleaseLevel;
 import io.mpreg.engine.queue.cluster.directory.OwnerContext;
 import io.mpreg.engine.queue.spi.client.ConsumerEnd;
 import io.mpreg.engine.queue.spi.client.PullGrant;
 import io.mpreg.engine.queue.state.ConsumerState.Seat;
 import io.mpreg.engine.time.Timers;
 import io.mpreg.wire.bin.BinaryReader;
+import io.mpreg.wire.queue.ConsumerForms;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.List;
@@ -50,6 +54,9 @@ final class RemoteAttachment implements OwnerAttachment, CooperativeTask {
     private volatile Optional<StreamStart> start = Optional.empty();
     private volatile boolean abandoned;
 
+    /** The last rejection after which the owner has taken back the later deliveries. */
+    volatile ForwardedDelivery.Recall recall = ForwardedDelivery.Recall.NONE;
+
     // Guarded by this.
     private final ArrayDeque<ForwardedDelivery> waiting = new ArrayDeque<>();
     private long lastHanded;
@@ -81,6 +88,17 @@ final class RemoteAttachment implements OwnerAttachment, CooperativeTask {
 
     /** Asks the owner, and returns a future of its answer. */
     CompletableFuture<Boolean> attach(Seat seat) {
+        if (request.client().longRetries() && hasOlderOwner()) {
+            throw MpregRequestException.field(
+                    ConsumerForms.LONG_RETRIES,
+                    "queue '"
+                            + request.spec().queue()
+                            + "' is on node '"
+                            + link.owner.node()
+                            + "', which is too old for the long retries of edition 0.5; upgrade that node, or set "
+                            + EditionOption.LONG_RETRIES.key()
+                            + " to false");
+        }
         link.attachments.put(number, this);
         AttachRequest attach =
                 new AttachRequest(
@@ -88,7 +106,8 @@ final class RemoteAttachment implements OwnerAttachment, CooperativeTask {
                         request.spec().autoAck(false),
                         request.client().context().caller(),
                         seat,
-                        request.client().pulls());
+                        request.client().pulls(),
+                        request.client().longRetries());
         CompletableFuture<Boolean> answer =
                 link.ask(
                         ConsumerChannel.ATTACH,
@@ -215,6 +234,16 @@ final class RemoteAttachment implements OwnerAttachment, CooperativeTask {
     /** Returns whether the owner takes back all deliveries. */
     boolean isAbandoned() {
         return abandoned;
+    }
+
+    /** Returns whether the owner can neither postpone a message nor retry it for long. */
+    boolean hasOlderOwner() {
+        return !context.cluster().releaseGate().hasReached(ReleaseLevel.V0_5)
+                && context.cluster().release(link.owner).isBelow(ReleaseLevel.V0_5);
+    }
+
+    void after(Duration time, Runnable task) {
+        context.workers().after(time, task);
     }
 
     boolean isStopping() {

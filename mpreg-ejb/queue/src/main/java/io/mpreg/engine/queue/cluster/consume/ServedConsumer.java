@@ -55,11 +55,12 @@ final class ServedConsumer {
         QueueContext shared = queue.shared();
         LocalConsumer.Client standIn =
                 new LocalConsumer.Client(
-                        client,
-                        new Completions(Runnable::run, shared.batches),
-                        Math.min(MAX_UNSETTLED_BYTES, shared.memory.limit() / MEMORY_PART),
-                        Optional.of(channel.node()),
-                        request.seat());
+                                client,
+                                new Completions(Runnable::run, shared.batches),
+                                Math.min(MAX_UNSETTLED_BYTES, shared.memory.limit() / MEMORY_PART),
+                                Optional.of(channel.node()),
+                                request.seat())
+                        .retrying(request.longRetries());
         consumer =
                 queue.attach(
                         request.spec(),

@@ -1,6 +1,7 @@
 package io.mpreg.engine.queue.cluster.consume;
 
 import io.mpreg.api.queue.ConsumerSpec;
+import io.mpreg.api.queue.ExceptionText;
 import io.mpreg.api.queue.Refusal;
 import io.mpreg.engine.cluster.spi.ErrorCodec;
 import io.mpreg.engine.cluster.spi.FrameType;
@@ -20,6 +21,7 @@ import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.LongAdder;
@@ -152,7 +154,11 @@ final class ServedMember {
         Duration time = Duration.ofMillis(in.number());
         return switch (entry) {
             case ConsumerChannel.NACK ->
-                    delivery.nack(new Refusal(Refusal.Action.valueOf(in.text()), time, in.text()));
+                    delivery.reject(
+                            new Refusal(Refusal.Action.valueOf(in.text()), time, in.text()),
+                            in.hasMoreFields()
+                                    ? Optional.of(new ExceptionText(in.text(), in.text()))
+                                    : Optional.empty());
             case ConsumerChannel.EXTEND -> delivery.extend(time);
             case ConsumerChannel.KEEP_ALIVE -> delivery.keepAlive(time);
             default -> NO;

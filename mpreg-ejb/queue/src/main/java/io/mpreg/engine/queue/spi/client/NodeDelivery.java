@@ -1,9 +1,12 @@
 package io.mpreg.engine.queue.spi.client;
 
 import io.mpreg.api.queue.Delivery;
+import io.mpreg.api.queue.ExceptionText;
+import io.mpreg.api.queue.Refusal;
 import io.mpreg.concurrent.Futures;
 import java.util.BitSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
@@ -16,6 +19,19 @@ public interface NodeDelivery extends Delivery<Object> {
 
     /** Returns whether the delivery was settled or has timed out, as far as this node knows. */
     boolean isSettled();
+
+    /** Rejects the delivery, with or without an exception. */
+    CompletionStage<Boolean> reject(Refusal refusal, Optional<ExceptionText> exception);
+
+    @Override
+    default CompletionStage<Boolean> nack(Refusal refusal) {
+        return reject(refusal, Optional.empty());
+    }
+
+    @Override
+    default CompletionStage<Boolean> nack(Refusal refusal, ExceptionText exception) {
+        return reject(refusal, Optional.of(exception));
+    }
 
     /** Drops a large payload from the heap, if this node can read it again on demand. */
     default void unload() {}

@@ -35,10 +35,12 @@ public interface NodeQueueClient extends QueueClient {
     SessionQueue takeOver(String queue, String key);
 
     /** Starts a consumer of raw payloads, with the checks of {@code consume}. */
-    NodeConsumer attach(ConsumerSpec spec, DeliverySink<NodeDelivery> listener);
+    NodeConsumer attach(
+            ConsumerSpec spec, boolean longRetries, DeliverySink<NodeDelivery> listener);
 
     /** Starts a pull consumer of raw payloads, with the checks of {@code openPull}. */
-    NodeTakes attachPull(ConsumerSpec spec, DeliverySink<NodeDelivery> listener);
+    NodeTakes attachPull(
+            ConsumerSpec spec, boolean longRetries, DeliverySink<NodeDelivery> listener);
 
     /**
      * Lists a page of waiting messages.

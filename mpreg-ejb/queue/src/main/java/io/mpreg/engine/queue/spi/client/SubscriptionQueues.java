@@ -70,9 +70,19 @@ public interface SubscriptionQueues {
     /** Waits for outcomes of {@link #send}, and throws their failure. */
     void await(CompletableFuture<?> sent);
 
-    /** Attaches a consumer, whose listener runs on the node's workers. */
+    /**
+     * Attaches a consumer, whose listener runs on the node's workers. Each delivery that reaches
+     * the sink costs one credit. At a persistent name, a rejection for another try settles the
+     * later deliveries too, which come again behind that message.
+     *
+     * @param longRetries the receiver's option {@code LONG_RETRIES}
+     */
     NodeConsumer attach(
-            String queue, String id, ConsumerSharing sharing, DeliverySink<NodeDelivery> sink);
+            String queue,
+            String id,
+            ConsumerSharing sharing,
+            boolean longRetries,
+            DeliverySink<NodeDelivery> sink);
 
     /** Returns the number of waiting messages. */
     long depth(String queue);
