@@ -115,6 +115,9 @@ final class BeanContainer implements AutoCloseable {
                         .addServices(new TestTransactions())
                         .addExtensions(new TransactionExtension());
             }
+            if (hosting.host() instanceof HandlerWatch watch) {
+                initializer.addExtensions(watch.dataSources());
+            }
             if (!hosting.clustered()) {
                 initializer.addExtensions(new OneReplica());
             }

@@ -53,6 +53,7 @@ final class HandlerWatch implements ApplicationHost {
     private final boolean clustered;
     private final boolean hasJta;
     private final OpenFailures failures;
+    private final NamedDataSources dataSources = new NamedDataSources();
     private volatile boolean down;
 
     HandlerWatch(LocalNode node, OpenFailures failures, InstantSource time, Edition edition) {
@@ -78,6 +79,20 @@ final class HandlerWatch implements ApplicationHost {
     @Override
     public Object transactionService(String service) throws NamingException {
         return hasJta ? TestTransactions.service(service) : SERVER.transactionService(service);
+    }
+
+    @Override
+    public Object dataSource(String name) throws NamingException {
+        return dataSources.lookUp(name);
+    }
+
+    @Override
+    public String serverName() {
+        return id;
+    }
+
+    NamedDataSources dataSources() {
+        return dataSources;
     }
 
     MpregNode watched() {

@@ -34,6 +34,7 @@ final class NodeProcess {
 
     private final Set<Runnable> timers = ConcurrentHashMap.newKeySet();
     private volatile boolean ended;
+    private volatile boolean undeploying;
     private @Nullable BeanContainer container;
 
     NodeProcess(
@@ -104,7 +105,8 @@ final class NodeProcess {
     BeanContainer deploy(Class<?>... beans) {
         Executor callbacks =
                 task -> {
-                    if (isRunning()) {
+                    // A stopping application waits for some of its tasks.
+                    if (isRunning() || undeploying) {
                         execute(task);
                     }
                 };
@@ -187,7 +189,12 @@ final class NodeProcess {
         BeanContainer beans = container;
         container = null;
         if (beans != null) {
-            beans.close();
+            undeploying = true;
+            try {
+                beans.close();
+            } finally {
+                undeploying = false;
+            }
         }
     }
 }

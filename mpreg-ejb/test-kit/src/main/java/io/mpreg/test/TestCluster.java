@@ -242,6 +242,19 @@ public final class TestCluster implements AutoCloseable {
         platform.advance(time);
     }
 
+    /**
+     * Moves the clock at once, as if all machines had been suspended, and then fires the overdue
+     * timers. Unlike {@link #advance}, it passes hours at no cost. Leases end, and the nodes may
+     * have to find each other again, for which more virtual time passes.
+     *
+     * @since 0.5
+     */
+    public void skip(Duration time) {
+        beginFault();
+        platform.leap(time);
+        awaitReady();
+    }
+
     /** Returns the virtual time. The cluster began to form at the first instant of 2026. */
     public Instant now() {
         return platform.now();

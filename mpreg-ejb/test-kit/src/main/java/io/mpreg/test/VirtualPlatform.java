@@ -75,10 +75,19 @@ final class VirtualPlatform implements AutoCloseable {
         advance(Duration.ZERO);
     }
 
-    synchronized void advance(Duration duration) {
+    private static void checkForward(Duration duration) {
         if (duration.isNegative()) {
             throw MpregRequestException.field("time", "it must not be negative, was " + duration);
         }
+    }
+
+    synchronized void leap(Duration duration) {
+        checkForward(duration);
+        time.skip(duration);
+    }
+
+    synchronized void advance(Duration duration) {
+        checkForward(duration);
         long until = time.nanos() + duration.toNanos();
         workers.reconsider();
         timers.wake();

@@ -70,6 +70,19 @@ public interface ApplicationHost {
         }
     }
 
+    /** Looks a data source up. */
+    @SuppressWarnings("BanJNDI") // the name comes from the application's own configuration
+    default Object dataSource(String name) throws NamingException {
+        return InitialContext.doLookup(name);
+    }
+
+    /** Returns a name that tells the server from others on its machine, and outlasts a restart. */
+    default String serverName() {
+        return System.getProperty(
+                "server.config.dir",
+                System.getProperty("jboss.server.base.dir", System.getProperty("user.dir")));
+    }
+
     /** Returns the time of day. */
     default Clock clock() {
         return Clock.systemUTC();

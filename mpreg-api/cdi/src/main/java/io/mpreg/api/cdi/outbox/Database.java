@@ -2,6 +2,7 @@ package io.mpreg.api.cdi.outbox;
 
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
+import io.mpreg.api.cdi.node.ApplicationHost;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -14,7 +15,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
-import javax.naming.InitialContext;
 import javax.naming.NamingException;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
@@ -31,6 +31,7 @@ final class Database {
     private static final long SETUP_TIMEOUT_S = 30;
 
     private final String name;
+    private final ApplicationHost host;
     private final Executor background;
     private final Predicate<DataSource> isOutsideJta;
     private final SqlFailures failures;
@@ -45,8 +46,13 @@ final class Database {
     /** At a higher level, reads keep their locks, so that relays wait for senders and deadlock. */
     private volatile boolean lowersIsolation;
 
-    Database(String name, Executor background, Predicate<DataSource> isOutsideJta) {
+    Database(
+            String name,
+            ApplicationHost host,
+            Executor background,
+            Predicate<DataSource> isOutsideJta) {
         this.name = name;
+        this.host = host;
         this.background = background;
         this.isOutsideJta = isOutsideJta;
         this.failures = new SqlFailures(name);
@@ -187,11 +193,10 @@ final class Database {
         }
     }
 
-    @SuppressWarnings("BanJNDI") // the name comes from the application's own configuration
     private DataSource lookUp() {
         Object bound;
         try {
-            bound = InitialContext.doLookup(name);
+            bound = host.dataSource(name);
         } catch (NamingException e) {
             // A name below java:comp may be visible only to the component that sends.
             bound = found;

@@ -60,11 +60,16 @@ public final class JdbcOutbox {
         TransactionSettings settings = application.settings().transactions();
         this.node = node;
         this.threads = application.threads();
-        this.table = new OutboxTable(RowOwner.of(application), clock, settings.takeover());
+        this.table =
+                new OutboxTable(
+                        RowOwner.of(application, node.host().serverName()),
+                        clock,
+                        settings.takeover());
         this.inbox = new InboxTable(clock, settings.retention());
         this.database =
                 new Database(
                         dataSource,
+                        node.host(),
                         this::runApart,
                         new EnlistmentCheck(inbox, application.context(), trial)::isOutsideJta);
         this.relay =
@@ -96,7 +101,7 @@ public final class JdbcOutbox {
     /** Starts the relay, which first sends the rows of earlier runs. */
     public void start() {
         if (running.compareAndSet(false, true)) {
-            runApart(loop);
+            loop.start(threads);
             monitor.start();
         }
     }

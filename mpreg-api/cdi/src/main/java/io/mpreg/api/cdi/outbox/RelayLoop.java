@@ -1,16 +1,21 @@
 package io.mpreg.api.cdi.outbox;
 
 import io.mpreg.api.spi.Backoff;
+import io.mpreg.client.ClientThreads;
+import java.time.Duration;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The schedule of an outbox's background work: at once after a commit, and otherwise every second.
- * It has its own thread, because slow consumers may occupy the whole managed executor.
+ * It has its own thread, because slow consumers may occupy the whole managed executor. Where it
+ * gets none, as on the virtual time of the test kit, timers start its steps.
  *
  * <p><b>Threads.</b> Any thread may wake or stop it.
  */
@@ -27,6 +32,12 @@ final class RelayLoop implements Runnable {
     private final BlockingQueue<Boolean> woken = new ArrayBlockingQueue<>(1);
     private final CountDownLatch stopping = new CountDownLatch(1);
     private final CountDownLatch stopped = new CountDownLatch(1);
+    private final AtomicInteger wakes = new AtomicInteger();
+
+    /** The source of timers and tasks, if the loop has no thread of its own. */
+    private volatile @Nullable ClientThreads borrowed;
+
+    private Runnable cancelTimer = () -> {};
     private long pauseMs;
     private long retryMs;
 
@@ -42,8 +53,28 @@ final class RelayLoop implements Runnable {
         this.step = step;
     }
 
+    void start(ClientThreads threads) {
+        if (!threads.dedicate(this)) {
+            borrowed = threads;
+            wake();
+        }
+    }
+
     void wake() {
-        woken.offer(true);
+        ClientThreads threads = borrowed;
+        if (threads == null) {
+            woken.offer(true);
+        } else if (stopping.getCount() > 0 && wakes.getAndIncrement() == 0) {
+            threads.callbacks().execute(() -> stepWhileWoken(threads));
+        }
+    }
+
+    private void stepWhileWoken(ClientThreads threads) {
+        for (int seen = wakes.get(); seen > 0; seen = wakes.addAndGet(-seen)) {
+            cancelTimer.run();
+            long nextMs = step() ? Math.min(pauseMs, POLL_MS) : retryMs;
+            cancelTimer = threads.after(Duration.ofMillis(nextMs), this::wake);
+        }
     }
 
     @Override
@@ -93,7 +124,7 @@ final class RelayLoop implements Runnable {
         stopping.countDown();
         wake();
         try {
-            if (!stopped.await(STOP_TIMEOUT_MS, TimeUnit.MILLISECONDS)) {
+            if (borrowed == null && !stopped.await(STOP_TIMEOUT_MS, TimeUnit.MILLISECONDS)) {
                 LOG.log(
                         System.Logger.Level.INFO,
                         "the outbox relay is still busy; the next start sends its remaining rows");

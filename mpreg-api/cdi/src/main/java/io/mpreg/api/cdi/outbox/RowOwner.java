@@ -16,22 +16,16 @@ import java.util.UUID;
  */
 record RowOwner(String application, String origin) {
 
-    static RowOwner of(Application application) {
+    static RowOwner of(Application application, String server) {
         String way =
                 application
                         .settings()
                         .remote()
                         .map(remote -> remote.urls().toString())
-                        .orElseGet(() -> host() + " " + serverFolder());
+                        .orElseGet(() -> host() + " " + server);
         return new RowOwner(
                 OutboxTable.fitName(application.name()),
                 UUID.nameUUIDFromBytes(way.getBytes(StandardCharsets.UTF_8)).toString());
-    }
-
-    private static String serverFolder() {
-        return System.getProperty(
-                "server.config.dir",
-                System.getProperty("jboss.server.base.dir", System.getProperty("user.dir")));
     }
 
     private static String host() {

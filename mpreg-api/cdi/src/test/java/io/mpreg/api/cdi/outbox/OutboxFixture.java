@@ -6,6 +6,7 @@ import io.mpreg.api.MpregException;
 import io.mpreg.api.Ulid;
 import io.mpreg.api.cdi.fake.FakeServer;
 import io.mpreg.api.cdi.fake.MemoryTransactions;
+import io.mpreg.api.cdi.node.ApplicationHost;
 import io.mpreg.api.codec.Codecs;
 import io.mpreg.api.edition.Edition;
 import io.mpreg.api.queue.QueueMessage;
@@ -36,7 +37,9 @@ abstract class OutboxFixture {
     final DeferredOperations operations =
             new DeferredOperations(
                     Codecs.standard(getClass().getClassLoader()), clock.withZone(ZoneOffset.UTC));
-    final Database database = new Database(FakeServer.DATA_SOURCE, Runnable::run, source -> false);
+    final Database database =
+            new Database(
+                    FakeServer.DATA_SOURCE, ApplicationHost.SERVER, Runnable::run, source -> false);
     final OutboxTable table = table("shop", "here");
     final OutboxRelay relay = relay(table);
     final InboxTable inbox = new InboxTable(clock, Duration.ofHours(1));

@@ -1,0 +1,44 @@
+package io.mpreg.test;
+
+import io.mpreg.api.cdi.node.ApplicationHost;
+import jakarta.enterprise.event.Observes;
+import jakarta.enterprise.inject.Instance;
+import jakarta.enterprise.inject.literal.NamedLiteral;
+import jakarta.enterprise.inject.spi.AfterBeanDiscovery;
+import jakarta.enterprise.inject.spi.BeanManager;
+import jakarta.enterprise.inject.spi.Extension;
+import java.util.Objects;
+import javax.naming.NameNotFoundException;
+import javax.naming.NamingException;
+import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
+
+/** The data sources among one node's beans, whose bean names stand for JNDI names. */
+final class NamedDataSources implements Extension {
+
+    private volatile @Nullable BeanManager beans;
+
+    void discovered(@Observes AfterBeanDiscovery event, BeanManager manager) {
+        beans = manager;
+    }
+
+    Object lookUp(String name) throws NamingException {
+        Instance<DataSource> named =
+                Objects.requireNonNull(beans)
+                        .createInstance()
+                        .select(DataSource.class, NamedLiteral.of(name));
+        if (!named.isUnsatisfied()) {
+            return named.get();
+        }
+        try {
+            // A test may have its own provider of JNDI.
+            return ApplicationHost.SERVER.dataSource(name);
+        } catch (NamingException e) {
+            NamingException missing =
+                    new NameNotFoundException(
+                            "no bean of this test is a DataSource with @Named(\"" + name + "\")");
+            missing.setRootCause(e);
+            throw missing;
+        }
+    }
+}
