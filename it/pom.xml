@@ -23,6 +23,7 @@
     <module>billing</module>
     <module>tutorial</module>
     <module>servers</module>
+    <module>ledger</module>
     <module>faults</module>
     <module>adapters</module>
     <module>contract</module>

@@ -42,6 +42,9 @@
       <groupId>io.mpreg</groupId><artifactId>mpreg-it-wildfly</artifactId><version>${project.version}</version><type>pom</type><scope>test</scope>
     </dependency>
     <dependency>
+      <groupId>io.mpreg</groupId><artifactId>mpreg-ledger</artifactId><version>${project.version}</version><type>pom</type><scope>test</scope>
+    </dependency>
+    <dependency>
       <groupId>io.mpreg</groupId><artifactId>mpreg-faults</artifactId><version>${project.version}</version><type>pom</type><scope>test</scope>
     </dependency>
     <dependency>

@@ -8,6 +8,7 @@ import io.mpreg.api.MpregUnavailableException;
 import io.mpreg.api.lock.LockSpec;
 import io.mpreg.api.lock.MpregDeposed;
 import io.mpreg.api.lock.MpregElected;
+import io.mpreg.api.queue.ConsumerSpec;
 import io.mpreg.api.queue.Delivery;
 import io.mpreg.api.queue.Durability;
 import io.mpreg.api.queue.MpregConsumer;
@@ -99,6 +100,31 @@ class ClusterKitTest {
 
     private static List<String> events(TestCluster cluster) {
         return cluster.beans(Desk.class).stream().flatMap(desk -> desk.events.stream()).toList();
+    }
+
+    @Test
+    void skippedTimeFiresTheOverdueTimers() {
+        try (TestCluster cluster = TestCluster.start()) {
+            cluster.client()
+                    .queues()
+                    .send("reminders", QueueMessage.of(17).delay(Duration.ofDays(30)));
+            List<Object> seen = new CopyOnWriteArrayList<>();
+            cluster.client()
+                    .queues()
+                    .consume(
+                            ConsumerSpec.of("reminders"),
+                            Integer.class,
+                            delivery -> {
+                                seen.add(delivery.body());
+                                delivery.ack();
+                            });
+            cluster.skip(Duration.ofDays(29));
+            assertThat(seen).isEmpty();
+            cluster.skip(Duration.ofDays(1));
+            assertThat(seen).containsExactly(17);
+            assertThatThrownBy(() -> cluster.skip(Duration.ofDays(-1)))
+                    .hasMessageContaining("must not be negative");
+        }
     }
 
     @Test

@@ -42,13 +42,13 @@ import io.mpreg.faults.cluster.ReplicatedKillWorkload;
 import io.mpreg.faults.federation.CutsWorkload;
 import io.mpreg.faults.fuzz.FuzzWorkload;
 import io.mpreg.faults.kill.KillWorkload;
+import io.mpreg.faults.ledger.LedgerWorkload;
 import io.mpreg.faults.pubsub.SeamWorkload;
 import io.mpreg.faults.redeploy.RedeployWorkload;
 import io.mpreg.faults.restart.RestartWorkload;
 import io.mpreg.faults.saga.SagasWorkload;
 import io.mpreg.faults.scenario.ScenariosWorkload;
 import io.mpreg.faults.scenario.UpgradeWorkload;
-import io.mpreg.faults.transactions.OutboxKillWorkload;
 import io.mpreg.faults.transactions.RollbackWorkload;
 import io.mpreg.faults.xa.JmsKillWorkload;
 import java.util.List;
@@ -185,7 +185,10 @@ public final class Workloads {
                     WorkloadSpec.of("kill", KillWorkload::new)
                             .on("liberty", StartMode.BRIEF)
                             .takes("rounds seed"),
-                    WorkloadSpec.of("transaction-kill", OutboxKillWorkload::new)
+                    WorkloadSpec.of("ledger", LedgerWorkload::new)
+                            .on("mixed", StartMode.BRIEF)
+                            .takes("rounds faults weekend edition seed nodes ear port mpreg.*"),
+                    WorkloadSpec.of("transaction-kill", LedgerWorkload::kills)
                             .on("liberty", StartMode.BRIEF)
                             .takes("rounds database seed port mpreg.*"),
                     WorkloadSpec.of("transaction-rollback", RollbackWorkload::new)

@@ -24,7 +24,7 @@ final class InvoiceAudit implements AutoCloseable {
     }
 
     /** Counts the rows of a table, which may be followed by a WHERE clause. */
-    long rows(String from) throws SQLException {
+    private long rows(String from) throws SQLException {
         try (Statement statement = connection.createStatement();
                 ResultSet result = statement.executeQuery("SELECT COUNT(*) FROM " + from)) {
             result.next();
@@ -36,11 +36,11 @@ final class InvoiceAudit implements AutoCloseable {
         return rows("information_schema.tables WHERE UPPER(table_name) = 'MPREG_OUTBOX'") > 0;
     }
 
-    long outboxRows() throws SQLException {
+    private long outboxRows() throws SQLException {
         return hasOutbox() ? rows("MPREG_OUTBOX") : 0;
     }
 
-    long ordersWithoutInvoice() throws SQLException {
+    private long ordersWithoutInvoice() throws SQLException {
         return rows("orders o WHERE NOT EXISTS (SELECT 1 FROM invoices i WHERE i.order_id = o.id)");
     }
 

@@ -1,10 +1,9 @@
 package io.mpreg.faults.transactions;
 
-import static java.util.Objects.requireNonNull;
-
 import io.mpreg.bench.Options;
 import io.mpreg.bench.server.Application;
 import io.mpreg.bench.server.Database;
+import io.mpreg.bench.server.DatabaseServer;
 import io.mpreg.bench.server.NodeSpec;
 import io.mpreg.bench.server.Product;
 import io.mpreg.bench.server.RunningNode;
@@ -89,12 +88,7 @@ public final class Testbed implements Closeable {
         return MpregClients.connect(RemoteOptions.to(spec.webSocket()).application("bench"));
     }
 
-    /** Sends SIGKILL to the server; {@link #stop} waits for its end. */
-    void kill() {
-        servers.kill(requireNonNull(node));
-    }
-
-    void stop() throws IOException, InterruptedException {
+    private void stop() throws IOException, InterruptedException {
         if (node != null) {
             servers.stop(node);
             node = null;

@@ -10,14 +10,15 @@ import io.mpreg.faults.cluster.ReplicatedKillWorkload;
 import io.mpreg.faults.federation.CutsWorkload;
 import io.mpreg.faults.fuzz.FuzzWorkload;
 import io.mpreg.faults.kill.KillWorkload;
+import io.mpreg.faults.ledger.LedgerWorkload;
 import io.mpreg.faults.pubsub.SeamWorkload;
 import io.mpreg.faults.redeploy.RedeployWorkload;
 import io.mpreg.faults.restart.RestartWorkload;
 import io.mpreg.faults.saga.SagasWorkload;
 import io.mpreg.faults.scenario.UpgradeWorkload;
-import io.mpreg.faults.transactions.OutboxKillWorkload;
 import io.mpreg.faults.transactions.RollbackWorkload;
 import io.mpreg.faults.xa.JmsKillWorkload;
+import io.mpreg.ledger.LedgerFault;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -66,10 +67,15 @@ class ChecksIT extends FaultTier {
         check(new JmsKillWorkload(ROOT), "rounds=1");
     }
 
+    @Test
+    void ledgerHasEachRowOnceAfterEachFault() throws Exception {
+        check(new LedgerWorkload(ROOT), "rounds=" + LedgerFault.values().length);
+    }
+
     @ParameterizedTest
     @EnumSource
-    void transactionKillLeavesOneInvoiceForEachOrder(Product on) throws Exception {
-        check(new OutboxKillWorkload(ROOT), "on=" + on.label(), "rounds=2");
+    void ledgerOfOneServerSurvivesKills(Product on) throws Exception {
+        check(LedgerWorkload.kills(ROOT), "on=" + on.label(), "rounds=2");
     }
 
     @ParameterizedTest

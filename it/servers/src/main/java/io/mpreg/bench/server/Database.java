@@ -10,8 +10,9 @@ import java.sql.SQLException;
  * The database behind the data source {@value #JNDI_NAME} of a test server, or its default one.
  *
  * @param url a JDBC URL of H2 or PostgreSQL
+ * @param validated whether the pool of {@value #JNDI_NAME} checks a connection before each use
  */
-public record Database(String url) {
+public record Database(String url, boolean validated) {
 
     public static final String JNDI_NAME = "jdbc/order-desk";
     public static final String USER = "orders";
@@ -21,6 +22,14 @@ public record Database(String url) {
 
     /** The most connections of a default data source. */
     static final int POOL = 50;
+
+    public Database(String url) {
+        this(url, false);
+    }
+
+    public Database withValidation() {
+        return new Database(url, true);
+    }
 
     /** Returns an H2 database inside the server. It survives a restart if the node's data does. */
     static Database embedded(NodeSpec spec, String name) {

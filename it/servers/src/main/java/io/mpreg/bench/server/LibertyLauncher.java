@@ -250,7 +250,7 @@ final class LibertyLauncher implements Launcher {
         return """
                 <server>
                   <featureManager><feature>persistence-3.1</feature></featureManager>
-                  <dataSource jndiName="%s" type="java.sql.Driver">
+                  <dataSource jndiName="%s" type="java.sql.Driver"%s>
                     <jdbcDriver>
                       <library><file name="${server.config.dir}/driver.jar"/></library>
                     </jdbcDriver>
@@ -260,6 +260,7 @@ final class LibertyLauncher implements Launcher {
                 """
                 .formatted(
                         Database.JNDI_NAME,
+                        database.validated() ? " validationTimeout=\"10s\"" : "",
                         Xml.escaped(database.url()),
                         Database.USER,
                         TestUsers.PASSWORD);

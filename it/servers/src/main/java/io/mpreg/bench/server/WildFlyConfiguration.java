@@ -65,13 +65,18 @@ final class WildFlyConfiguration {
                   <connection-url>%s</connection-url>
                   <driver>order-desk</driver>
                   <security user-name="%s" password="%s"/>
+                  <validation>
+                    <valid-connection-checker class-name="org.jboss.jca.adapters.jdbc.extensions.novendor.JDBC4ValidConnectionChecker"/>
+                    <validate-on-match>%s</validate-on-match>
+                  </validation>
                 </datasource>
                 """
                         .formatted(
                                 Database.JNDI_NAME,
                                 Xml.escaped(database.url()),
                                 Database.USER,
-                                TestUsers.PASSWORD));
+                                TestUsers.PASSWORD,
+                                database.validated()));
     }
 
     private void addBroker(Database database) {

@@ -1,18 +1,18 @@
-package io.mpreg.faults.transactions;
+package io.mpreg.bench.server;
 
 import io.mpreg.bench.UsageException;
-import io.mpreg.bench.server.Database;
-import io.mpreg.bench.server.TestUsers;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.UUID;
 import org.h2.tools.Server;
 
 /** A database outside the application server, which therefore survives a kill. */
-public record DatabaseServer(Database database, Closeable stop) implements Closeable {
+public record DatabaseServer(Database database, Optional<Process> script, Closeable stop)
+        implements Closeable {
 
     private static final int NOT_INSTALLED = 3;
 
@@ -35,7 +35,9 @@ public record DatabaseServer(Database database, Closeable stop) implements Close
         Server server =
                 Server.createTcpServer("-tcpPort", Integer.toString(port), "-tcpDaemon").start();
         return new DatabaseServer(
-                new Database("jdbc:h2:tcp://127.0.0.1:" + port + "/" + name), server::stop);
+                new Database("jdbc:h2:tcp://127.0.0.1:" + port + "/" + name),
+                Optional.empty(),
+                server::stop);
     }
 
     private static DatabaseServer postgresql(Path root, int port)
@@ -57,10 +59,30 @@ public record DatabaseServer(Database database, Closeable stop) implements Close
         }
         return new DatabaseServer(
                 new Database(url),
+                Optional.of(script),
                 () -> {
                     script.getOutputStream().close();
                     script.onExit().join();
                 });
+    }
+
+    /** Ends PostgreSQL as a crash does. */
+    public void crash() throws IOException {
+        command("stop");
+    }
+
+    /** Starts PostgreSQL again with its data. */
+    public void restart() throws IOException {
+        command("start");
+    }
+
+    private void command(String word) throws IOException {
+        Process process =
+                script.orElseThrow(() -> new UsageException("only PostgreSQL can be restarted"));
+        process.outputWriter().append(word).append('\n').flush();
+        if (!word.equals(process.inputReader().readLine())) {
+            throw new IOException("PostgreSQL did not " + word);
+        }
     }
 
     @Override

@@ -1,0 +1,167 @@
+package io.mpreg.faults.ledger;
+
+import io.mpreg.api.MpregClient;
+import io.mpreg.bench.Await;
+import io.mpreg.bench.server.Servers;
+import io.mpreg.client.MpregClients;
+import io.mpreg.client.RemoteMpregClient;
+import io.mpreg.client.RemoteOptions;
+import io.mpreg.faults.rig.Rig;
+import io.mpreg.faults.rig.RigNode;
+import io.mpreg.ledger.Site;
+import io.mpreg.ledger.Version;
+import io.mpreg.ledger.app.Entry;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.Random;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/** The ledger on the servers of a rig. */
+final class ServerSite implements Site, AutoCloseable {
+
+    /** A strike comes within this time of the load's start. */
+    private static final int STRIKE_MS = 500;
+
+    private final HttpClient http =
+            HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+    private final Rig rig;
+    private final LedgerArchive archive;
+    private final Duration weekend;
+    private final Random random;
+    private @Nullable RemoteMpregClient client;
+    private int deployment;
+
+    ServerSite(Rig rig, LedgerArchive archive, Duration weekend, long seed) {
+        this.rig = rig;
+        this.archive = archive;
+        this.weekend = weekend;
+        this.random = new Random(seed);
+    }
+
+    /** Starts the servers that do not run, and waits for the application on all. */
+    void makeWhole() throws IOException, InterruptedException {
+        rig.makeWhole();
+        for (RigNode node : rig.nodes()) {
+            Await.cleared(() -> obstacle(node));
+        }
+    }
+
+    private Optional<String> obstacle(RigNode node) {
+        try {
+            String running = ask(node, "deployment");
+            return running.equals(Integer.toString(deployment))
+                    ? Optional.empty()
+                    : Optional.of(node + " runs deployment " + running);
+        } catch (IOException e) {
+            return Optional.of(e.toString());
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return Optional.of(e.toString());
+        }
+    }
+
+    private String ask(RigNode node, String path) throws IOException, InterruptedException {
+        HttpRequest request =
+                HttpRequest.newBuilder(URI.create(node.spec().http() + "/ledger/" + path))
+                        .timeout(promptly())
+                        .POST(HttpRequest.BodyPublishers.noBody())
+                        .build();
+        HttpResponse<String> response = http.send(request, HttpResponse.BodyHandlers.ofString());
+        if (response.statusCode() != 200) {
+            throw new IOException(
+                    "%s answers %s with %d: %s"
+                            .formatted(node, path, response.statusCode(), response.body()));
+        }
+        return response.body();
+    }
+
+    @Override
+    public int nodes() {
+        return rig.nodes().size();
+    }
+
+    @Override
+    public void post(int node, Entry entry) throws IOException, InterruptedException {
+        ask(rig.nodes().get(node), "entries?id=" + entry.id());
+    }
+
+    @Override
+    public MpregClient client() {
+        if (client == null) {
+            client =
+                    MpregClients.connect(
+                            RemoteOptions.to(rig.nodes().get(0).spec().webSocket())
+                                    .application("branch-office"));
+        }
+        return client;
+    }
+
+    @Override
+    public void pass(Duration time) throws InterruptedException {
+        TimeUnit.MILLISECONDS.sleep(time.toMillis());
+    }
+
+    @Override
+    public Duration promptly() {
+        return Duration.ofMinutes(2);
+    }
+
+    @Override
+    public void passWeekend() throws InterruptedException {
+        pass(weekend);
+    }
+
+    @Override
+    public void strikeAmid(Action load, Action strike) throws Exception {
+        FutureTask<Boolean> work =
+                new FutureTask<>(
+                        () -> {
+                            load.run();
+                            return true;
+                        });
+        new Thread(work, "ledger-load").start();
+        TimeUnit.MILLISECONDS.sleep(random.nextInt(STRIKE_MS));
+        strike.run();
+        work.get();
+    }
+
+    @Override
+    public void kill(int node) throws IOException, InterruptedException {
+        disconnect();
+        rig.kill(rig.nodes().get(node));
+    }
+
+    @Override
+    public void restart(int node) throws IOException, InterruptedException {
+        makeWhole();
+    }
+
+    @Override
+    public void deploy(Version version) throws IOException, InterruptedException {
+        Path war = archive.pack(version, ++deployment);
+        for (RigNode node : rig.nodes()) {
+            new Servers(archive.root()).replaceApplication(node.spec(), war);
+        }
+        makeWhole();
+    }
+
+    private void disconnect() {
+        if (client != null) {
+            client.close();
+            client = null;
+        }
+    }
+
+    @Override
+    public void close() {
+        disconnect();
+    }
+}

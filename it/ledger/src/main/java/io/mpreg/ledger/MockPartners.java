@@ -1,0 +1,81 @@
+package io.mpreg.ledger;
+
+import io.mpreg.ledger.app.Entry;
+import io.mpreg.ledger.app.Kind;
+import io.mpreg.ledger.app.PartnerService;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.BiPredicate;
+
+/**
+ * The partners' service, which fails on demand and counts the tries of each booking. Thread-safe.
+ */
+public final class MockPartners implements PartnerService {
+
+    /** The tries of work beside a fault. A queue that moves to its replicas may repeat one. */
+    static final int HEALTHY_TRIES = 2;
+
+    /**
+     * The tries of work that a fault hits. Pauses that double from a second need half an hour for
+     * more.
+     */
+    static final int FAILING_TRIES = 12;
+
+    private record Booking(Kind kind, long id) {}
+
+    private record Tries(int made, int allowed) {
+        Tries plus(Tries more) {
+            return new Tries(made + more.made, Math.max(allowed, more.allowed));
+        }
+    }
+
+    private final Map<Booking, Tries> tries = new HashMap<>();
+    private BiPredicate<Kind, Entry> hit = (kind, entry) -> false;
+    private Map<Request, Answer> failures = Map.of();
+
+    @Override
+    public synchronized Answer call(Request request, Kind kind, Entry entry) {
+        boolean isHit = hit.test(kind, entry);
+        tries.merge(
+                new Booking(kind, entry.id()),
+                new Tries(request == Request.CHECK ? 1 : 0, isHit ? FAILING_TRIES : HEALTHY_TRIES),
+                Tries::plus);
+        return isHit ? failures.getOrDefault(request, Answer.OK) : Answer.OK;
+    }
+
+    /** Answers every request, and expects the retries that another fault causes for some kinds. */
+    synchronized void expectRetries(Kind... kinds) {
+        hit = (kind, entry) -> List.of(kinds).contains(kind);
+        failures = Map.of();
+    }
+
+    synchronized void fail(int partner, Request request, Answer answer) {
+        hit = (kind, entry) -> entry.partner() == partner;
+        failures = Map.of(request, answer);
+    }
+
+    void recover() {
+        expectRetries();
+    }
+
+    /** Replaces the rows of the table {@code calls}. */
+    synchronized void writeTo(Tables tables) throws SQLException {
+        List<String> rows = new ArrayList<>();
+        tries.forEach(
+                (booking, count) ->
+                        rows.add(
+                                "('%s', %s, %s, %s)"
+                                        .formatted(
+                                                booking.kind,
+                                                booking.id,
+                                                count.made,
+                                                count.allowed)));
+        tables.execute("DELETE FROM calls");
+        if (!rows.isEmpty()) {
+            tables.execute("INSERT INTO calls VALUES " + String.join(", ", rows));
+        }
+    }
+}

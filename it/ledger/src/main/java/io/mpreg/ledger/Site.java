@@ -1,0 +1,62 @@
+package io.mpreg.ledger;
+
+import io.mpreg.api.MpregClient;
+import io.mpreg.ledger.app.Entry;
+import io.mpreg.ledger.app.Routes;
+import java.time.Duration;
+import java.util.Map;
+
+/** The nodes on which the ledger runs, numbered from 0. They begin with {@link Version#FIRST}. */
+public interface Site {
+
+    /** The nodes' configuration: that of production, with names that are quickly filled. */
+    Map<String, String> NODE_KEYS =
+            Map.of(
+                    "mpreg.queue.replicas",
+                    "auto",
+                    "mpreg.pubsub.durable-messages",
+                    Integer.toString(Routes.DEPTH));
+
+    /** A step of a run. */
+    @FunctionalInterface
+    interface Action {
+        void run() throws Exception;
+    }
+
+    /** Returns the application's two lines. For edition 0.4 they are those that 0.4.0 takes. */
+    static Map<String, String> applicationKeys(String edition, String dataSource) {
+        return Map.ofEntries(
+                edition.equals("0.4")
+                        ? Map.entry("mpreg.client.transactions", "JOIN")
+                        : Map.entry("mpreg.client.compatibility", edition),
+                Map.entry("mpreg.client.outbox", dataSource));
+    }
+
+    int nodes();
+
+    /** Posts an entry at a node's desk. Any failure is an exception. */
+    void post(int node, Entry entry) throws Exception;
+
+    /** Returns a client that does not belong to the application. All nodes must run. */
+    MpregClient client();
+
+    /** Lets time pass. */
+    void pass(Duration time) throws InterruptedException;
+
+    /** Returns the time in which work must be done if no fault concerns it. */
+    Duration promptly();
+
+    /** Lets a weekend pass, or as much of it as the site can afford. */
+    void passWeekend() throws InterruptedException;
+
+    /** Runs a load, and strikes while its work is under way. */
+    void strikeAmid(Action load, Action strike) throws Exception;
+
+    void kill(int node) throws Exception;
+
+    /** Starts a killed node, and waits until the next one may fail. */
+    void restart(int node) throws Exception;
+
+    /** Gives all nodes a version, and waits until it runs. */
+    void deploy(Version version) throws Exception;
+}

@@ -1,0 +1,102 @@
+package io.mpreg.ledger;
+
+import io.mpreg.ledger.app.Entry;
+import io.mpreg.ledger.app.Routes;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.Random;
+import java.util.concurrent.Callable;
+import java.util.stream.IntStream;
+
+/** The entries that a run posts, and its waits for their work. */
+final class Traffic {
+
+    /** The time for work that a fault has hit: the takeover of an outbox, or a retry's pause. */
+    static final Duration PATIENCE = Duration.ofMinutes(5);
+
+    private static final Duration FIRST_PAUSE = Duration.ofMillis(250);
+    private static final Duration LONGEST_PAUSE = Duration.ofSeconds(4);
+
+    private final Site site;
+    private final Tables tables;
+    private final Random random;
+    private long lastId;
+
+    Traffic(Site site, Tables tables, long seed) {
+        this.site = site;
+        this.tables = tables;
+        this.random = new Random(seed);
+    }
+
+    long lastId() {
+        return lastId;
+    }
+
+    void post(int entries) throws Exception {
+        post(entries, IntStream.range(0, site.nodes()).boxed().toList());
+    }
+
+    /**
+     * Commits entries one after the other, each at any of some nodes, and has one more declined.
+     */
+    void post(int entries, List<Integer> nodes) throws Exception {
+        for (int i = 0; i < entries; i++) {
+            Entry entry = Entry.of(++lastId);
+            int node = nodes.get(random.nextInt(nodes.size()));
+            if (i == 0 && offer(node, Entry.of(-entry.id()))) {
+                throw new IllegalStateException("the desk has not declined an entry");
+            }
+            if (!within(
+                    site.promptly(),
+                    () ->
+                            offer(node, entry)
+                                    || tables.count("entries WHERE id = " + entry.id()) > 0)) {
+                // This time the failure ends the run.
+                site.post(node, entry);
+            }
+        }
+    }
+
+    /** Posts entries at a node until one fails. The database knows whether that one counts. */
+    void offer(int entries, int node) {
+        boolean taken = true;
+        for (int i = 0; i < entries && taken; i++) {
+            taken = offer(node, Entry.of(++lastId));
+        }
+    }
+
+    private boolean offer(int node, Entry entry) {
+        try {
+            site.post(node, entry);
+            return true;
+        } catch (Exception refused) {
+            return false;
+        }
+    }
+
+    /** Sends entries as another application would, which no node may refuse. */
+    void sendFromOutside(int entries) throws SQLException {
+        for (int i = 0; i < entries; i++) {
+            Entry entry = Entry.of(++lastId);
+            tables.execute(
+                    "INSERT INTO entries VALUES (%s, %s)".formatted(entry.id(), entry.partner()));
+            Routes.send(site.client(), entry);
+        }
+    }
+
+    /** Lets time pass until a condition holds; returns false at the limit. */
+    boolean within(Duration limit, Callable<Boolean> condition) throws Exception {
+        Duration waited = Duration.ZERO;
+        while (!condition.call()) {
+            if (waited.compareTo(limit) >= 0) {
+                return false;
+            }
+            Duration pause = Collections.min(List.of(waited.plus(FIRST_PAUSE), LONGEST_PAUSE));
+            site.pass(pause);
+            waited = waited.plus(pause);
+        }
+        return true;
+    }
+}

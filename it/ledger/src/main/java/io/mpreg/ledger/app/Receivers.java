@@ -1,0 +1,40 @@
+package io.mpreg.ledger.app;
+
+import io.mpreg.api.queue.MpregConsumer;
+import io.mpreg.api.route.MpregBinding;
+import io.mpreg.api.schedule.MpregSchedule;
+import io.mpreg.api.stream.MpregStream;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.io.IOException;
+import java.sql.SQLException;
+import java.time.Instant;
+
+/** The durable methods that keep their names. {@link FirstNames} has the others. */
+@ApplicationScoped
+public class Receivers {
+
+    @Inject Bookkeeper books;
+
+    @MpregConsumer(queue = Routes.QUEUE, concurrency = 2, maxDepth = Routes.DEPTH)
+    public void consume(Entry entry) throws IOException, SQLException {
+        books.bookAndSend(Kind.CONSUMER, entry);
+    }
+
+    @MpregConsumer(queue = Routes.STREAM, group = "books", concurrency = 2)
+    @MpregStream(retainTime = "30d", from = "FIRST")
+    public void follow(Entry entry) throws IOException, SQLException {
+        books.bookAndSend(Kind.STREAM, entry);
+    }
+
+    @MpregSchedule(name = "ledger-interest", every = "10s")
+    public void addInterest(Instant due) throws IOException, SQLException {
+        books.bookAndSend(Kind.SCHEDULE, Entry.of(due.getEpochSecond()));
+    }
+
+    @MpregConsumer(queue = Routes.RECEIPTS, concurrency = 2, maxDepth = 4 * Routes.DEPTH)
+    @MpregBinding(patterns = Routes.BOOKED)
+    public void file(Receipt receipt) throws SQLException {
+        books.file(receipt);
+    }
+}
