@@ -101,7 +101,7 @@
             <artifactId>maven-javadoc-plugin</artifactId>
             <configuration>
               <sourcepath>core/src/main/java;client/src/main/java;cdi/src/main/java</sourcepath>
-              <excludePackageNames>io.mpreg.wire,io.mpreg.wire.*,io.mpreg.concurrent,io.mpreg.client.*,io.mpreg.api.cdi.*</excludePackageNames>
+              <excludePackageNames>io.mpreg.wire,io.mpreg.wire.*,io.mpreg.concurrent,io.mpreg.client.*,io.mpreg.api.config,io.mpreg.api.cdi.*</excludePackageNames>
               <!-- Internal. Its signatures have types within a record of io.mpreg.wire, on which the Javadoc of JDK 17 crashes. -->
               <sourceFileExcludes>
                 <exclude>**/MonitorLoop.java</exclude>

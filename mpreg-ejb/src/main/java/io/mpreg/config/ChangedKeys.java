@@ -1,7 +1,7 @@
 package io.mpreg.config;
 
 import io.mpreg.api.MpregException;
-import io.mpreg.api.cdi.config.Configuration;
+import io.mpreg.api.config.Configuration;
 import io.mpreg.engine.time.Platform;
 import io.mpreg.engine.time.Timers;
 import java.time.Duration;

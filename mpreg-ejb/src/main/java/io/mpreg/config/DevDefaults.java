@@ -1,7 +1,7 @@
 package io.mpreg.config;
 
-import io.mpreg.api.cdi.config.Configuration;
 import io.mpreg.api.cdi.config.DevProfile;
+import io.mpreg.api.config.Configuration;
 import java.util.Map;
 
 /** The node's defaults in the {@link DevProfile}. */

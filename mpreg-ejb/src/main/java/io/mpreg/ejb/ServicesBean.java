@@ -1,7 +1,7 @@
 package io.mpreg.ejb;
 
-import io.mpreg.api.cdi.config.Configuration;
 import io.mpreg.api.cdi.config.DevProfile;
+import io.mpreg.api.config.Configuration;
 import io.mpreg.config.ChangedKeys;
 import io.mpreg.config.DevDefaults;
 import io.mpreg.config.NodeConfiguration;
@@ -93,7 +93,7 @@ public class ServicesBean {
 
     private Opened open(OpenParts parts) {
         Config config = ConfigProvider.getConfig();
-        Configuration source = DevDefaults.below(Configuration.of(config));
+        Configuration source = DevDefaults.below(Configuration.of(Config.class, config));
         if (DevProfile.isActive(source)) {
             LOG.log(
                     Level.INFO,
@@ -104,7 +104,7 @@ public class ServicesBean {
         configuration.unknown(source.names()).forEach(key -> LOG.log(Level.WARNING, "{0}", key));
         parts.onClose(ShutdownLog.keepOpen(LogManager.getLogManager()));
         ServerPlatform server = parts.add(new ServerPlatform(configuration.workers(), threads));
-        parts.add(new ChangedKeys(() -> Configuration.of(config), server.platform()));
+        parts.add(new ChangedKeys(() -> Configuration.of(Config.class, config), server.platform()));
         MissingLibraries.watch(server.platform().workers()).ifPresent(parts::add);
         // TransportBean opens the ports. They close here, after the systems have said goodbye.
         parts.onClose(tcp::shut);

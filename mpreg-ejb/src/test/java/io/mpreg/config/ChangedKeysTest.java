@@ -2,7 +2,7 @@ package io.mpreg.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.mpreg.api.cdi.config.Configuration;
+import io.mpreg.api.config.Configuration;
 import io.mpreg.engine.time.Platform;
 import io.mpreg.engine.time.VirtualTime;
 import java.util.ArrayList;

@@ -77,7 +77,7 @@ class AdapterIT {
                                 .type(FailsOnce.class.getName())
                                 .text(
                                         "classes/META-INF/microprofile-config.properties",
-                                        "mpreg.client.compatibility=0.3")
+                                        "\uFEFFmpreg.client.compatibility=0.3")
                                 .writeTo(folder.resolve("older.war")));
         for (Product product : Product.values()) {
             AdapterServer server = new AdapterServer(servers, product, folder);

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.mpreg.api.MpregConfigException;
 import io.mpreg.api.cdi.config.ApplicationSettings;
-import io.mpreg.api.cdi.config.Configuration;
 import io.mpreg.api.codec.Compatibility;
+import io.mpreg.api.config.Configuration;
 import io.mpreg.config.DevDefaults;
 import io.mpreg.config.NodeConfiguration;
 import io.mpreg.config.OperatorKeys;

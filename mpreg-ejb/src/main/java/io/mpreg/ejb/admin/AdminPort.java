@@ -2,7 +2,7 @@ package io.mpreg.ejb.admin;
 
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
-import io.mpreg.api.cdi.config.Configuration;
+import io.mpreg.api.config.Configuration;
 import io.mpreg.config.NodeConfiguration;
 import io.mpreg.config.OperatorKeys;
 import io.mpreg.engine.admin.Administration;

@@ -2,8 +2,8 @@ package io.mpreg.test;
 
 import io.mpreg.api.MpregConfigException;
 import io.mpreg.api.cdi.config.ApplicationSettings;
-import io.mpreg.api.cdi.config.Configuration;
 import io.mpreg.api.cdi.node.Application;
+import io.mpreg.api.config.Configuration;
 import io.mpreg.api.edition.Edition;
 import io.mpreg.config.DevDefaults;
 import io.mpreg.config.NodeConfiguration;
@@ -54,7 +54,7 @@ final class GivenKeys {
                                 new PropertiesConfigSource(
                                         this.given, "the test", Integer.MAX_VALUE))
                         .build();
-        application = Configuration.of(config);
+        application = Configuration.of(Config.class, config);
         // The application's other keys of MPREG name what a test lacks, such as an outbox.
         for (String key : Edition.keys()) {
             application.apply(key).ifPresent(value -> keys.put(key, value));

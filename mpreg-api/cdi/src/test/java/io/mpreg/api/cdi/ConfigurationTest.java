@@ -9,8 +9,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.mpreg.api.MpregClient;
 import io.mpreg.api.MpregConfigException;
 import io.mpreg.api.cdi.config.ApplicationSettings;
-import io.mpreg.api.cdi.config.Configuration;
 import io.mpreg.api.cdi.fake.MapConfig;
+import io.mpreg.api.config.Configuration;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.se.SeContainer;
 import jakarta.inject.Inject;
@@ -21,13 +21,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import org.assertj.core.api.AbstractThrowableAssert;
+import org.eclipse.microprofile.config.Config;
 import org.junit.jupiter.api.Test;
 
 /** A key that is set is never treated as missing. */
 class ConfigurationTest {
 
     private static Configuration of(Map<String, String> written) {
-        return Configuration.of(new MapConfig(written));
+        return Configuration.of(Config.class, new MapConfig(written));
     }
 
     private static AbstractThrowableAssert<?, ?> assertRefused(Map<String, String> written) {

@@ -1,10 +1,10 @@
 package io.mpreg.api.cdi;
 
 import io.mpreg.api.cdi.config.ApplicationSettings;
-import io.mpreg.api.cdi.config.Configuration;
 import io.mpreg.api.cdi.node.Application;
 import io.mpreg.api.cdi.node.ApplicationHost;
 import io.mpreg.api.codec.Codecs;
+import io.mpreg.api.config.Configuration;
 import io.mpreg.client.ClientThreads;
 import jakarta.enterprise.inject.se.SeContainer;
 import jakarta.enterprise.inject.se.SeContainerInitializer;

@@ -1,12 +1,11 @@
 package io.mpreg.jms.link;
 
-import io.mpreg.api.ErrorCode;
-import io.mpreg.api.MpregException;
+import io.mpreg.api.config.Configuration;
 import io.mpreg.api.edition.Edition;
-import java.lang.reflect.Method;
+import java.util.Collections;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Function;
+import java.util.WeakHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,7 +15,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ApplicationEdition {
 
-    private static final String PROVIDER = "org.eclipse.microprofile.config.ConfigProvider";
+    /** Some frameworks create a consumer for each message, and reading lists all keys. */
+    private static final Map<@Nullable ClassLoader, Edition> KNOWN =
+            Collections.synchronizedMap(new WeakHashMap<>());
 
     private ApplicationEdition() {}
 
@@ -27,30 +28,12 @@ public final class ApplicationEdition {
 
     /** Returns the edition of the application that has a class loader. */
     public static Edition of(@Nullable ClassLoader application) {
-        Function<String, Optional<String>> keys;
-        try {
-            Method find =
-                    Class.forName(PROVIDER, false, application)
-                            .getMethod("getConfig", ClassLoader.class);
-            Object config = find.invoke(null, application);
-            Method value =
-                    find.getReturnType().getMethod("getOptionalValue", String.class, Class.class);
-            keys = key -> read(value, config, key);
-        } catch (ReflectiveOperationException | LinkageError absent) {
-            return Edition.ofProcess();
+        Edition known = KNOWN.get(application);
+        if (known != null) {
+            return known;
         }
-        return Edition.read(keys);
-    }
-
-    private static Optional<String> read(Method value, Object config, String key) {
-        try {
-            return ((Optional<?>) value.invoke(config, key, String.class)).map(String::valueOf);
-        } catch (ReflectiveOperationException e) {
-            throw MpregException.of(
-                    ErrorCode.BAD_CONFIGURATION,
-                    key + " cannot be read: " + e.getCause(),
-                    Map.of("key", key),
-                    e);
-        }
+        Optional<Edition> configured = Configuration.find(application).map(Edition::read);
+        configured.ifPresent(edition -> KNOWN.put(application, edition));
+        return configured.orElseGet(Edition::ofProcess);
     }
 }

@@ -1,5 +1,6 @@
 package io.mpreg.api.cdi.config;
 
+import io.mpreg.api.config.Configuration;
 import java.util.List;
 import java.util.NoSuchElementException;
 import java.util.Set;

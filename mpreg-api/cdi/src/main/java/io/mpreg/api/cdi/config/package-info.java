@@ -1,7 +1,6 @@
 /**
- * Configuration reading and the settings of the injected client. Used by the extension and by the
- * node's start-up, not by applications. Start at {@link
- * io.mpreg.api.cdi.config.ApplicationSettings}.
+ * The settings of the injected client. Used by the extension and by the node's start-up, not by
+ * applications. Start at {@link io.mpreg.api.cdi.config.ApplicationSettings}.
  */
 @NullMarked
 package io.mpreg.api.cdi.config;

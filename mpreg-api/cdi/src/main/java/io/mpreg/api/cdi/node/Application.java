@@ -1,10 +1,10 @@
 package io.mpreg.api.cdi.node;
 
 import io.mpreg.api.cdi.config.ApplicationSettings;
-import io.mpreg.api.cdi.config.Configuration;
 import io.mpreg.api.cdi.config.MisplacedKeys;
 import io.mpreg.api.codec.ApplicationCodec;
 import io.mpreg.api.codec.Codecs;
+import io.mpreg.api.config.Configuration;
 import io.mpreg.client.ClientThreads;
 import io.mpreg.client.MpregClients;
 import io.mpreg.client.RemoteMpregClient;

@@ -1,10 +1,10 @@
 package io.mpreg.api.cdi.rewrite;
 
 import io.mpreg.api.MpregException;
-import io.mpreg.api.cdi.config.Configuration;
 import io.mpreg.api.cdi.config.Placeholders;
 import io.mpreg.api.cdi.definition.DefinitionErrors;
 import io.mpreg.api.cdi.node.Application;
+import io.mpreg.api.config.Configuration;
 import io.mpreg.api.queue.MpregConsumer;
 import io.mpreg.api.rpc.MpregFunction;
 import io.mpreg.api.rpc.MpregProvider;

@@ -1,10 +1,10 @@
 package io.mpreg.api.cdi.rewrite;
 
 import io.mpreg.api.MpregRequestException;
-import io.mpreg.api.cdi.config.Configuration;
 import io.mpreg.api.cdi.config.KnownKeys;
 import io.mpreg.api.cdi.definition.AnnotationInstance;
 import io.mpreg.api.cdi.definition.Annotations;
+import io.mpreg.api.config.Configuration;
 import io.mpreg.api.queue.MpregConsumer;
 import io.mpreg.api.queue.MpregReplicas;
 import io.mpreg.api.queue.MpregThrottle;

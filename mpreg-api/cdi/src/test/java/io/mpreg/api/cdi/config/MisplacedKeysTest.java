@@ -3,6 +3,7 @@ package io.mpreg.api.cdi.config;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.mpreg.api.cdi.fake.Partial;
+import io.mpreg.api.config.Configuration;
 import java.util.List;
 import java.util.Map;
 import org.eclipse.microprofile.config.Config;
@@ -43,7 +44,8 @@ class MisplacedKeysTest {
 
     @Test
     void onlyAKeyOfTheNodeThatTheApplicationSetsItselfIsNamed() {
-        Configuration configuration = Configuration.of(Partial.of(Config.class, this));
+        Configuration configuration =
+                Configuration.of(Config.class, Partial.of(Config.class, this));
 
         assertThat(MisplacedKeys.warnings(configuration, getClass().getClassLoader()))
                 .singleElement()

@@ -1,7 +1,8 @@
-package io.mpreg.api.cdi.config;
+package io.mpreg.api.config;
 
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
+import io.mpreg.api.config.ConfigCalls.Setting;
 import io.mpreg.wire.name.SettingName;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -13,9 +14,6 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.eclipse.microprofile.config.Config;
-import org.eclipse.microprofile.config.ConfigProvider;
-import org.eclipse.microprofile.config.ConfigValue;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -49,27 +47,20 @@ public final class Configuration implements Function<String, Optional<String>> {
         this.names = names;
     }
 
-    /**
-     * A configured value.
-     *
-     * @param written the raw text; null if the key is not set
-     * @param expanded the text with its expressions expanded; null if that is not possible
-     * @param origin the name of its source, if that is known
-     */
-    private record Setting(
-            @Nullable String written,
-            @Nullable String expanded,
-            @Nullable String origin,
-            int ordinal) {
-
-        boolean isUsable() {
-            return expanded != null && !(expanded.contains(OPENING) && expanded.equals(written));
-        }
+    private static boolean isUsable(Setting setting) {
+        String expanded = setting.expanded();
+        return expanded != null
+                && !(expanded.contains(OPENING) && expanded.equals(setting.written()));
     }
 
-    /** Wraps a MicroProfile configuration. */
-    public static Configuration of(Config config) {
-        return MicroProfile.of(config);
+    /** Wraps a MicroProfile configuration, given with the interface {@code Config}. */
+    public static <C> Configuration of(Class<C> api, C config) {
+        return of(new ConfigCalls(api, config));
+    }
+
+    private static Configuration of(ConfigCalls config) {
+        MisreadKeys keys = new MisreadKeys(config);
+        return new Configuration(keys::value, keys::names);
     }
 
     /**
@@ -77,19 +68,30 @@ public final class Configuration implements Function<String, Optional<String>> {
      * properties.
      */
     public static Configuration of(ClassLoader application) {
-        Supplier<Configuration> found;
+        return find(application)
+                .orElseGet(
+                        () ->
+                                new Configuration(
+                                        key ->
+                                                new Setting(
+                                                        System.getProperty(key),
+                                                        System.getProperty(key),
+                                                        null,
+                                                        0),
+                                        () -> System.getProperties().stringPropertyNames()));
+    }
+
+    /** Returns the application's MicroProfile configuration, if it has one. */
+    public static Optional<Configuration> find(@Nullable ClassLoader application) {
+        ConfigCalls found;
         try {
-            found = MicroProfile.find(application);
-        } catch (LinkageError | RuntimeException e) {
-            LOG.log(
-                    System.Logger.Level.DEBUG,
-                    "no MicroProfile Config, system properties are read: {0}",
-                    e.toString());
-            return new Configuration(
-                    key -> new Setting(System.getProperty(key), System.getProperty(key), null, 0),
-                    () -> System.getProperties().stringPropertyNames());
+            found = ConfigCalls.of(application);
+        } catch (ReflectiveOperationException | LinkageError e) {
+            LOG.log(System.Logger.Level.DEBUG, "no MicroProfile Config", e);
+            return Optional.empty();
         }
-        return found.get();
+        // A source that fails must not count as an absent configuration.
+        return Optional.of(of(found));
     }
 
     /**
@@ -106,7 +108,7 @@ public final class Configuration implements Function<String, Optional<String>> {
         } catch (IllegalArgumentException | NoSuchElementException e) {
             throw refusal(key, key + " cannot be read: " + e.getMessage(), e);
         }
-        if (setting.written() == null || setting.isUsable()) {
+        if (setting.written() == null || isUsable(setting)) {
             return Optional.ofNullable(setting.expanded());
         }
         throw refusal(
@@ -215,7 +217,7 @@ public final class Configuration implements Function<String, Optional<String>> {
             Setting setting = source.apply(name);
             if (setting.written() == null) {
                 missing.add(name);
-            } else if (!setting.isUsable()) {
+            } else if (!isUsable(setting)) {
                 collectMissing(setting.written(), missing, depth - 1);
             }
         }
@@ -224,33 +226,5 @@ public final class Configuration implements Function<String, Optional<String>> {
     private static MpregException refusal(String key, String text, @Nullable Throwable cause) {
         return MpregException.of(
                 ErrorCode.BAD_CONFIGURATION, text, Map.of("key", key, "problem", text), cause);
-    }
-
-    /**
-     * The calls of MicroProfile Config. This class is loaded on first use, so that API may be
-     * absent.
-     */
-    private static final class MicroProfile {
-
-        private MicroProfile() {}
-
-        /* A source that fails later must not count as an absent configuration. */
-        static Supplier<Configuration> find(ClassLoader application) {
-            Config config = ConfigProvider.getConfig(application);
-            return () -> of(config);
-        }
-
-        static Configuration of(Config config) {
-            MisreadKeys keys = new MisreadKeys(config);
-            return new Configuration(key -> setting(keys.value(key)), keys::names);
-        }
-
-        private static Setting setting(ConfigValue value) {
-            return new Setting(
-                    value.getRawValue(),
-                    value.getValue(),
-                    value.getSourceName(),
-                    value.getSourceOrdinal());
-        }
     }
 }

@@ -1,5 +1,6 @@
-package io.mpreg.api.cdi.config;
+package io.mpreg.api.config;
 
+import io.mpreg.api.config.ConfigCalls.Setting;
 import io.mpreg.wire.text.ListText;
 import io.mpreg.wire.text.SavedText;
 import java.util.HashMap;
@@ -9,8 +10,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.eclipse.microprofile.config.Config;
-import org.eclipse.microprofile.config.ConfigValue;
 
 /**
  * The keys that a server has misread from a properties file. Its loader takes a byte order mark or
@@ -24,14 +23,14 @@ final class MisreadKeys {
     /** The mark of UTF-8, read as ISO 8859-1. */
     private static final String LATIN_MARK = "ï»¿";
 
-    private final Config config;
+    private final ConfigCalls config;
     private final Set<String> names = new LinkedHashSet<>();
     private final Map<String, String> misread = new HashMap<>();
     private final Set<String> unreadable = new HashSet<>();
 
-    MisreadKeys(Config config) {
+    MisreadKeys(ConfigCalls config) {
         this.config = config;
-        config.getPropertyNames().forEach(this::add);
+        config.forEachName(this::add);
     }
 
     private void add(String name) {
@@ -42,7 +41,7 @@ final class MisreadKeys {
             names.add(name);
         } else if (key.isEmpty()) {
             // Blanks follow the mark, so the whole line has become the value.
-            addUnreadable(String.valueOf(config.getConfigValue(name).getRawValue()));
+            addUnreadable(String.valueOf(config.setting(name).written()));
         } else {
             inActiveProfile(key)
                     .ifPresent(
@@ -64,8 +63,7 @@ final class MisreadKeys {
         if (!key.startsWith("%")) {
             return Optional.of(key);
         }
-        return config
-                .getOptionalValue(Config.PROFILE, String.class)
+        return Optional.ofNullable(config.setting("mp.config.profile").expanded())
                 .map(profiles -> ListText.of(profiles).words())
                 .orElse(List.of())
                 .stream()
@@ -86,9 +84,9 @@ final class MisreadKeys {
      * @throws IllegalArgumentException if the key is set but unreadable, or its expression names a
      *     misread key
      */
-    ConfigValue value(String key) {
-        ConfigValue value = winner(key);
-        String written = String.valueOf(value.getRawValue());
+    Setting value(String key) {
+        Setting value = config.setting(winner(key));
+        String written = String.valueOf(value.written());
         if (unreadable.contains(key)
                 || misread.keySet().stream().anyMatch(other -> refersTo(written, other))) {
             throw new IllegalArgumentException(
@@ -99,20 +97,21 @@ final class MisreadKeys {
 
     private boolean refersTo(String written, String key) {
         return (written.contains("${" + key + "}") || written.contains("${" + key + ":"))
-                && !key.equals(winner(key).getName());
+                && !key.equals(winner(key));
     }
 
-    private ConfigValue winner(String key) {
-        ConfigValue proper = config.getConfigValue(key);
+    /** Returns the name under which a key has its value. */
+    private String winner(String key) {
+        Setting proper = config.setting(key);
         String name = misread.get(key);
         if (name == null) {
-            return proper;
+            return key;
         }
-        ConfigValue marked = config.getConfigValue(name);
+        Setting marked = config.setting(name);
         // Within one file a profile wins, and otherwise the later line.
-        int lead = Integer.compare(marked.getSourceOrdinal(), proper.getSourceOrdinal());
-        return proper.getRawValue() == null || lead > 0 || (lead == 0 && name.contains("%"))
-                ? marked
-                : proper;
+        int lead = Integer.compare(marked.ordinal(), proper.ordinal());
+        return proper.written() == null || lead > 0 || (lead == 0 && name.contains("%"))
+                ? name
+                : key;
     }
 }
