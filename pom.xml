@@ -143,6 +143,8 @@
     <server.tags>smoke</server.tags>
     <!-- The quick tests of a module end before a second JVM pays. -->
     <engine.forks>1</engine.forks>
+    <!-- The default build prints failures and one summary. Profiles that select tests print each module's totals. -->
+    <test.log-level>warn</test.log-level>
     <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
     <!-- A named test is in one module of many. The execution named-test-ran fails if it is in none. -->
     <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
@@ -603,6 +605,24 @@
       </plugins>
     </pluginManagement>
     <plugins>
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>properties-maven-plugin</artifactId>
+        <version>1.3.1</version>
+        <inherited>false</inherited>
+        <executions>
+          <execution>
+            <id>test-log-level</id>
+            <goals><goal>set-system-properties</goal></goals>
+            <configuration>
+              <properties>
+                <org.slf4j.simpleLogger.log.org.apache.maven.plugin.surefire>${test.log-level}</org.slf4j.simpleLogger.log.org.apache.maven.plugin.surefire>
+                <org.slf4j.simpleLogger.log.org.apache.maven.plugin.failsafe>${test.log-level}</org.slf4j.simpleLogger.log.org.apache.maven.plugin.failsafe>
+              </properties>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <!-- Scripts find jars by wildcard, so those that another version has left must go. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
@@ -760,6 +780,7 @@
     <profile>
       <id>slow</id>
       <properties>
+        <test.log-level>info</test.log-level>
         <unit.tags>slow | external</unit.tags>
         <engine.forks>2</engine.forks>
         <server.tags>!smoke</server.tags>
@@ -769,6 +790,7 @@
     <profile>
       <id>all</id>
       <properties>
+        <test.log-level>info</test.log-level>
         <unit.tags>!release</unit.tags>
         <engine.forks>2</engine.forks>
         <server.tags>any() | none()</server.tags>
@@ -785,6 +807,7 @@
     <profile>
       <id>release</id>
       <properties>
+        <test.log-level>info</test.log-level>
         <unit.tags>release</unit.tags>
         <skipITs>true</skipITs>
       </properties>
@@ -826,6 +849,7 @@
         <property><name>test</name></property>
       </activation>
       <properties>
+        <test.log-level>info</test.log-level>
         <unit.tags>any() | none()</unit.tags>
       </properties>
       <build>
@@ -847,6 +871,7 @@
         <property><name>it.test</name></property>
       </activation>
       <properties>
+        <test.log-level>info</test.log-level>
         <server.tags>any() | none()</server.tags>
       </properties>
       <build>
@@ -864,6 +889,9 @@
     <!-- With -pl MODULE -am: builds the modules that it needs, without running their tests. -->
     <profile>
       <id>only</id>
+      <properties>
+        <test.log-level>info</test.log-level>
+      </properties>
       <build>
         <plugins>
           <plugin>
