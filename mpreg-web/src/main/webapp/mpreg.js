@@ -55,6 +55,7 @@ const EDITIONS = ["0.2", "0.3", "0.4", "0.5"];
 const EDITION_OPTIONS = {
   oneEventEach: [false, false, true, true],
   strictIds: [false, false, true, true],
+  namesYield: [true, true, false, false],
   stepTimeouts: [false, true, true, true],
   typedReferences: [false, true, true, true],
   longRetries: [false, false, false, true],
@@ -193,7 +194,8 @@ export function inOrder(...commands) {
  * @typedef {object} Options
  * @property {string} [client] the name of the application, for the node
  * @property {"0.2"|"0.3"|"0.4"|"0.5"} [compatibility] the release that the program was written for; "0.4" unless set. It sets the
- *   defaults of the next five options, see docs/reference/editions.md
+ *   defaults of the next six options, see docs/reference/editions.md
+ * @property {boolean} [namesYield] whether a persistent name stops refusing publishers after a day without a subscriber
  * @property {boolean} [oneEventEach] whether consecutive steps that wait for the same pattern need an event each
  * @property {boolean} [strictIds] whether a workflow is refused while an absent node may have its id
  * @property {boolean} [stepTimeouts] whether a workflow's `timeoutMs` limits each step, and not all together
@@ -996,6 +998,9 @@ export class Mpreg {
     };
     if (options.persistent) {
       Object.assign(subscription.fields, { acks: true, continues: before !== undefined });
+      if (this.#options.namesYield) {
+        subscription.fields.yields ??= true;
+      }
     }
     this.#sendAcks(); // the node takes back what is not acknowledged when the request arrives
     const ended = new Promise((resolve) => (subscription.resolve = resolve));

@@ -38,6 +38,17 @@ public record RemoteSchedules(Connection connection, ValueCodec codec)
                         application, specs.stream().map(this::encoded).toList(), definitions));
     }
 
+    @Override
+    public Runnable declareReceivers(String application, List<String> receivers) {
+        ReceiverDeclaration declaration =
+                new ReceiverDeclaration(
+                        new ScheduleForms.Running(application, receivers), connection);
+        // It stays after a refusal, because the next link may lead to an upgraded node.
+        connection.registrations().add(declaration);
+        call(ScheduleForms.RECEIVERS, declaration.receivers());
+        return () -> connection.registrations().remove(declaration);
+    }
+
     private ScheduleSpec encoded(ScheduleSpec spec) {
         spec.check();
         return spec.payload(codec.encode(spec.payload()));

@@ -160,7 +160,7 @@ final class RemoteSubscription<T> implements Subscription, Restorable {
             truncated = true;
             LOG.log(
                     System.Logger.Level.WARNING,
-                    "{0} may have missed messages during the reconnection, because the backlog does not reach back to its last one",
+                    "{0} may have missed messages during the reconnection, because its persistent name was full, or the backlog does not reach back to its last one",
                     name());
         }
     }
@@ -177,7 +177,13 @@ final class RemoteSubscription<T> implements Subscription, Restorable {
                 spec.persistent() && before != null && before.isOpen() && !before.stopped;
         return Request.of(
                 TopicForms.SUBSCRIBE,
-                new TopicForms.Subscribe(wanted, tag, true, spec.persistent(), continues));
+                new TopicForms.Subscribe(
+                        wanted,
+                        tag,
+                        true,
+                        spec.persistent(),
+                        continues,
+                        spec.persistent() && topics.namesYield()));
     }
 
     /**

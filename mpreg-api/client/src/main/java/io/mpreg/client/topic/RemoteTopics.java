@@ -5,6 +5,7 @@ import io.mpreg.api.Message;
 import io.mpreg.api.MpregTimeoutException;
 import io.mpreg.api.Payload;
 import io.mpreg.api.codec.ValueCodec;
+import io.mpreg.api.edition.EditionOption;
 import io.mpreg.api.topic.MessageListener;
 import io.mpreg.api.topic.Publication;
 import io.mpreg.api.topic.PublishReceipt;
@@ -239,5 +240,9 @@ public final class RemoteTopics implements TopicClient {
     @Override
     public List<Message<Payload>> latest(String pattern, int limit) {
         return connection.call(TopicForms.LATEST, new TopicForms.Latest(pattern, limit));
+    }
+
+    boolean namesYield() {
+        return codec.edition().has(EditionOption.NAMES_YIELD);
     }
 }

@@ -50,6 +50,19 @@ public enum EditionOption {
     LONG_RETRIES(false, false, false, true),
 
     /**
+     * The persistent names, consumer groups and functions by topic of annotated methods stay while
+     * their application is away, and become orphans when it runs without them. If false, they are
+     * treated like those that code registers.
+     */
+    DECLARED_RECEIVERS(false, false, false, true),
+
+    /**
+     * A persistent name that has had no subscriber for a day becomes an orphan. If false, it
+     * refuses guaranteed publications for as long as it is full.
+     */
+    NAMES_YIELD(true, true, false, false),
+
+    /**
      * Consecutive steps of a workflow that wait for the same pattern need an event each. If false,
      * one event ends all their waits.
      */

@@ -1,5 +1,6 @@
 package io.mpreg.api.spi;
 
+import io.mpreg.api.MpregRequestException;
 import io.mpreg.api.schedule.ScheduleSpec;
 import java.util.List;
 
@@ -18,4 +19,18 @@ public interface ApplicationDeclarer {
      *     NAME}; they replace the application's earlier ones
      */
     List<String> declare(String application, List<ScheduleSpec> specs, List<String> definitions);
+
+    /**
+     * States that an instance of an application runs behind this client, with these durable
+     * receivers and no others.
+     *
+     * @param receivers each as {@code name NAME}, {@code group QUEUE GROUP} or {@code function
+     *     NAME}
+     * @return the action for the instance's stop; over a connection, the statement lasts until that
+     *     closes
+     * @since 0.5
+     */
+    default Runnable declareReceivers(String application, List<String> receivers) {
+        throw MpregRequestException.field("receivers", "this client cannot declare them");
+    }
 }

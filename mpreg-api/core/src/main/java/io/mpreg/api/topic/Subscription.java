@@ -18,6 +18,9 @@ public interface Subscription extends Registration {
      * messages: the nodes no longer keep all of them, or one has not answered. It also becomes true
      * if that happens to the replay after a reconnection. Use a stream to keep the past.
      *
+     * <p>Under a persistent name it is also true if the name may have missed guaranteed messages
+     * since its last subscriber, because it was full as an orphan or while its node was away.
+     *
      * @since 0.3
      */
     default boolean truncated() {

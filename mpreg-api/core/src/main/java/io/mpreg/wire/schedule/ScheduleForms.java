@@ -25,6 +25,9 @@ public final class ScheduleForms {
     public record Declare(
             String application, List<ScheduleSpec> schedules, List<String> definitions) {}
 
+    /** The request that states the durable receivers of a running instance of an application. */
+    public record Running(String application, List<String> receivers) {}
+
     /**
      * A part of the list of schedules.
      *
@@ -59,6 +62,8 @@ public final class ScheduleForms {
                             .omitPreset("definitions")
                             .build(),
                     TEXT.list().in("undeclared"));
+    public static final Operation<Running, Nothing> RECEIVERS =
+            Operation.of("receivers.declare", Form.of(Running.class), Nothing.FORM);
 
     public static final Operation<String, Boolean> REMOVE =
             Operation.of("schedule.remove", TEXT.in("schedule"), FLAG.in("removed"));

@@ -40,9 +40,15 @@ public final class TopicForms {
      * @param acks whether the client acknowledges the guaranteed messages of a persistent name
      * @param continues whether it goes on to handle those of the subscription that this one
      *     replaces
+     * @param yields whether its persistent name becomes an orphan after a day without a subscriber
      */
     public record Subscribe(
-            SubscriptionSpec spec, String tag, boolean joined, boolean acks, boolean continues) {}
+            SubscriptionSpec spec,
+            String tag,
+            boolean joined,
+            boolean acks,
+            boolean continues,
+            boolean yields) {}
 
     /**
      * The report that the listener of a durable name has handled all messages up to a mark.
@@ -94,7 +100,7 @@ public final class TopicForms {
                     Form.builder(Subscribe.class)
                             .inline("spec", SPEC)
                             .preset("tag", "")
-                            .omitPreset("acks", "continues")
+                            .omitPreset("acks", "continues", "yields")
                             .build(),
                     Form.builder(Subscribed.class).omitPreset("truncated").build());
 

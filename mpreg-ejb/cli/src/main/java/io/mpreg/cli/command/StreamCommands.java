@@ -187,7 +187,8 @@ public final class StreamCommands extends BaseCommand {
     @Command(
             name = "rm-group",
             aliases = "delete-group",
-            description = "Deletes a group that has no consumer, of a stream or with a backlog.")
+            description =
+                    "Deletes a group that has no consumer, if it is of a stream, has a backlog or was declared.")
     final class DeleteGroup implements Runnable {
         @Mixin Group group = new Group();
         @Mixin Confirmation confirmation = new Confirmation();

@@ -1,5 +1,6 @@
 package io.mpreg.engine.declaration;
 
+import io.mpreg.engine.cluster.Cluster;
 import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.registry.spi.DefinitionKind;
 import io.mpreg.engine.registry.spi.Registry;
@@ -38,6 +39,7 @@ public final class Declarations {
 
     private final Registry registry;
     private final StartFiles startFiles;
+    private final DeclaredReceivers receivers;
 
     /** The stored statements, by user and application. */
     private final Map<String, byte[]> statements = new ConcurrentHashMap<>();
@@ -46,7 +48,8 @@ public final class Declarations {
     private volatile BooleanSupplier imported = () -> true;
 
     /** Follows the registry, before the cluster starts. */
-    public Declarations(Registry registry, String node) {
+    public Declarations(Registry registry, Optional<Cluster> cluster, String node) {
+        this.receivers = new DeclaredReceivers(registry, cluster);
         this.registry = registry;
         this.startFiles = new StartFiles(registry, node);
         registry.watch(KIND, this::changed);
@@ -89,6 +92,10 @@ public final class Declarations {
         return bytes <= MAX_STATEMENT_BYTES
                 && others.size() < MAX_STATEMENTS
                 && others.values().stream().mapToLong(one -> one.length).sum() + bytes <= MAX_BYTES;
+    }
+
+    public DeclaredReceivers receivers() {
+        return receivers;
     }
 
     public StartFiles startFiles() {

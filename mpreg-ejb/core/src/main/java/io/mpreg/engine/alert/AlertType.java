@@ -15,7 +15,7 @@ public enum AlertType {
     ERROR_RATE("system", Unit.SHARE, 0.05, 0.15, "{value} of the operations of {subject} fail"),
     /**
      * The age of a queue's oldest ready message. A persistent name counts only while it is at least
-     * half full.
+     * half full, or has guaranteed messages and no subscriber.
      */
     QUEUE_AGE(
             "queue",
@@ -47,6 +47,11 @@ public enum AlertType {
             1,
             50_000,
             "The number of dead letters that take room in queue '{subject}' is {value}"),
+    /**
+     * A name, group or function that has lost its receiver: 1 while it has room, 2 once it has
+     * missed messages.
+     */
+    ORPHAN("queue", Unit.COUNT, 1, 2, "Queue '{subject}' collects for a receiver that is gone"),
     /** A stream's files with unreadable messages. */
     DAMAGED_FILES(
             "queue",

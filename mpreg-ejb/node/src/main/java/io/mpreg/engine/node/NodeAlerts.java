@@ -15,6 +15,7 @@ import io.mpreg.engine.journal.spi.JournalState;
 import io.mpreg.engine.memory.MemoryBudget;
 import io.mpreg.engine.metric.Metric;
 import io.mpreg.engine.metric.MetricSink;
+import io.mpreg.engine.queue.Orphans;
 import io.mpreg.engine.queue.spi.QueueGauges;
 import io.mpreg.engine.registry.ClusterRegistry;
 import io.mpreg.engine.route.MessageKind;
@@ -74,13 +75,23 @@ final class NodeAlerts implements AutoCloseable {
     private volatile Timers.@Nullable Timer timer;
     private volatile boolean closed;
 
-    NodeAlerts(Systems systems) {
+    NodeAlerts(Systems systems, Orphans orphans) {
         this.systems = systems;
         this.interval = systems.settings().monitor().interval();
         this.data = new File(systems.settings().data().toString());
         Alerts alerts = systems.monitor().alerts();
         alerts.watch(this::measureQueues);
         alerts.watch(this::measureNode);
+        alerts.watch(
+                readings ->
+                        orphans.reports()
+                                .forEach(
+                                        one ->
+                                                readings.add(
+                                                        AlertType.ORPHAN,
+                                                        one.queue(),
+                                                        one.missing() ? 2 : 1,
+                                                        one.text())));
         alerts.watchNamed(
                 AlertType.LEADER_MISSING, () -> describe(systems.replicas().leaderless()));
         alerts.watchNamed(
@@ -262,8 +273,17 @@ final class NodeAlerts implements AutoCloseable {
                                         measureStream(name, queue.stream().get(), readings));
                     }
                     // The node's own queues hold results and messages for absent peers on purpose.
-                    // So does a persistent name, but a full one refuses publications.
-                    if (!QueueKind.of(name).isReserved() || systems.queues().isHalfFullName(name)) {
+
+                    if (systems.queues().isUnattendedName(name)) {
+                        readings.add(
+                                AlertType.QUEUE_AGE,
+                                name,
+                                waited,
+                                "nobody reads it; start its receiver, or run 'mpreg queue rm "
+                                        + name
+                                        + "'");
+                    } else if (!QueueKind.of(name).isReserved()
+                            || systems.queues().isHalfFullName(name)) {
                         readings.add(AlertType.QUEUE_AGE, name, waited, whyWaiting(name, queue));
                     }
                     if (queue.dead() > 0) {

@@ -173,6 +173,7 @@ final class NodeClient implements SessionClient {
     @Override
     public void disconnected() {
         transactions.disconnected();
+        systems.declarations().receivers().withdraw(context);
     }
 
     @Override

@@ -22,6 +22,7 @@ import io.mpreg.engine.monitor.NodeMonitor;
 import io.mpreg.engine.policy.Policies;
 import io.mpreg.engine.pubsub.Exchange;
 import io.mpreg.engine.query.MonitorQueries;
+import io.mpreg.engine.queue.Orphans;
 import io.mpreg.engine.queue.QueueEngine;
 import io.mpreg.engine.queue.QueueReplicas;
 import io.mpreg.engine.registry.ClusterRegistry;
@@ -95,6 +96,9 @@ final class Systems implements AutoCloseable {
                 new EventSource(
                         MpregSystem.TRANSPORT, info(), router(), ulids(), platform().clock());
         queries = new MonitorQueries(monitor(), info(), platform(), gate(), cluster());
+        declarations = new Declarations(node.registry(), cluster(), info().node());
+        Orphans orphans =
+                queues().findOrphans(declarations.receivers(), node.registry(), cluster());
         federation = routing.federation().map(this::federate);
         transactions =
                 parts.add(
@@ -121,7 +125,7 @@ final class Systems implements AutoCloseable {
                                 platform(),
                                 memory()));
         metrics().add(locks::report);
-        declarations = new Declarations(node.registry(), info().node());
+
         schedules =
                 parts.add(
                         new ScheduleEngine(
@@ -136,7 +140,7 @@ final class Systems implements AutoCloseable {
                                 ulids(),
                                 memory()));
         metrics().add(schedules::report);
-        parts.add(new NodeAlerts(this));
+        parts.add(new NodeAlerts(this, orphans));
         DenialEvents.register(this);
         cluster().ifPresent(this::start);
     }

@@ -186,6 +186,12 @@ public final class NodeSchedules implements ScheduleClient, ApplicationDeclarer 
     }
 
     @Override
+    public Runnable declareReceivers(String application, List<String> receivers) {
+        node.declarations.receivers().declare(context, application, receivers);
+        return () -> node.declarations.receivers().withdraw(context);
+    }
+
+    @Override
     public List<String> declare(String application, List<ScheduleSpec> specs) {
         if (application.isEmpty() || application.length() > MAX_APPLICATION_LENGTH) {
             throw MpregRequestException.field(

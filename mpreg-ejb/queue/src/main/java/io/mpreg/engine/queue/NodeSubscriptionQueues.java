@@ -23,6 +23,7 @@ import io.mpreg.engine.queue.spi.SendOrigin;
 import io.mpreg.engine.queue.spi.StoredMessage;
 import io.mpreg.engine.queue.spi.SubscriptionGauges;
 import io.mpreg.engine.queue.spi.client.DeliverySink;
+import io.mpreg.engine.queue.spi.client.NameStanding;
 import io.mpreg.engine.queue.spi.client.NodeConsumer;
 import io.mpreg.engine.queue.spi.client.NodeDelivery;
 import io.mpreg.engine.queue.spi.client.NodeQueueClient;
@@ -38,6 +39,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
 /**
@@ -54,12 +56,23 @@ final class NodeSubscriptionQueues implements SubscriptionQueues {
     private final QueueContext shared;
     private final ClientContext context;
     private final NodeQueueClient client;
+    private final Supplier<NameStanding> standing;
 
-    NodeSubscriptionQueues(QueuePlacement placement, ClientContext node, NodeQueueClient client) {
+    NodeSubscriptionQueues(
+            QueuePlacement placement,
+            ClientContext node,
+            NodeQueueClient client,
+            Supplier<NameStanding> standing) {
         this.placement = placement;
         this.shared = placement.served().shared();
         this.context = node;
         this.client = client;
+        this.standing = standing;
+    }
+
+    @Override
+    public NameStanding standing() {
+        return standing.get();
     }
 
     @Override

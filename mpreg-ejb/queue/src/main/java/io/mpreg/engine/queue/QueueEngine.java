@@ -9,6 +9,7 @@ import io.mpreg.api.queue.QueueSpec;
 import io.mpreg.api.queue.SendStrategy;
 import io.mpreg.engine.cluster.Cluster;
 import io.mpreg.engine.consensus.spi.ReplicaDisk;
+import io.mpreg.engine.declaration.DeclaredReceivers;
 import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.gate.Gate;
 import io.mpreg.engine.memory.MemoryBudget;
@@ -27,12 +28,15 @@ import io.mpreg.engine.queue.spi.QueueEngineSettings;
 import io.mpreg.engine.queue.spi.QueueGauges;
 import io.mpreg.engine.queue.spi.QueueStore;
 import io.mpreg.engine.queue.spi.QueueSubscription;
+import io.mpreg.engine.queue.spi.SubscriptionGauges;
+import io.mpreg.engine.queue.spi.client.NameStanding;
 import io.mpreg.engine.queue.spi.client.NodeQueueClient;
 import io.mpreg.engine.queue.spi.client.OrderedSends;
 import io.mpreg.engine.queue.spi.client.QueueHolds;
 import io.mpreg.engine.queue.spi.client.SubscriptionQueues;
 import io.mpreg.engine.queue.state.QueueReadings;
 import io.mpreg.engine.queue.state.QueueState;
+import io.mpreg.engine.registry.spi.Registry;
 import io.mpreg.engine.registry.spi.SharedRegistry;
 import io.mpreg.engine.route.Router;
 import io.mpreg.engine.time.Platform;
@@ -81,6 +85,7 @@ public final class QueueEngine implements AutoCloseable {
     private final QueueHolds holds;
     private final TemporaryQueues temporaries;
     private final Map<String, NoteLog> logs = new ConcurrentHashMap<>();
+    private volatile NameStanding standing = new NameStanding() {};
 
     /**
      * Recovers the queues of a node, and its replicas if it is a member of a cluster.
@@ -173,7 +178,16 @@ public final class QueueEngine implements AutoCloseable {
 
     /** Creates the port of pub/sub to the queues of its persistent names; it acts as the node. */
     public SubscriptionQueues subscriptions(ClientContext node) {
-        return new NodeSubscriptionQueues(placement, node, client(node, false));
+        return new NodeSubscriptionQueues(placement, node, client(node, false), () -> standing);
+    }
+
+    /** Begins to follow the declarations of applications, before the cluster starts. */
+    public Orphans findOrphans(
+            DeclaredReceivers declared, Registry registry, Optional<Cluster> cluster) {
+        Orphans orphans = new Orphans(placement, declared, registry, cluster);
+        standing = orphans;
+        orphans.start();
+        return orphans;
     }
 
     /** Ends the temporary queues of an application in this JVM that has stopped. */
@@ -310,6 +324,21 @@ public final class QueueEngine implements AutoCloseable {
                                         live.call(state -> state.subscription().gauges())
                                                 .fillHalfOf(name.limits()))
                         .isPresent();
+    }
+
+    /**
+     * Returns whether a name's or function's queue on this node has guaranteed messages and no
+     * consumer.
+     */
+    public boolean isUnattendedName(String queue) {
+        LiveQueue live = served.find(queue);
+        if (live == null
+                || live.definition().subscription().isEmpty()
+                || !QueueKind.of(queue).isConsumed()) {
+            return false;
+        }
+        SubscriptionGauges gauges = live.call(state -> state.subscription().gauges());
+        return gauges.guaranteed() > 0 && gauges.idleMillis().isPresent();
     }
 
     /** Returns the copies that topic-routed sends left out beyond the fan-out. */

@@ -180,6 +180,12 @@ record ConsumerMethod(
     }
 
     @Override
+    public Optional<String> durableReceiver() {
+        return Optional.of("group " + annotation.queue() + " " + annotation.group())
+                .filter(any -> role() != MethodRole.SCHEDULE);
+    }
+
+    @Override
     public MethodRole role() {
         if (annotation.queue().startsWith(MpregSchedule.QUEUES)) {
             return MethodRole.SCHEDULE;

@@ -101,6 +101,12 @@ record FunctionMethod(
     }
 
     @Override
+    public Optional<String> durableReceiver() {
+        return Optional.of("function " + annotation.value())
+                .filter(any -> annotation.topics().length > 0);
+    }
+
+    @Override
     public MethodRole role() {
         return MethodRole.FUNCTION;
     }

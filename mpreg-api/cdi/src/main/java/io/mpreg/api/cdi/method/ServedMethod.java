@@ -28,6 +28,12 @@ interface ServedMethod {
     }
 
     /**
+     * Returns its entry for {@link io.mpreg.api.spi.ApplicationDeclarer#declareReceivers}, if it
+     * has one.
+     */
+    Optional<String> durableReceiver();
+
+    /**
      * Creates the registration of this method.
      *
      * @param invoker calls the method

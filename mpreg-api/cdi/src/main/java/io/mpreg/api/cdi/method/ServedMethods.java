@@ -10,6 +10,7 @@ import io.mpreg.api.cdi.node.TrackedRegistration;
 import io.mpreg.api.cdi.security.MethodGuard;
 import io.mpreg.api.cdi.transaction.ApplicationTransactions;
 import io.mpreg.api.cdi.transaction.ConsumerTransaction;
+import io.mpreg.api.edition.EditionOption;
 import io.mpreg.api.queue.QueueBinding;
 import io.mpreg.api.topic.OnTopic;
 import io.mpreg.client.Receiver;
@@ -150,6 +151,10 @@ public final class ServedMethods {
         }
         RunningMethods early = stoppedBeforeEjbs(node, ejbs);
         List<TrackedRegistration<?>> all = new ArrayList<>();
+        if (node.application().settings().edition().has(EditionOption.DECLARED_RECEIVERS)) {
+            // It ends with the client, so the node never sees these methods without it.
+            all.add(ReceiverAnnouncement.tracked(node.application().name(), found));
+        }
         for (TopicObserver observer : observers) {
             Class<?> type = observer.observer().getBeanClass();
             RunningMethods running = ejbs.limits(type) ? early : untilStop;

@@ -113,6 +113,14 @@ record SubscriberMethod(
     }
 
     @Override
+    public Optional<String> durableReceiver() {
+        return DeclaredSubscription.of(annotation, options)
+                .durable()
+                .filter(any -> isPersistent())
+                .map(name -> "name " + name);
+    }
+
+    @Override
     public MethodRole role() {
         if (shared) {
             return MethodRole.SHARED_SUBSCRIBER;

@@ -3,8 +3,10 @@ package io.mpreg.engine.session.admin;
 import static io.mpreg.engine.gate.Action.SCHEDULE;
 import static io.mpreg.engine.session.core.Threading.WORKER;
 
+import io.mpreg.engine.gate.Action;
 import io.mpreg.engine.schedule.NodeSchedules;
 import io.mpreg.engine.session.core.OperationRows;
+import io.mpreg.engine.session.core.SessionCore;
 import io.mpreg.wire.schedule.ScheduleForms;
 
 /** The operations that show and change schedules. */
@@ -32,5 +34,23 @@ public final class ScheduleOperations {
         rows.add(ScheduleForms.RUN, SCHEDULE, WORKER, NodeSchedules::run);
         rows.add(ScheduleForms.GET, SCHEDULE, WORKER, NodeSchedules::find);
         rows.add(ScheduleForms.LIST, SCHEDULE, WORKER, NodeSchedules::page);
+    }
+
+    /** Takes a declaration that lasts as long as its session. */
+    public static void declareReceivers(SessionCore session, ScheduleForms.Running request) {
+        if (session.permissions().isPage()) {
+            throw session.permissions()
+                    .deny(
+                            Action.REGISTER,
+                            ScheduleForms.RECEIVERS.name(),
+                            "a public page has no durable receivers");
+        }
+        Runnable withdraw =
+                session.client()
+                        .schedules()
+                        .declareReceivers(request.application(), request.receivers());
+        if (session.isClosed()) {
+            withdraw.run();
+        }
     }
 }

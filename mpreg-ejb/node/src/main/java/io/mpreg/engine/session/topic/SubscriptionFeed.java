@@ -39,6 +39,7 @@ final class SubscriptionFeed extends Recipient implements BatchedListener {
     private final String durable;
     private final boolean persistent;
     private final boolean continues;
+    private final boolean yields;
 
     /** Null if the client acknowledges by itself, or there is nothing to acknowledge. */
     private final @Nullable ReadProofs proofs;
@@ -77,7 +78,13 @@ final class SubscriptionFeed extends Recipient implements BatchedListener {
         this.persistent = request.spec().persistent();
         this.continues = request.continues() || !request.acks();
         this.proofs = proofs;
+        this.yields = request.yields();
         this.averageBytes = session.host().settings().windowBytes() / INITIAL_WINDOW;
+    }
+
+    @Override
+    public boolean yields() {
+        return yields;
     }
 
     /** Takes ownership of the subscription. */

@@ -5,6 +5,7 @@ import io.mpreg.api.Headers;
 import io.mpreg.api.Message;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.Payload;
+import io.mpreg.api.edition.EditionOption;
 import io.mpreg.api.spi.TraceScope;
 import io.mpreg.api.topic.MessageListener;
 import io.mpreg.engine.gate.Action;
@@ -86,6 +87,12 @@ public final class ListenerAdapter {
         this.type = type;
         this.listener = listener;
         this.batched = batched(listener);
+    }
+
+    /** Returns whether the subscriber has {@link EditionOption#NAMES_YIELD}. */
+    public boolean yields() {
+        return context.codec().edition().has(EditionOption.NAMES_YIELD)
+                || (batched != null && batched.yields());
     }
 
     private static @Nullable BatchedListener batched(MessageListener<?> listener) {

@@ -219,17 +219,26 @@ final class NameDirectory implements SubscriptionQueues.Watcher {
 
     /**
      * Returns whether a queue misses what it has no room for, instead of refusing it. That holds
-     * for an instance whose node is away and may never return, as long as another queue refuses.
+     * for an orphan, and for an instance whose node is away and may never return, as long as
+     * another queue refuses.
      */
     boolean mayMiss(NameReceiver receiver) {
-        if (!isOrphaned(receiver)) {
+        if (queues.standing().isOrphan(receiver.queue())) {
+            return true;
+        }
+        if (!isInstanceAway(receiver)) {
             return false;
         }
         List<NameReceiver> all = of(receiver.name);
-        return all.indexOf(receiver) != 0 || !all.stream().allMatch(this::isOrphaned);
+        return all.indexOf(receiver) != 0 || !all.stream().allMatch(this::isInstanceAway);
     }
 
-    private boolean isOrphaned(NameReceiver receiver) {
+    /** Counts a message that a queue has missed by {@link #mayMiss}, for its next subscriber. */
+    void missed(NameReceiver receiver) {
+        queues.standing().missed(receiver.queue());
+    }
+
+    private boolean isInstanceAway(NameReceiver receiver) {
         String node = receiver.definition().node();
         return of(receiver.name).size() > 1 && !node.isEmpty() && !queues.isPresent(node);
     }
@@ -241,7 +250,7 @@ final class NameDirectory implements SubscriptionQueues.Watcher {
             return all.isEmpty() ? name.queue() : all.get(0).queue();
         }
         return ofThisNode(name)
-                .or(() -> all.stream().filter(this::isOrphaned).findFirst())
+                .or(() -> all.stream().filter(this::isInstanceAway).findFirst())
                 .or(() -> all.stream().filter(one -> one.definition().node().isEmpty()).findFirst())
                 .map(NameReceiver::queue)
                 .orElseGet(() -> further(name));

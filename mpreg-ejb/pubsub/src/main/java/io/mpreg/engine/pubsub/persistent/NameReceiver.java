@@ -189,6 +189,7 @@ public final class NameReceiver implements RouteReceiver {
                         return sent;
                     }
                     dropped(message, reason(failure));
+                    directory.missed(this);
                     return CompletableFuture.failedFuture(
                             MpregRequestException.notFound("queue", queue));
                 });

@@ -16,8 +16,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Deletes this node's queues whose names have had no subscriber for the configured time, and gives
- * the others the configured limits. The default time deletes none with guaranteed messages. It
- * begins anew when a queue moves or its node starts.
+ * the others the configured limits. The default time deletes none that is declared or has
+ * guaranteed messages. It begins anew when a queue moves or its node starts.
  *
  * <p><b>Threads.</b> One round runs at a time, on a worker.
  */
@@ -80,9 +80,13 @@ final class NameUpkeep {
         }
         boolean internal = QueueKind.of(receiver.queue()) == QueueKind.AWAITED_EVENTS;
         long allowed = internal ? Math.max(lifetime, INTERNAL_LIFETIME.toMillis()) : lifetime;
+        boolean declared = queues.standing().isDeclared(receiver.definition());
         long idle =
                 queues.gauges(receiver.queue())
-                        .filter(gauges -> gauges.guaranteed() == 0 || shared.settings.dropsNames())
+                        .filter(
+                                gauges ->
+                                        (gauges.guaranteed() == 0 && !declared)
+                                                || shared.settings.dropsNames())
                         .map(gauges -> gauges.idleMillis().orElse(0))
                         .orElse(0L);
         // A queue that looks empty may have older messages on a node that is away, or has just

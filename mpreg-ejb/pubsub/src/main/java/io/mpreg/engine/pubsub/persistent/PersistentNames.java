@@ -141,7 +141,9 @@ public final class PersistentNames implements AutoCloseable {
                 shared.events.controlEvents.created(
                         request.listener().id(), request.terms(), request.caller().principal());
             }
-            return new NameHandle(feed, request, replayed + feed.open(start), past.truncated());
+            boolean missed = hasMissed(feed, request, start) && !seated.created();
+            return new NameHandle(
+                    feed, request, replayed + feed.open(start), past.truncated() || missed);
         } catch (RuntimeException e) {
             if (removable) {
                 seats.abandon(seated);
@@ -150,6 +152,13 @@ public final class PersistentNames implements AutoCloseable {
             }
             throw e;
         }
+    }
+
+    /* The survivor of two nodes cannot store what the other's instance misses, so a full queue counts too. */
+    private boolean hasMissed(NameFeed feed, SubscribeRequest request, NameStart start) {
+        return queues.standing().subscribed(feed.queue(), request.listener().yields())
+                || (directory.of(feed.name).size() > 1
+                        && start.depth() >= shared.settings.durableMessages());
     }
 
     /* A replacement under the same name keeps the consumer, so nothing is repeated. Only a new consumer gets the messages that the former one could not decode. */

@@ -58,4 +58,9 @@ public interface BatchedListener extends MessageListener<Payload> {
     default void onMessage(Message<Payload> message) {
         throw new UnsupportedOperationException("messages come in batches");
     }
+
+    /** Returns whether its persistent name becomes an orphan after a day without a subscriber. */
+    default boolean yields() {
+        return false;
+    }
 }

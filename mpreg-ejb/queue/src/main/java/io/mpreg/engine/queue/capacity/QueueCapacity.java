@@ -24,6 +24,9 @@ public final class QueueCapacity {
     private final BoundedCounter bytes;
     private final LotReservation heap;
     private final LotReservation notes;
+    private final long maxBytes;
+    private volatile int maxDepth;
+    private boolean hasOrphans;
     private long cached;
     private volatile int dead;
 
@@ -32,6 +35,8 @@ public final class QueueCapacity {
 
     public QueueCapacity(QueueMemory memory, int maxDepth, long maxBytes) {
         this.memory = memory;
+        this.maxDepth = maxDepth;
+        this.maxBytes = maxBytes;
         this.messages = new BoundedCounter(maxDepth);
         this.bytes = new BoundedCounter(maxBytes);
         this.heap = new LotReservation(memory.account(), LOT, (long) LOT * MESSAGE_BYTES);
@@ -48,6 +53,27 @@ public final class QueueCapacity {
 
     public BoundedCounter bytes() {
         return bytes;
+    }
+
+    /** Changes the limit on messages. Guarded by the queue's lock. */
+    public void maxDepth(int changed) {
+        maxDepth = changed;
+        shareWithOrphans(hasOrphans);
+    }
+
+    /**
+     * Doubles the limits, or restores them. Orphaned groups get messages only within the single
+     * limits, so the other groups always have their whole room. Guarded by the queue's lock.
+     */
+    public void shareWithOrphans(boolean shared) {
+        hasOrphans = shared;
+        messages.limit(shared ? 2L * maxDepth : maxDepth);
+        bytes.limit(shared ? 2 * Math.min(maxBytes, Long.MAX_VALUE / 2) : maxBytes);
+    }
+
+    /** Returns whether a further message would be within the single limits. */
+    public boolean hasRoomForOrphans(int size) {
+        return messages.taken() < maxDepth && bytes.taken() + size <= maxBytes;
     }
 
     /**

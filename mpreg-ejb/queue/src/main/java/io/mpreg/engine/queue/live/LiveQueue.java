@@ -433,6 +433,15 @@ public final class LiveQueue implements StreamHost, RecordHost {
         return state.groups().mask();
     }
 
+    /** Returns these groups without the orphans that have no room for a message. */
+    long receiversOf(MessageContent content) {
+        long all = receivers();
+        long others = all & ~state.groups().orphans();
+        return others == all || others == 0 || capacity.hasRoomForOrphans(content.size())
+                ? all
+                : others;
+    }
+
     /** Reads the content of the message that a {@link Copy#ref} refers to. */
     public MessageContent read(long ref) {
         return ref > 0 ? shared.store.read(ref) : Objects.requireNonNull(stream).content(~ref);

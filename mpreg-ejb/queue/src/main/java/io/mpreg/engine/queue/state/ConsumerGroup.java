@@ -40,6 +40,13 @@ public final class ConsumerGroup {
     /** The monotonic time at which the last consumer left. */
     long emptySince;
 
+    /** True if an application declares the group, so that no default time removes it. */
+    boolean declared;
+
+    // As in GroupAttendance.
+    boolean visited;
+    long missedAsOrphan;
+
     /**
      * The group's way through a stream; null in an ordinary queue, and before the first position.
      *

@@ -11,14 +11,18 @@ import io.mpreg.engine.time.Deadlines;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The consumer groups of a queue, at least one, and the rules for waking their consumers. Guarded
- * by the queue's lock, except for {@link #mask()}, {@link #selecting()} and {@link #isPulled()}.
+ * by the queue's lock, except for {@link #mask()}, {@link #orphans()}, {@link #selecting()} and
+ * {@link #isPulled()}.
  */
 public final class ConsumerGroups {
 
@@ -34,6 +38,7 @@ public final class ConsumerGroups {
     private final @Nullable ConsumerGroup[] byBit = new @Nullable ConsumerGroup[MAX_GROUPS];
     private final List<ConsumerGroup> all = new ArrayList<>(1);
     private volatile long mask;
+    private volatile long orphans;
     private volatile List<ConsumerState> selecting = List.of();
     private volatile boolean pulled;
     private boolean paused;
@@ -56,6 +61,51 @@ public final class ConsumerGroups {
     /** Returns the current groups, one bit each. */
     public long mask() {
         return mask;
+    }
+
+    /** Returns the groups that miss messages while the queue is full, one bit each. */
+    public long orphans() {
+        return orphans;
+    }
+
+    /** Marks the declared groups and the orphans. If all are orphans, none gives way to another. */
+    void mark(Predicate<String> isDeclared, Predicate<String> isOrphan) {
+        long found = 0;
+        for (ConsumerGroup group : all) {
+            String name = group.name;
+            if (name != null) {
+                group.declared = isDeclared.test(name);
+                found |= group.consumers.isEmpty() && isOrphan.test(name) ? group.mask() : 0;
+            }
+        }
+        orphans = found == mask || stream ? 0 : found;
+    }
+
+    /** Counts a new message for the orphans that are not among its receivers. */
+    void countMissed(long receivers) {
+        for (long rest = orphans & ~receivers; rest != 0; rest &= rest - 1) {
+            at(Long.numberOfTrailingZeros(rest)).missedAsOrphan++;
+        }
+    }
+
+    /**
+     * Reads the use of the groups. A stream has none to report, because its groups take no room.
+     */
+    public List<GroupAttendance> takeAttendance() {
+        List<GroupAttendance> read = new ArrayList<>();
+        for (ConsumerGroup group : all) {
+            read.add(
+                    new GroupAttendance(
+                            Objects.requireNonNullElse(group.name, ""),
+                            group.consumers.isEmpty()
+                                    ? OptionalLong.of(step.now() - group.emptySince)
+                                    : OptionalLong.empty(),
+                            group.visited,
+                            group.missedAsOrphan));
+            group.visited = false;
+            group.missedAsOrphan = 0;
+        }
+        return stream ? List.of() : read;
     }
 
     /** Returns the attached consumers that have a selector. */
@@ -111,6 +161,7 @@ public final class ConsumerGroups {
         byBit[group.bit] = null;
         all.remove(group);
         mask &= ~(1L << group.bit);
+        orphans = orphans & mask;
     }
 
     public List<StoredQueue.StoredGroup> stored() {
@@ -392,6 +443,8 @@ public final class ConsumerGroups {
             at--;
         }
         there.add(at, consumer);
+        consumer.group.visited = true;
+        orphans = orphans & ~consumer.group.mask();
         count(consumer, 1);
         consumer.markAvailable(step.now());
         reviewSuccessor(consumer.group);

@@ -74,6 +74,9 @@ public final class MessageIntake {
             return;
         }
         counters.sent(step.now());
+        if (message.replaced().isEmpty()) {
+            groups.countMissed(message.head().groups());
+        }
         StoredCopies stored =
                 addressees == null ? StoredCopies.FRESH : fanOut.stored(addressees, ref);
         add(ref, message.head(), size, since, message.content(), stored, false);

@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -376,14 +377,32 @@ public final class QueueState {
                         .toList();
     }
 
-    /** Deletes one of those with its messages; returns false for any other name. */
+    /** Marks the groups that applications declare, and the orphans, which get room of their own. */
+    public void markGroups(Predicate<String> isDeclared, Predicate<String> isOrphan) {
+        groups.mark(isDeclared, isOrphan);
+        if (feeds == null) {
+            capacity.shareWithOrphans(groups.orphans() != 0);
+        }
+    }
+
+    private boolean isDeletable(ConsumerGroup group) {
+        return feeds == null
+                && groups.all().size() > 1
+                && group.consumers.isEmpty()
+                && (group.hasWork() || group.declared || (groups.orphans() & group.mask()) != 0);
+    }
+
+    /**
+     * Deletes an unattended group with its messages, or a declared or orphaned one without
+     * consumers; returns false for any other name.
+     */
     public boolean deleteUnattended(String name) {
         Optional<ConsumerGroup> found =
                 groups.all().stream()
                         .filter(
                                 group ->
                                         name.equals(group.name)
-                                                && unattendedGroups().contains(name)
+                                                && isDeletable(group)
                                                 && !isInUse(group))
                         .findAny();
         found.ifPresent(
@@ -398,7 +417,8 @@ public final class QueueState {
         if (groups.all().size() < 2) {
             return;
         }
-        if (isInUse(group) || !(dropsGroups || copies.waiting(group).isEmpty())) {
+        if (isInUse(group)
+                || !(dropsGroups || (!group.declared && copies.waiting(group).isEmpty()))) {
             group.emptySince = step.now();
             return;
         }
@@ -420,7 +440,7 @@ public final class QueueState {
         deliveries.configure(changed);
         limit(changed);
         if (feeds == null) {
-            capacity.messages().limit(changed.maxDepth());
+            capacity.maxDepth(changed.maxDepth());
         }
         copies.configure(changed);
     }

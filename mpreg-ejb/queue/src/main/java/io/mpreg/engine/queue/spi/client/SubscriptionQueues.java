@@ -40,6 +40,8 @@ public interface SubscriptionQueues {
     /** Reports the present queues, and then each change. */
     void watch(Watcher watcher);
 
+    NameStanding standing();
+
     /** Returns the definition that this node knows, without blocking. */
     Optional<QueueSubscription> find(String queue);
 

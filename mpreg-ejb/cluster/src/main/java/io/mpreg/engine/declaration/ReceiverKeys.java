@@ -1,0 +1,76 @@
+package io.mpreg.engine.declaration;
+
+import io.mpreg.api.MpregRequestException;
+import io.mpreg.engine.gate.Action;
+import io.mpreg.engine.gate.Caller;
+import io.mpreg.engine.gate.Permissions;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/** The keys of durable receivers, and of the applications that declare them. */
+public final class ReceiverKeys {
+
+    private static final int MAX_LENGTH = 1_024;
+
+    /** A version has a dot or is a snapshot, so the numbers of app2 and shop-2 are none. */
+    private static final Pattern VERSION = Pattern.compile("(?<=.)[-_]v?\\d+(-SNAPSHOT|\\.\\d.*)$");
+
+    private ReceiverKeys() {}
+
+    /** Returns the key of a persistent name, or with the owner "function" that of a function. */
+    public static String ofName(String owner, String name) {
+        return "name " + owner.length() + " " + owner + " " + name;
+    }
+
+    public static String ofGroup(String queue, String group) {
+        return "group " + queue + " " + group;
+    }
+
+    /** Returns the queue in the key of a group; empty for another key. */
+    public static Optional<String> queueOf(String key) {
+        return key.startsWith("group ") ? Optional.of(key.split(" ", 3)[1]) : Optional.empty();
+    }
+
+    /**
+     * Returns the key of an entry of a declaration; empty if the caller may not be that receiver.
+     */
+    static Optional<String> ofEntry(Permissions by, String entry) {
+        String[] words = entry.split(" ", 2);
+        String rest = words.length == 2 ? words[1] : "";
+        return switch (rest.isEmpty() || entry.length() > MAX_LENGTH ? "" : words[0]) {
+            case "name" ->
+                    Optional.of(ofName(by.caller().owner(), rest))
+                            .filter(any -> by.allowsAny(Action.SUBSCRIBE));
+            case "function" ->
+                    Optional.of(ofName("function", rest))
+                            .filter(any -> by.allows(Action.REGISTER, rest));
+            case "group" -> {
+                String[] names = rest.split(" ", 2);
+                yield Optional.of(ofGroup(names[0], names.length == 2 ? names[1] : ""))
+                        .filter(any -> by.allows(Action.CONSUME, names[0]));
+            }
+            default ->
+                    throw MpregRequestException.field(
+                            "receivers",
+                            "each must be 'name NAME', 'group QUEUE GROUP' or 'function NAME', with at most "
+                                    + MAX_LENGTH
+                                    + " characters");
+        };
+    }
+
+    /** Returns the key that all versions of an application share, and no other user's. */
+    static String ofApplication(Caller by, String claimed) {
+        if (claimed.isEmpty() || claimed.length() > MAX_LENGTH) {
+            throw MpregRequestException.field(
+                    "application", "it must have 1 to " + MAX_LENGTH + " characters");
+        }
+        String name = by.origin() == Caller.Origin.REMOTE ? claimed : by.application();
+        return by.origin()
+                + " "
+                + by.principal().length()
+                + " "
+                + by.principal()
+                + " "
+                + VERSION.matcher(name).replaceFirst("");
+    }
+}

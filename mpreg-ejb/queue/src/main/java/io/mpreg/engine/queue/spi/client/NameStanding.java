@@ -1,0 +1,35 @@
+package io.mpreg.engine.queue.spi.client;
+
+import io.mpreg.engine.queue.spi.QueueSubscription;
+
+/**
+ * The cluster's knowledge of whether the receiver of a subscription queue will return. The defaults
+ * are those of queues without a registry.
+ *
+ * <p><b>Threads.</b> Thread-safe. Only {@link #subscribed} blocks.
+ */
+public interface NameStanding {
+
+    /** Returns whether an application declares a name, so that no default time removes it. */
+    default boolean isDeclared(QueueSubscription name) {
+        return false;
+    }
+
+    /** Returns whether nobody is expected to read a queue again. */
+    default boolean isOrphan(String queue) {
+        return false;
+    }
+
+    /** Counts a guaranteed message that a full queue has missed. */
+    default void missed(String queue) {}
+
+    /**
+     * Notes a queue's new subscriber, and returns whether the queue has missed messages since the
+     * last one.
+     *
+     * @param yields whether the queue becomes an orphan after a day without a subscriber
+     */
+    default boolean subscribed(String queue, boolean yields) {
+        return false;
+    }
+}

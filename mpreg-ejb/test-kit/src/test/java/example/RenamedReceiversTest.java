@@ -1,0 +1,193 @@
+package example;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.mpreg.api.Guarantee;
+import io.mpreg.api.monitor.Alert;
+import io.mpreg.api.queue.MpregConsumer;
+import io.mpreg.api.topic.MpregSubscribe;
+import io.mpreg.api.topic.Publication;
+import io.mpreg.api.topic.SharedSubscription;
+import io.mpreg.api.topic.SubscriptionOptions;
+import io.mpreg.api.topic.SubscriptionSpec;
+import io.mpreg.test.TestCluster;
+import jakarta.inject.Singleton;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A deployment renames a persistent name, a consumer group and a function by topic. */
+@Tag("slow")
+class RenamedReceiversTest {
+
+    private static final Duration SOON = Duration.ofSeconds(40);
+    private static final String OLD_NAME = "mpreg.durable.app-application.old";
+
+    @Singleton
+    static class Old {
+        final List<Integer> events = new CopyOnWriteArrayList<>();
+        final List<Integer> orders = new CopyOnWriteArrayList<>();
+
+        @MpregSubscribe("events")
+        @SubscriptionOptions(durable = "old", persistent = true)
+        @SharedSubscription
+        void event(int number) {
+            events.add(number);
+        }
+
+        @MpregConsumer(queue = "orders", group = "old")
+        void order(int number) {
+            orders.add(number);
+        }
+    }
+
+    @Singleton
+    static class Renamed {
+        final List<Integer> got = new CopyOnWriteArrayList<>();
+
+        @MpregSubscribe("events")
+        @SubscriptionOptions(durable = "new", persistent = true)
+        @SharedSubscription
+        void event(int number) {
+            got.add(number);
+        }
+
+        @MpregConsumer(queue = "orders", group = "new")
+        void order(int number) {
+            got.add(number);
+        }
+    }
+
+    private TestCluster cluster;
+
+    private void start(int nodes, String edition, String replicas) {
+        cluster =
+                TestCluster.start(
+                        nodes,
+                        Map.of(
+                                "mpreg.client.compatibility",
+                                edition,
+                                "mpreg.pubsub.durable-messages",
+                                "3",
+                                "mpreg.queue.max-depth",
+                                "3",
+                                "mpreg.queue.replicas",
+                                replicas),
+                        Old.class);
+    }
+
+    @AfterEach
+    void stop() {
+        cluster.close();
+    }
+
+    private void publish(int number) {
+        cluster.client()
+                .topics()
+                .publish(
+                        Publication.on("events")
+                                .payload(number)
+                                .guarantee(Guarantee.AT_LEAST_ONCE));
+    }
+
+    private void send(int from, int to) {
+        for (int number = from; number < to; number++) {
+            publish(number);
+            cluster.client().queues().send("orders", number);
+            cluster.advance(Duration.ofSeconds(1));
+        }
+    }
+
+    private List<Alert> orphans() {
+        cluster.advance(SOON);
+        return cluster.client().monitor().alerts().items().stream()
+                .filter(alert -> alert.type().equals("orphan"))
+                .toList();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "auto"})
+    void theOldOnesAreOrphansFromTheLastInstanceUntilARollback(String replicas) {
+        start(3, "0.5", replicas);
+        cluster.node("a").restartWith(Renamed.class);
+        cluster.node("b").restartWith(Renamed.class);
+        assertThat(orphans()).isEmpty();
+        cluster.node("c").isolate();
+        assertThat(orphans()).isEmpty();
+        cluster.heal();
+        cluster.advance(SOON);
+
+        cluster.node("c").restartWith(Renamed.class);
+        assertThat(orphans())
+                .extracting(Alert::subject)
+                .containsExactlyInAnyOrder(OLD_NAME, "orders");
+        send(0, 8);
+        assertThat(cluster.beans(Renamed.class)).flatExtracting(bean -> bean.got).hasSize(16);
+        assertThat(orphans())
+                .allSatisfy(
+                        alert ->
+                                assertThat(alert.message())
+                                        .contains("room is 5.", "mpreg queue rm"));
+
+        cluster.node("b").restartWith(Old.class);
+        cluster.advance(SOON);
+        assertThat(orphans()).isEmpty();
+        assertThat(cluster.node("b").bean(Old.class).events).containsExactly(0, 1, 2);
+        assertThat(cluster.node("b").bean(Old.class).orders).containsExactly(0, 1, 2);
+    }
+
+    @Test
+    void fullOrphansRefuseNobodyAfterACrash() {
+        start(1, "0.5", "");
+        cluster.node("a").restartWith(Renamed.class);
+        send(0, 3);
+        assertThat(orphans()).isNotEmpty();
+        cluster.node("a").kill();
+        cluster.node("a").restart();
+        send(3, 20);
+        assertThat(cluster.node("a").bean(Renamed.class).got).hasSize(34);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void thoseOfAnAbsentApplicationOrOfEdition04MissNothing(boolean absent) {
+        start(1, absent ? "0.5" : "0.4", "");
+        cluster.node("a").restartWith(absent ? new Class<?>[0] : new Class<?>[] {Renamed.class});
+        assertThat(orphans()).isEmpty();
+        send(0, 3);
+        assertThatThrownBy(() -> publish(3)).hasMessageContaining("capacity");
+        assertThatThrownBy(() -> cluster.client().queues().send("orders", 3))
+                .hasMessageContaining("capacity");
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {2, 3})
+    void aStoppedInstanceLearnsThatItsNameHasMissedMessages(int nodes) {
+        start(nodes, "0.4", "auto");
+        SubscriptionSpec name = SubscriptionSpec.of("events").durable("each").persistent(true);
+        cluster.nodes()
+                .forEach(
+                        node ->
+                                node.client()
+                                        .topics()
+                                        .subscribe(name, Integer.class, message -> {}));
+        cluster.node("b").stop();
+        cluster.advance(SOON);
+        send(0, 5);
+        cluster.node("b").restart();
+        assertThat(
+                        cluster.node("b")
+                                .client()
+                                .topics()
+                                .subscribe(name, Integer.class, message -> {})
+                                .truncated())
+                .isTrue();
+    }
+}

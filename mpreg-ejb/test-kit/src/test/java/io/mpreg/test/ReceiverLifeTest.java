@@ -1,0 +1,206 @@
+package io.mpreg.test;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.mpreg.api.Guarantee;
+import io.mpreg.api.MpregLimitException;
+import io.mpreg.api.Registration;
+import io.mpreg.api.monitor.Alert;
+import io.mpreg.api.queue.ConsumerSpec;
+import io.mpreg.api.queue.QueueClient;
+import io.mpreg.api.queue.QueueSpec;
+import io.mpreg.api.spi.ApplicationDeclarer;
+import io.mpreg.api.topic.Publication;
+import io.mpreg.api.topic.Subscription;
+import io.mpreg.api.topic.SubscriptionSpec;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The life of names and groups over days, on a single node whose test plays the application. */
+@Tag("slow")
+class ReceiverLifeTest {
+
+    private static final Duration SOON = Duration.ofMinutes(2);
+    private static final Duration OVER_A_DAY = Duration.ofHours(26);
+    private static final String NAME = "mpreg.durable.app-test.n";
+
+    private TestNode node;
+    private QueueClient queues;
+
+    /** Leaves the name n and the group g without consumers, beside a group that has one. */
+    private void start(String edition, String time) {
+        node =
+                TestNode.start(
+                        Map.of(
+                                "mpreg.client.compatibility",
+                                edition,
+                                "mpreg.pubsub.durable-messages",
+                                "4",
+                                "mpreg.pubsub.durable-time",
+                                time,
+                                "mpreg.queue.group-time",
+                                time));
+        queues = node.client().queues();
+        queues.create(QueueSpec.builder("q").maxDepth(4).build());
+        consume("other");
+        consume("g").close();
+        subscribe().close();
+    }
+
+    @AfterEach
+    void stop() {
+        node.close();
+    }
+
+    private Runnable declare(String... receivers) {
+        return ((ApplicationDeclarer) node.client().schedules())
+                .declareReceivers("test", List.of(receivers));
+    }
+
+    private Registration consume(String group) {
+        return queues.consume(
+                ConsumerSpec.of("q").group(group).autoAck(true), Integer.class, delivery -> {});
+    }
+
+    private Subscription subscribe() {
+        return node.client()
+                .topics()
+                .subscribe(
+                        SubscriptionSpec.of("t").durable("n").persistent(true),
+                        Integer.class,
+                        message -> {});
+    }
+
+    private void publish(int messages) {
+        for (int i = 0; i < messages; i++) {
+            node.client()
+                    .topics()
+                    .publish(Publication.on("t").payload(i).guarantee(Guarantee.AT_LEAST_ONCE));
+        }
+    }
+
+    private void send(int messages) {
+        for (int i = 0; i < messages; i++) {
+            queues.send("q", i);
+            node.settle();
+        }
+    }
+
+    private List<String> alerts(String type) {
+        node.advance(SOON);
+        return node.client().monitor().alerts().items().stream()
+                .filter(alert -> alert.type().equals(type))
+                .map(Alert::subject)
+                .sorted()
+                .toList();
+    }
+
+    private void orphanBoth() {
+        start("0.5", "");
+        declare("name n", "group q g");
+        declare();
+        assertThat(alerts("orphan")).containsExactly(NAME, "q");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"'', 1", "1d, 0"})
+    void onlyATimeThatIsSetRemovesWhatAnAbsentApplicationDeclares(String time, int kept) {
+        start("0.5", time);
+        declare("name n", "group q g").run();
+        node.advance(OVER_A_DAY);
+        publish(1);
+        send(1);
+        assertThat(subscribe().replayed()).isEqualTo(kept);
+        assertThat(queues.info("q").orElseThrow().stats().depth()).isEqualTo(kept);
+    }
+
+    @Test
+    void anOperatorRemovesADeclarationWithItsReceiver() {
+        start("0.5", "");
+        declare("name n", "group q g").run();
+        node.advance(SOON);
+        assertThat(queues.deleteGroup("q", "g")).isTrue();
+        queues.delete(NAME);
+        node.advance(SOON);
+        consume("g").close();
+        subscribe().close();
+        declare();
+        assertThat(alerts("orphan")).isEmpty();
+    }
+
+    @Test
+    void emptyOrphansGoAfterADay() {
+        orphanBoth();
+        node.advance(OVER_A_DAY);
+        assertThat(alerts("orphan")).isEmpty();
+        assertThat(queues.list()).containsExactly("q");
+    }
+
+    @Test
+    void codeThatTakesAnOrphanLearnsOfTheGapOnceAndMissesNoMore() {
+        orphanBoth();
+        publish(5);
+        for (boolean truncated : List.of(true, false)) {
+            try (Subscription next = subscribe()) {
+                assertThat(next.truncated()).isEqualTo(truncated);
+                node.settle();
+            }
+        }
+        consume("g").close();
+        assertThat(alerts("orphan")).isEmpty();
+        assertThatThrownBy(() -> publish(5)).hasMessageContaining("capacity");
+        assertThatThrownBy(() -> send(5)).hasMessageContaining("capacity");
+    }
+
+    @Test
+    void theOtherGroupsKeepExactlyTheirRoom() {
+        orphanBoth();
+        send(9);
+        queues.pause("q");
+        send(4);
+        assertThatThrownBy(() -> send(1)).hasMessageContaining("capacity");
+    }
+
+    @Test
+    void oneOldMessageWithoutASubscriberRaisesAnAlert() {
+        start("0.4", "");
+        publish(1);
+        node.advance(Duration.ofMinutes(5));
+        assertThat(alerts("queue_age")).containsExactly(NAME);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0.2, true", "0.3, true", "0.4, false", "0.5, false"})
+    void aFullNameOfAnEarlyEditionRefusesForADay(String edition, boolean yields) {
+        start(edition, "");
+        node.advance(Duration.ofHours(1));
+        assertThatThrownBy(() -> publish(5)).hasMessageContaining("capacity");
+        node.advance(OVER_A_DAY);
+        if (yields) {
+            publish(1);
+        } else {
+            assertThatThrownBy(() -> publish(1)).hasMessageContaining("capacity");
+        }
+        assertThat(subscribe().replayed()).isEqualTo(4);
+    }
+
+    @Test
+    void aWrongOrEndlessDeclarationIsRefused() {
+        start("0.5", "");
+        assertThatThrownBy(() -> declare("topic t")).hasMessageContaining("'name NAME'");
+        assertThatThrownBy(
+                        () ->
+                                declare(
+                                        Collections.nCopies(300, "name " + "n".repeat(1000))
+                                                .toArray(String[]::new)))
+                .isInstanceOf(MpregLimitException.class);
+    }
+}
