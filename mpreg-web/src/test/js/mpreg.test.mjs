@@ -310,6 +310,14 @@ test("options that an older node would ignore are not sent to it", async () => {
   await mpreg.consume("q", () => {}, { from: "NEXT" });
 });
 
+test("a persistent name yields in the editions before 0.4", async () => {
+  for (const compatibility of ["0.3", "0.4"]) {
+    const it = node();
+    await (await it.connect({ compatibility })).subscribe("t", () => {}, { durable: "d", persistent: true });
+    assert.equal(it.of("subscribe")[0].yields, compatibility === "0.3" ? true : undefined);
+  }
+});
+
 test("a shared name is restored only at a node that shares", async (t) => {
   t.mock.method(console, "warn", () => {});
   const it = node({ hello: ({ features }) => (it.sockets.length === 2 ? {} : { features }) });

@@ -7,6 +7,7 @@ import io.mpreg.api.Ulid;
 import io.mpreg.api.Value;
 import io.mpreg.api.codec.ApplicationCodec;
 import io.mpreg.api.codec.Codecs;
+import io.mpreg.api.edition.Edition;
 import io.mpreg.client.connection.ClientSettings;
 import io.mpreg.client.link.Connector;
 import io.mpreg.client.link.Link;
@@ -53,8 +54,13 @@ final class RecordedClient implements Connector, ClientThreads {
     private final RecordedNodes nodes;
     private final RemoteMpregClient client;
     private boolean settling;
+    private Link link;
 
     RecordedClient(Recording recording, RecordedNodes nodes) {
+        this(recording, nodes, Edition.DEFAULT);
+    }
+
+    RecordedClient(Recording recording, RecordedNodes nodes, Edition edition) {
         this.recording = recording;
         this.nodes = nodes;
         this.client =
@@ -62,7 +68,8 @@ final class RecordedClient implements Connector, ClientThreads {
                                 this,
                                 ClientSettings.of("test"),
                                 this,
-                                new ApplicationCodec.Unbound(Codecs.plain()))
+                                Codecs.inEdition(
+                                        new ApplicationCodec.Unbound(Codecs.plain()), edition))
                         .start();
     }
 
@@ -170,7 +177,7 @@ final class RecordedClient implements Connector, ClientThreads {
     @Override
     public CompletionStage<Link> open(Link.Inbound inbound) {
         Session session = nodes.connect("", Set.of(), inbound::frame);
-        return CompletableFuture.completedFuture(
+        link =
                 new Link() {
                     @Override
                     public void send(byte[] frame) {
@@ -185,7 +192,13 @@ final class RecordedClient implements Connector, ClientThreads {
                         session.closed("closed");
                         inbound.closed("closed");
                     }
-                });
+                };
+        return CompletableFuture.completedFuture(link);
+    }
+
+    /** Breaks the present link. */
+    void cut() {
+        link.close();
     }
 
     @Override

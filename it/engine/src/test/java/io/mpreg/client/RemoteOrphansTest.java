@@ -1,0 +1,71 @@
+package io.mpreg.client;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.mpreg.api.Guarantee;
+import io.mpreg.api.codec.Codecs;
+import io.mpreg.api.edition.Edition;
+import io.mpreg.api.spi.ApplicationDeclarer;
+import io.mpreg.api.topic.Publication;
+import io.mpreg.api.topic.SubscriptionSpec;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The declarations and the edition of an application reach its node over a connection. */
+class RemoteOrphansTest {
+
+    private static final SubscriptionSpec NAME =
+            SubscriptionSpec.of("t").durable("n").persistent(true);
+
+    private final RecordedNodes nodes = RecordedNodes.alone(List.of());
+
+    @AfterEach
+    void stop() {
+        nodes.close();
+    }
+
+    private RecordedClient connect(String edition) {
+        return new RecordedClient(new Recording(""), nodes, Edition.of(edition));
+    }
+
+    private RecordedClient instance(String... receivers) {
+        RecordedClient instance = connect("0.5");
+        ((ApplicationDeclarer) instance.client().schedules())
+                .declareReceivers("shop", List.of(receivers));
+        return instance;
+    }
+
+    private boolean hasOrphanAfter(Duration time) {
+        nodes.time().advance(time);
+        return nodes.node().client("test", Codecs.plain()).monitor().alerts().items().stream()
+                .anyMatch(alert -> alert.type().equals("orphan"));
+    }
+
+    @Test
+    void aDeclarationOutlastsALostLinkAndEndsWithItsClient() {
+        RecordedClient old = instance("name n");
+        old.client().topics().subscribe(NAME, String.class, message -> {}).close();
+        instance();
+        old.cut();
+        assertThat(hasOrphanAfter(Duration.ofMinutes(1))).isFalse();
+        old.client().close();
+        assertThat(hasOrphanAfter(Duration.ofSeconds(30))).isTrue();
+    }
+
+    @Tag("slow")
+    @ParameterizedTest
+    @CsvSource({"0.3, true", "0.4, false"})
+    void theNameOfAnEarlyEditionYields(String edition, boolean yields) {
+        try (RemoteMpregClient client = connect(edition).client()) {
+            client.topics().subscribe(NAME, String.class, message -> {}).close();
+            client.topics()
+                    .publish(Publication.on("t").payload("x").guarantee(Guarantee.AT_LEAST_ONCE));
+        }
+        assertThat(hasOrphanAfter(Duration.ofHours(25))).isEqualTo(yields);
+    }
+}
