@@ -4,16 +4,13 @@ import io.mpreg.api.MpregRequestException;
 import io.mpreg.engine.gate.Action;
 import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.gate.Permissions;
+import io.mpreg.wire.name.ArchiveName;
 import java.util.Optional;
-import java.util.regex.Pattern;
 
 /** The keys of durable receivers, and of the applications that declare them. */
 public final class ReceiverKeys {
 
     private static final int MAX_LENGTH = 1_024;
-
-    /** A version has a dot or is a snapshot, so the numbers of app2 and shop-2 are none. */
-    private static final Pattern VERSION = Pattern.compile("(?<=.)[-_]v?\\d+(-SNAPSHOT|\\.\\d.*)$");
 
     private ReceiverKeys() {}
 
@@ -71,6 +68,6 @@ public final class ReceiverKeys {
                 + " "
                 + by.principal()
                 + " "
-                + VERSION.matcher(name).replaceFirst("");
+                + ArchiveName.withoutVersion(name);
     }
 }

@@ -27,7 +27,6 @@ import io.mpreg.engine.session.rpc.CallOperations;
 import io.mpreg.engine.session.rpc.ProviderOperations;
 import io.mpreg.engine.session.spi.SessionClient;
 import io.mpreg.engine.session.topic.TopicOperations;
-import io.mpreg.wire.schedule.ScheduleForms;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.Map;
@@ -73,7 +72,7 @@ public final class OperationTable {
 
         ReplicaOperations.operations(client.on(SessionClient::replicas));
         ScheduleOperations.operations(client.on(SessionClient::schedules));
-        session.addSelfChecked(ScheduleForms.RECEIVERS, ScheduleOperations::declareReceivers);
+        ScheduleOperations.declarations(session);
         RouteOperations.operations(client);
         MonitorOperations.operations(all);
         ClusterOperations.operations(client);

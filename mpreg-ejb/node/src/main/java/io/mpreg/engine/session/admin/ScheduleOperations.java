@@ -36,15 +36,16 @@ public final class ScheduleOperations {
         rows.add(ScheduleForms.LIST, SCHEDULE, WORKER, NodeSchedules::page);
     }
 
-    /** Takes a declaration that lasts as long as its session. */
-    public static void declareReceivers(SessionCore session, ScheduleForms.Running request) {
-        if (session.permissions().isPage()) {
-            throw session.permissions()
-                    .deny(
-                            Action.REGISTER,
-                            ScheduleForms.RECEIVERS.name(),
-                            "a public page has no durable receivers");
-        }
+    /** Adds the declaration of receivers, which lasts as long as its session. */
+    public static void declarations(OperationRows<SessionCore> rows) {
+        rows.addVoid(
+                ScheduleForms.RECEIVERS,
+                Action.REGISTER,
+                WORKER,
+                ScheduleOperations::declareReceivers);
+    }
+
+    private static void declareReceivers(SessionCore session, ScheduleForms.Running request) {
         Runnable withdraw =
                 session.client()
                         .schedules()

@@ -113,21 +113,6 @@ public final class OperationRows<H> {
         put(name, null, null, Threading.READER, bound(handler));
     }
 
-    /** Adds an operation without a single action, whose handler checks each part of the request. */
-    public <Q> void addSelfChecked(Operation<Q, Nothing> operation, BiConsumer<H, Q> handler) {
-        put(
-                operation.name(),
-                operation,
-                null,
-                Threading.WORKER,
-                new TypedHandler<>(
-                        operation,
-                        (context, request) -> {
-                            handler.accept(target.apply(context), request);
-                            return CompletableFuture.completedFuture(Nothing.VALUE);
-                        }));
-    }
-
     /** Returns the action of each operation of the whole table that has one, by name. */
     public Map<String, Action> actions() {
         Map<String, Action> actions = new TreeMap<>();
