@@ -10,6 +10,7 @@ import io.mpreg.api.jta.TransactionMode;
 import io.mpreg.api.queue.Delivery;
 import io.mpreg.api.queue.DeliveryListener;
 import io.mpreg.api.queue.Refusal;
+import io.mpreg.wire.name.ArchiveName;
 import io.mpreg.wire.text.LogText;
 import jakarta.enterprise.inject.spi.AnnotatedMethod;
 import jakarta.enterprise.inject.spi.AnnotatedType;
@@ -204,7 +205,10 @@ public final class ConsumerTransaction {
     public boolean run(String receiver, Ulid message, Duration timeout, Callable<?> body)
             throws Exception {
         return transact(
-                new InboxKey(receiver, transactions.application().name(), message),
+                new InboxKey(
+                        receiver,
+                        ArchiveName.withoutVersion(transactions.application().name()),
+                        message),
                 timeout,
                 () -> {
                     body.call();
