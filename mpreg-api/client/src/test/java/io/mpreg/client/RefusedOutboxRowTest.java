@@ -14,13 +14,15 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A delivery of several requests lets no row pass one whose queue is unavailable. */
 class RefusedOutboxRowTest {
 
-    @Test
-    void holdsBackTheLaterRowsForItsQueue() throws Exception {
+    @ParameterizedTest
+    @ValueSource(strings = {"MPREG-1503", "MPREG-1500"})
+    void holdsBackTheLaterRowsForItsQueue(String code) throws Exception {
         DeferredOperations deferred = new DeferredOperations(Codecs.plain(), Clock.systemUTC());
         QueueMessage fillsARequest = QueueMessage.of("x".repeat(40_000));
         List<? extends DeferredOperation> rows =
@@ -36,12 +38,7 @@ class RefusedOutboxRowTest {
             answer(
                     server,
                     "refused",
-                    List.of(
-                            Map.of(
-                                    "operation",
-                                    rows.get(0).id().toString(),
-                                    "code",
-                                    "MPREG-1503")));
+                    List.of(Map.of("operation", rows.get(0).id().toString(), "code", code)));
             Fields next = answer(server, "refused", List.of());
 
             assertThat(next.objects("operations").get(0).text("target")).isEqualTo("r");

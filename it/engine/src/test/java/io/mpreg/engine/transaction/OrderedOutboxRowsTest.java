@@ -2,12 +2,18 @@ package io.mpreg.engine.transaction;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.mpreg.api.Guarantee;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.Ulid;
 import io.mpreg.api.codec.Codecs;
 import io.mpreg.api.queue.ConsumerSpec;
 import io.mpreg.api.queue.QueueMessage;
 import io.mpreg.api.queue.QueueSpec;
+import io.mpreg.api.rpc.Command;
+import io.mpreg.api.rpc.RpcRequest;
+import io.mpreg.api.spi.WorkflowFunctions;
+import io.mpreg.api.topic.CopyOptions;
+import io.mpreg.api.topic.Publication;
 import io.mpreg.api.transaction.DeferredOperation;
 import io.mpreg.api.transaction.DeferredOperations;
 import io.mpreg.engine.queue.cluster.OwnerSteps;
@@ -52,6 +58,58 @@ class OrderedOutboxRowsTest {
         lab.pass(1_000);
         assertThat(deliver("b", parked)).isEmpty();
         assertThat(got).containsExactly(0, 1);
+    }
+
+    @Test
+    void aRefusalHoldsBackItsKeyOnlyWhereItsMessageGoes() {
+        lab.create("a", "mail", "created");
+        lab.create("b", "audit", "created", "paid", "shipped");
+        lab.create("b", "stock", "counted");
+        lab.lose("a");
+        List<DeferredOperation> rows =
+                List.of(
+                        published("created", "k"),
+                        published("paid", "k"),
+                        published("shipped", "other"),
+                        published("counted", "k"));
+
+        assertThat(lab.client("b").transactions().deliver(rows))
+                .containsOnlyKeys(rows.get(0).id(), rows.get(1).id());
+    }
+
+    private DeferredOperation published(String topic, String key) {
+        return deferred.publish(
+                Publication.on(topic)
+                        .guarantee(Guarantee.AT_LEAST_ONCE)
+                        .copies(CopyOptions.NONE.orderingKey(key)));
+    }
+
+    @Test
+    void aRefusedStartHoldsBackOnlyTheSignalsForItsWorkflow() {
+        RpcRequest start = RpcRequest.of(Command.of("pay", "missing")).requestId("at-a");
+        lab.await(lab.client("a").rpc().submitAsync(start));
+        lab.pass(1_000);
+        lab.lose("a");
+        List<DeferredOperation> rows =
+                List.of(
+                        deferred.call(start),
+                        deferred.call(WorkflowFunctions.carrier("at-a", "paid", 1)),
+                        deferred.call(WorkflowFunctions.carrier("other", "paid", 1)));
+
+        assertThat(lab.blocking(() -> lab.client("b").transactions().deliver(rows)))
+                .containsOnlyKeys(rows.get(0).id(), rows.get(1).id());
+    }
+
+    @Test
+    void aRefusedInvalidationFailsNoOtherRow() {
+        lab.at("b").create(QueueSpec.named("q"));
+        lab.node("b").cache().close();
+        DeferredOperation refused =
+                deferred.invalidate("prices", DeferredOperation.Scope.KEY, "tea");
+
+        assertThat(lab.client("b").transactions().deliver(List.of(row(0), refused, row(1))))
+                .containsOnlyKeys(refused.id());
+        assertThat(lab.waiting("b", "q")).containsExactly(0, 1);
     }
 
     @Test

@@ -16,13 +16,12 @@ import io.mpreg.wire.form.Operation;
 import io.mpreg.wire.json.RawJson;
 import io.mpreg.wire.transaction.BranchForms;
 import io.mpreg.wire.transaction.DeferredCall;
-import io.mpreg.wire.transaction.RefusalKind;
+import io.mpreg.wire.transaction.DeliveryOrder;
 import io.mpreg.wire.transaction.TransactionForms;
 import io.mpreg.wire.transaction.TransactionForms.Contents;
 import io.mpreg.wire.transaction.TransactionForms.Lookup;
 import io.mpreg.wire.transaction.TransactionForms.Preparation;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -91,32 +90,23 @@ public final class RemoteTransactions implements TransactionClient {
     @Override
     public Map<Ulid, MpregException> deliver(List<? extends DeferredOperation> operations) {
         Map<Ulid, MpregException> refused = new LinkedHashMap<>();
-        Map<String, MpregException> stalled = new HashMap<>();
-        Predicate<DeferredOperation> waits =
-                one -> {
-                    MpregException earlier = stalled.get(target(one));
-                    if (earlier != null) {
-                        refused.put(one.id(), earlier);
-                    }
-                    return earlier != null;
-                };
+        DeliveryOrder order = new DeliveryOrder();
         inRequests(
                 operations,
-                waits,
-                part -> {
-                    deliver(part, refused);
-                    for (Encoded encoded : part) {
-                        DeferredOperation one = encoded.operation;
-                        MpregException refusal = refused.get(one.id());
-                        if (refusal != null && RefusalKind.isTransient(refusal)) {
-                            stalled.put(target(one), refusal);
-                        }
-                    }
-                });
+                one -> waits(one, order, refused),
+                part -> deliver(part, order, refused));
         return refused;
     }
 
-    private void deliver(List<Encoded> part, Map<Ulid, MpregException> refused) {
+    private static boolean waits(
+            DeferredOperation operation, DeliveryOrder order, Map<Ulid, MpregException> refused) {
+        Optional<MpregException> earlier = order.holdBack(operation);
+        earlier.ifPresent(refusal -> refused.put(operation.id(), refusal));
+        return earlier.isPresent();
+    }
+
+    private void deliver(
+            List<Encoded> part, DeliveryOrder order, Map<Ulid, MpregException> refused) {
         try {
             call(TransactionForms.DELIVER, List.of(), part)
                     .forEach(one -> refused.put(one.operation(), one.error()));
@@ -127,9 +117,19 @@ public final class RemoteTransactions implements TransactionClient {
             // An operation that is too long or malformed for a frame must not hold up the others.
             if (part.size() == 1) {
                 refused.put(part.get(0).operation.id(), e);
-                return;
+            } else {
+                for (Encoded one : part) {
+                    if (!waits(one.operation, order, refused)) {
+                        deliver(List.of(one), order, refused);
+                    }
+                }
             }
-            part.forEach(one -> deliver(List.of(one), refused));
+        }
+        for (Encoded one : part) {
+            MpregException refusal = refused.get(one.operation.id());
+            if (refusal != null) {
+                order.refused(one.operation, refusal);
+            }
         }
     }
 
@@ -162,10 +162,6 @@ public final class RemoteTransactions implements TransactionClient {
     private static boolean hasCopyOptions(DeferredOperation operation) {
         return operation instanceof DeferredOperation.Publish publish
                 && Request.hasCopyOptions(publish.publication());
-    }
-
-    private static String target(DeferredOperation operation) {
-        return operation.kind() + " " + operation.target();
     }
 
     private static void inRequests(

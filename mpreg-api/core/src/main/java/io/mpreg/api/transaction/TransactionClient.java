@@ -75,9 +75,10 @@ public interface TransactionClient {
      * keeps their ids on stable storage and skips those that it has delivered before.
      *
      * @return the refusals by operation id; all other operations have taken effect. If an operation
-     *     is refused for the time being, later ones of this call for the same target are refused
-     *     too, which keeps their order. A message with an ordering key, or for a replicated queue,
-     *     is refused until its queue has it
+     *     is refused for the time being, later ones of this call are refused too if they are for
+     *     the same target or workflow, or have its ordering key and may share a receiver with it. A
+     *     message with an ordering key, or for a replicated queue, is refused until its queue has
+     *     it
      * @throws io.mpreg.api.MpregException if the node or its storage fails; repeat the call
      */
     Map<Ulid, MpregException> deliver(List<? extends DeferredOperation> operations);

@@ -1,8 +1,12 @@
 package io.mpreg.wire.transaction;
 
+import io.mpreg.api.MpregException;
 import io.mpreg.api.rpc.RpcRequest;
+import io.mpreg.api.spi.WorkflowFunctions;
 import io.mpreg.api.transaction.DeferredOperation;
 import io.mpreg.wire.Fields;
+import io.mpreg.wire.json.Json;
+import io.mpreg.wire.json.RawJson;
 import io.mpreg.wire.rpc.CallReader;
 import io.mpreg.wire.rpc.NewerFields;
 import java.util.Optional;
@@ -26,6 +30,23 @@ public final class DeferredCall {
         return operation instanceof DeferredOperation.Call call
                 ? Optional.of(DeferredFormat.object(call.request().bytes()))
                 : Optional.empty();
+    }
+
+    /** Returns the id of the workflow that a call starts, or to which it carries a signal. */
+    static String workflow(DeferredOperation.Call call) {
+        try {
+            RpcRequest request = request(call);
+            var args = request.commands().stream().flatMap(one -> one.args().stream()).toList();
+            return request.kind().equals(Optional.of(WorkflowFunctions.CARRIER))
+                            && !args.isEmpty()
+                            && args.get(0) instanceof RawJson first
+                            && Json.parse(first.utf8()) instanceof String signalled
+                    ? signalled
+                    : call.requestId();
+        } catch (MpregException malformed) {
+            // The node refuses this call for good.
+            return call.requestId();
+        }
     }
 
     /** Returns whether the workflow of a call waits for a publication. */

@@ -22,7 +22,9 @@ import io.mpreg.engine.queue.spi.MessageContent;
 import io.mpreg.engine.queue.spi.QueueEngineSettings;
 import io.mpreg.engine.queue.spi.SendOrigin;
 import io.mpreg.engine.queue.spi.StoredNote;
+import io.mpreg.engine.route.MessageKind;
 import io.mpreg.engine.topic.QueueKind;
+import io.mpreg.engine.topic.TopicName;
 import io.mpreg.wire.transaction.TimeLeft;
 import java.lang.System.Logger;
 import java.util.HashMap;
@@ -33,6 +35,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -298,6 +302,14 @@ public final class DeferredSends {
         if (placement.isShared(send.name) && !send.name.equals(NO_QUEUE)) {
             placement.parking().checkOwner(send.name);
         }
+    }
+
+    /** Returns the queues that are bound to a topic, and for a publication its subscriptions. */
+    public Set<String> receivers(String topic, boolean published) {
+        return Stream.of(MessageKind.QUEUE, published ? MessageKind.PUBSUB : MessageKind.QUEUE)
+                .flatMap(kind -> shared.router.route(TopicName.of(topic), kind).targets().stream())
+                .map(target -> target.interest().id())
+                .collect(Collectors.toSet());
     }
 
     /** Returns the sent messages that are still parked; see {@link ParkedSends#unconfirmed}. */

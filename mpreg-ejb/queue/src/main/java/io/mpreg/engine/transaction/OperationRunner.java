@@ -279,7 +279,7 @@ final class OperationRunner {
             sends.addAll(one.sends());
             if (one.operation() instanceof DeferredOperation.Invalidate invalidation) {
                 try {
-                    targets.invalidate(contexts.apply(sender), invalidation);
+                    invalidate(sender, invalidation);
                 } catch (MpregException e) {
                     if (RefusalKind.isTransient(e)) {
                         throw e;
@@ -289,6 +289,10 @@ final class OperationRunner {
             }
         }
         return queues.send(sends, note, age, least);
+    }
+
+    void invalidate(Caller sender, DeferredOperation.Invalidate invalidation) {
+        targets.invalidate(contexts.apply(sender), invalidation);
     }
 
     /** Runs the second phase of an operation, if it has one. */

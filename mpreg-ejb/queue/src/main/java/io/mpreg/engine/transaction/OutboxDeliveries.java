@@ -7,11 +7,10 @@ import io.mpreg.api.queue.Durability;
 import io.mpreg.api.transaction.DeferredOperation;
 import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.queue.DeferredSends;
-import io.mpreg.wire.transaction.RefusalKind;
+import io.mpreg.wire.transaction.DeliveryOrder;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -119,6 +118,10 @@ final class OutboxDeliveries {
      */
     private AdmittedOperation admitNew(Caller sender, DeferredOperation operation) {
         AdmittedOperation admitted = runner.admit(sender, operation);
+        if (operation instanceof DeferredOperation.Invalidate invalidation) {
+            // As a part of the batch's write, its refusal would fail all other operations.
+            runner.invalidate(sender, invalidation);
+        }
         try {
             for (DeferredSends.Reservation send : admitted.sends()) {
                 store.checkMajority(send, false);
@@ -165,10 +168,7 @@ final class OutboxDeliveries {
     }
 
     private static boolean isOrdered(DeferredOperation operation) {
-        return operation instanceof DeferredOperation.Send send
-                ? send.message().orderingKey().isPresent()
-                : operation instanceof DeferredOperation.SendVia routed
-                        && routed.message().orderingKey().isPresent();
+        return DeliveryOrder.key(operation).isPresent();
     }
 
     private static Optional<Ulid> messageId(DeferredOperation operation) {
@@ -197,7 +197,7 @@ final class OutboxDeliveries {
             ref =
                     runner.store(
                             sender,
-                            admitted,
+                            admitted.stream().filter(one -> !one.sends().isEmpty()).toList(),
                             TransactionNotes.delivered(source(sender), done),
                             0,
                             Durability.OS,
@@ -250,8 +250,12 @@ final class OutboxDeliveries {
                         });
             }
         }
-        refusals.byId.putAll(late.byId);
-        refusals.byTarget.putAll(late.byTarget);
+        for (AdmittedOperation one : admitted) {
+            MpregException refusal = late.byId.get(one.operation().id());
+            if (refusal != null) {
+                refusals.add(one.operation(), refusal);
+            }
+        }
         if (!done.isEmpty()) {
             long ref = DeferredSends.NO_NOTE;
             try {
@@ -297,22 +301,25 @@ final class OutboxDeliveries {
         }
     }
 
-    /**
-     * The refusals of one call. A transient one also refuses later operations for its target, which
-     * keeps their order.
-     */
-    private static final class Refusals {
+    private boolean shareReceiver(DeferredOperation one, DeferredOperation other) {
+        return !Collections.disjoint(receivers(one), receivers(other));
+    }
+
+    private Set<String> receivers(DeferredOperation message) {
+        return message instanceof DeferredOperation.Send
+                ? Set.of(message.target())
+                : store.receivers(message.target(), message instanceof DeferredOperation.Publish);
+    }
+
+    /** The refusals of one call. Each also refuses the later operations that must follow it. */
+    private final class Refusals {
         final Map<Ulid, MpregException> byId = new LinkedHashMap<>();
-        final Map<String, MpregException> byTarget = new HashMap<>();
+        private final DeliveryOrder order = new DeliveryOrder(OutboxDeliveries.this::shareReceiver);
 
         void attempt(DeferredOperation operation, Runnable action) {
-            MpregException earlier = byTarget.isEmpty() ? null : byTarget.get(target(operation));
-            if (earlier != null) {
-                byId.put(operation.id(), earlier);
-                return;
-            }
             try {
-                action.run();
+                order.holdBack(operation)
+                        .ifPresentOrElse(earlier -> byId.put(operation.id(), earlier), action);
             } catch (MpregException e) {
                 add(operation, e);
             }
@@ -320,13 +327,7 @@ final class OutboxDeliveries {
 
         void add(DeferredOperation operation, MpregException refusal) {
             byId.put(operation.id(), refusal);
-            if (RefusalKind.isTransient(refusal)) {
-                byTarget.put(target(operation), refusal);
-            }
-        }
-
-        private static String target(DeferredOperation operation) {
-            return operation.kind() + " " + operation.target();
+            order.refused(operation, refusal);
         }
     }
 }
