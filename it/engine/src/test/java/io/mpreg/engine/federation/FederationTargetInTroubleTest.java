@@ -5,9 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.mpreg.api.MpregClient;
 import io.mpreg.api.queue.QueueMessage;
 import io.mpreg.api.queue.SendStrategy;
+import io.mpreg.api.topic.SubscriptionSpec;
 import io.mpreg.engine.cluster.FixedStanding;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A cluster that misses a node neither holds up its other queues nor disowns a receiver. */
@@ -41,6 +44,31 @@ class FederationTargetInTroubleTest extends FederationFixture {
         world.network().heal();
         world.advance(4_000);
         assertThat(waiting("b-3", "quakes.away")).isEqualTo(upTo(30));
+    }
+
+    @Test
+    @Tag("slow")
+    void aFullNameDelaysNoOtherReceiverAndGetsItsMessagesInOrder() {
+        SubscriptionSpec name = SubscriptionSpec.of("quakes.#").durable("old").persistent(true);
+        var topics = world.client("b-2").topics();
+        topics.subscribe(name, Integer.class, message -> {}).close();
+        upTo(10_000)
+                .forEach(
+                        number -> {
+                            var unused = topics.publishAsync(sure(number));
+                        });
+        bind("b-3", "quakes.well", "quakes.strong");
+        world.advance(1_000);
+
+        upTo(30).forEach(number -> a.topics().publish(sure(10_000 + number)));
+        world.advance(2_000);
+        assertThat(queued("a", "b")).isZero();
+        assertThat(waiting("b-3", "quakes.well")).hasSize(30);
+
+        List<Integer> got = new ArrayList<>();
+        topics.<Integer>subscribe(name, Integer.class, message -> got.add(message.body()));
+        world.advance(4_000);
+        assertThat(got).isEqualTo(upTo(10_030));
     }
 
     @Test

@@ -170,7 +170,7 @@ class GuaranteedPublicationTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void namesSuccessfulAndFailedDestinations(boolean bridged) {
+    void namesTheFullDestinationAndReachesNoOther(boolean bridged) {
         queue("full", 1);
         queue("roomy", 10);
         node.direct.queues().send("full", 0);
@@ -180,9 +180,9 @@ class GuaranteedPublicationTest {
                         MpregException.class,
                         e -> {
                             assertThat(e.code()).isEqualTo(ErrorCode.LIMIT_REACHED);
-                            assertThat(e).hasMessageContainingAll("'full'", "'roomy'", "capacity");
+                            assertThat(e).hasMessageContainingAll("'full'", "capacity");
                             assertThat(e.details())
-                                    .containsEntry("queues", List.of("roomy"))
+                                    .containsEntry("queues", List.of())
                                     .containsEntry("refused", Map.of("full", "MPREG-1429"))
                                     .containsKeys("retryAfterMs", "messageId");
                         });
@@ -195,7 +195,7 @@ class GuaranteedPublicationTest {
                                         .join())
                 .isInstanceOf(CompletionException.class)
                 .hasCauseInstanceOf(MpregException.class);
-        assertThat(waiting("roomy")).containsExactly(1);
+        assertThat(waiting("roomy")).isEmpty();
         node.direct.queues().purge("full");
         assertThat(client(bridged).topics().publish(order).queues())
                 .containsExactlyInAnyOrder("full", "roomy");

@@ -25,7 +25,6 @@ import io.mpreg.api.transaction.UndecidedTransaction;
 import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.memory.MemoryBudget;
-import io.mpreg.engine.pubsub.DeferredPublications;
 import io.mpreg.engine.time.Platform;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
@@ -306,12 +305,14 @@ class PreparedTransactionTest {
                                         switch (method.getName()) {
                                             case "check" -> Set.of("a");
                                             case "copy" ->
-                                                    DeferredPublications.copy(
-                                                            (Publication) args[0]);
+                                                    node.node
+                                                            .exchange()
+                                                            .deferred()
+                                                            .copy("a", (Publication) args[1]);
                                             default -> {
                                                 if (full.get()) {
                                                     throw MpregLimitException.of(
-                                                            "a durable name is full", 1);
+                                                            "another node lags", 1);
                                                 }
                                                 yield published.add(
                                                         ((Publication) args[1])

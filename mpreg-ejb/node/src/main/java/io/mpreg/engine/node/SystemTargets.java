@@ -17,6 +17,7 @@ import io.mpreg.engine.gate.Action;
 import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.gate.Permissions;
 import io.mpreg.engine.pubsub.DeferredPublications;
+import io.mpreg.engine.queue.spi.client.PublicationProgress;
 import io.mpreg.engine.rpc.RpcEngine;
 import io.mpreg.engine.transaction.OperationTargets;
 import java.util.Set;
@@ -30,8 +31,8 @@ record SystemTargets(DeferredPublications topics, CacheEngine cache, RpcEngine r
     }
 
     @Override
-    public Set<String> check(ClientContext context, Publication publication) {
-        return topics.check(context, publication);
+    public Set<String> check(ClientContext context, Publication publication, boolean committed) {
+        return topics.check(context, publication, committed);
     }
 
     @Override
@@ -71,13 +72,19 @@ record SystemTargets(DeferredPublications topics, CacheEngine cache, RpcEngine r
     }
 
     @Override
-    public QueueMessage copy(Publication publication) {
-        return DeferredPublications.copy(publication);
+    public QueueMessage copy(String queue, Publication publication) {
+        return topics.copy(queue, publication);
     }
 
     @Override
-    public void publish(ClientContext context, Publication publication) {
-        topics.publish(context, publication);
+    public void awaitEarlier(String queue) {
+        topics.awaitEarlier(queue);
+    }
+
+    @Override
+    public void publish(
+            ClientContext context, Publication publication, PublicationProgress progress) {
+        topics.publish(context, publication, progress);
     }
 
     @Override

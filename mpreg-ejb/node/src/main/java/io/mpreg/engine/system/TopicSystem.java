@@ -53,8 +53,8 @@ public record TopicSystem(Exchange exchange) implements AutoCloseable {
                         monitor,
                         node.memory(),
                         new ExchangeNeighbours(
-                                Optional.of(queues::existing),
-                                Optional.of(queues.existing(self)),
+                                Optional.of(queues::nonCreating),
+                                Optional.of(queues.nonCreating(self)),
                                 Optional.of(queues.subscriptions(self)),
                                 members));
         parts.add(exchange);

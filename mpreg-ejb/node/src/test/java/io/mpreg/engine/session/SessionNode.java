@@ -159,7 +159,7 @@ public final class SessionNode implements AutoCloseable {
                         monitor,
                         MemoryBudget.unlimited(),
                         new ExchangeNeighbours(
-                                Optional.of(queues::existing),
+                                Optional.of(queues::nonCreating),
                                 Optional.empty(),
                                 Optional.of(
                                         queues.subscriptions(

@@ -2,7 +2,6 @@ package io.mpreg.engine.pubsub;
 
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.NodeInfo;
-import io.mpreg.api.queue.QueueClient;
 import io.mpreg.api.topic.SubscriptionSpec;
 import io.mpreg.api.topic.TopicClient;
 import io.mpreg.engine.gate.Caller;
@@ -31,6 +30,7 @@ import io.mpreg.engine.pubsub.spi.StandIns;
 import io.mpreg.engine.pubsub.spi.SubscriptionTerms;
 import io.mpreg.engine.pubsub.spi.SubscriptionView;
 import io.mpreg.engine.pubsub.spi.TopicCollector;
+import io.mpreg.engine.queue.spi.client.NodeQueueClient;
 import io.mpreg.engine.route.Router;
 import io.mpreg.engine.route.UnifiedMessage;
 import io.mpreg.engine.time.Platform;
@@ -75,7 +75,7 @@ public final class Exchange implements AutoCloseable {
     private final Burst burst;
     private final MemoryPressure pressure;
     private final @Nullable ClusterTopics others;
-    private final @Nullable Function<ClientContext, QueueClient> queues;
+    private final @Nullable Function<ClientContext, NodeQueueClient> queues;
 
     public Exchange(
             PubSubSettings settings,
@@ -117,7 +117,6 @@ public final class Exchange implements AutoCloseable {
         this.pressure = new MemoryPressure(shared, backlog, subscriptions::stream);
         this.copies = new UnguaranteedCopies(shared, neighbours.ownQueues());
         this.publisher = new Publisher(shared, backlog, pressure, copies, memory);
-        this.guaranteed = new GuaranteedPublisher(shared, publisher);
         this.burst = new Burst(publisher);
         this.persistent =
                 neighbours
@@ -134,6 +133,8 @@ public final class Exchange implements AutoCloseable {
                                                                 members ->
                                                                         members.cluster()
                                                                                 .clock())));
+        this.guaranteed =
+                new GuaranteedPublisher(shared, publisher, persistent.map(PersistentNames::copies));
         this.others = neighbours.members().map(members -> join(members, memory)).orElse(null);
         this.subscribing =
                 new Subscribing(
@@ -199,7 +200,8 @@ public final class Exchange implements AutoCloseable {
 
     /** Returns the publications that wait for a commit. */
     public DeferredPublications deferred() {
-        return new DeferredPublications(this, publisher, guaranteed);
+        return new DeferredPublications(
+                this, publisher, guaranteed, persistent.map(PersistentNames::copies));
     }
 
     void declare(ClientContext context, SubscriptionSpec given) {
@@ -279,7 +281,7 @@ public final class Exchange implements AutoCloseable {
     }
 
     /** Creates a queue client for a publisher; empty if the node has no queues. */
-    Optional<QueueClient> queues(ClientContext context) {
+    Optional<NodeQueueClient> queues(ClientContext context) {
         return queues == null
                 ? Optional.empty()
                 : Optional.of(

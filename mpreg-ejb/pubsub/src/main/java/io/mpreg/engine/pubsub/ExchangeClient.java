@@ -5,7 +5,6 @@ import io.mpreg.api.Message;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.MpregRequestException;
 import io.mpreg.api.Payload;
-import io.mpreg.api.queue.QueueClient;
 import io.mpreg.api.topic.MessageListener;
 import io.mpreg.api.topic.Publication;
 import io.mpreg.api.topic.PublishReceipt;
@@ -23,6 +22,7 @@ import io.mpreg.engine.pubsub.publish.WaitingPublications;
 import io.mpreg.engine.pubsub.spi.LocalSubscription;
 import io.mpreg.engine.pubsub.spi.OrderedPublisher;
 import io.mpreg.engine.pubsub.spi.SubscriptionTerms;
+import io.mpreg.engine.queue.spi.client.NodeQueueClient;
 import io.mpreg.engine.topic.TopicPattern;
 import java.lang.reflect.Type;
 import java.time.Instant;
@@ -49,7 +49,7 @@ final class ExchangeClient implements TopicClient, OrderedPublisher {
     private final ClientContext context;
     private final WaitingPublications order;
     private final IdIndex<LocalSubscription> subscriptions = new IdIndex<>(LocalSubscription::id);
-    private volatile Optional<QueueClient> queues = Optional.empty();
+    private volatile Optional<NodeQueueClient> queues = Optional.empty();
 
     /** Number of ids at which the next purge runs. */
     private volatile int purgeAt = MIN_PURGE_SIZE;
@@ -108,8 +108,8 @@ final class ExchangeClient implements TopicClient, OrderedPublisher {
         }
     }
 
-    private Optional<QueueClient> queues() {
-        Optional<QueueClient> known = queues;
+    private Optional<NodeQueueClient> queues() {
+        Optional<NodeQueueClient> known = queues;
         if (known.isEmpty()) {
             known = exchange.queues(context);
             queues = known;

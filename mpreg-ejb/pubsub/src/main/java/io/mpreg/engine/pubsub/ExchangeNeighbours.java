@@ -4,6 +4,7 @@ import io.mpreg.api.queue.QueueClient;
 import io.mpreg.engine.cluster.Cluster;
 import io.mpreg.engine.cluster.spi.DefinitionGate;
 import io.mpreg.engine.gate.ClientContext;
+import io.mpreg.engine.queue.spi.client.NodeQueueClient;
 import io.mpreg.engine.queue.spi.client.SubscriptionQueues;
 import io.mpreg.engine.route.UnifiedRouter;
 import java.util.Optional;
@@ -19,7 +20,7 @@ import java.util.function.Function;
  * @param members the cluster; empty for a node that is alone
  */
 public record ExchangeNeighbours(
-        Optional<Function<ClientContext, QueueClient>> queues,
+        Optional<Function<ClientContext, NodeQueueClient>> queues,
         Optional<QueueClient> ownQueues,
         Optional<SubscriptionQueues> names,
         Optional<Members> members) {

@@ -95,7 +95,7 @@ final class ClientSends {
         }
         CompletableFuture<SendReceipt> outcome;
         try {
-            outcome = begin(queue, message, true);
+            outcome = begin(queue, message, options, true);
         } catch (MpregLimitException e) {
             throw StoreWait.withCallerTrace(e);
         }
@@ -113,10 +113,43 @@ final class ClientSends {
                 return refused;
             }
             return completions.forApplication(
-                    context.traffic().watch(begin(queue, message, false)));
+                    context.traffic().watch(begin(queue, message, options, false)));
         } catch (MpregException e) {
             return new RefusedStage<>(context.traffic().refused(e));
         }
+    }
+
+    void checkRoom(String queue, QueueMessage copy) {
+        checkRoom(queue, copy, checked(copy));
+    }
+
+    /* A temporary queue ends if it is full, and an arrival waits in a holding queue. */
+    private void checkRoom(String queue, QueueMessage message, QueueSend copy) {
+        if (!TemporaryQueue.isTemporary(queue) && !isArrival(message)) {
+            placement.checkRoom(queue, copy.content().size(), message.park(), () -> copy);
+        }
+    }
+
+    CompletableFuture<SendReceipt> sendAdmitted(String queue, QueueMessage copy, boolean waits) {
+        try {
+            authorize(context, queue);
+            CompletableFuture<SendReceipt> outcome =
+                    begin(queue, copy, SendOptions.ofCopy(false, true), waits);
+            return waits
+                    ? CompletableFuture.completedFuture(placement.awaitSend(outcome))
+                    : completions.forApplication(outcome).toCompletableFuture();
+        } catch (MpregException e) {
+            return CompletableFuture.failedFuture(e);
+        }
+    }
+
+    private QueueSend checked(QueueMessage message) {
+        DeliveryTerms terms = terms(message);
+        return new QueueSend(
+                id(message),
+                content(message.topic(), message),
+                terms,
+                message.timeToLive().isPresent());
     }
 
     RoutedReceipt sendVia(String topic, QueueMessage message, SendStrategy strategy) {
@@ -222,22 +255,17 @@ final class ClientSends {
      * Starts a send. The caller has already checked the permission, and has called refusal(), which
      * rejects an ordinary send early if its queue on this node is full.
      */
-    private CompletableFuture<SendReceipt> begin(String name, QueueMessage message, boolean drive) {
-        DeliveryTerms terms = terms(message);
-        QueueSend send =
-                new QueueSend(
-                        id(message),
-                        content(message.topic(), message),
-                        terms,
-                        message.timeToLive().isPresent());
+    private CompletableFuture<SendReceipt> begin(
+            String name, QueueMessage message, SendOptions how, boolean drive) {
+        QueueSend send = checked(message);
         context.traffic().payloadIn(send.content().payload().weight());
         if (isAdditional(name, message)) {
             return sendAdditional(name, message, send);
         }
         return dependsOnAbsence(name, message)
                 ? placement.whenKnown(
-                        send.content().size(), () -> dispatch(name, message, send, false))
-                : dispatch(name, message, send, drive);
+                        send.content().size(), () -> dispatch(name, message, send, how, false))
+                : dispatch(name, message, send, how, drive);
     }
 
     /*
@@ -252,7 +280,7 @@ final class ClientSends {
     }
 
     private CompletableFuture<SendReceipt> dispatch(
-            String name, QueueMessage message, QueueSend send, boolean drive) {
+            String name, QueueMessage message, QueueSend send, SendOptions how, boolean drive) {
         String destination = destination(name, message);
         if (!destination.equals(name)) {
             return exported.send(
@@ -263,12 +291,14 @@ final class ClientSends {
                     send.content());
         }
         if (isArrival(message)) {
-            return deliver(name, send, options.creates());
+            return deliver(name, send, how.creates());
         }
         return placement.send(
                 name,
                 send,
-                message.park() ? new SendOptions(options.creates(), permissions, true) : options,
+                message.park()
+                        ? new SendOptions(how.creates(), permissions, true, how.admitted())
+                        : how,
                 drive);
     }
 
@@ -299,8 +329,8 @@ final class ClientSends {
         MessageContent content = content(Optional.of(topic), message);
         context.traffic().payloadIn(content.payload().weight());
         Ulid id = id(message);
-        Supplier<CompletableFuture<RoutedReceipt>> here =
-                () -> routeHere(topic, message, strategy, terms, content, id);
+        ExportedSends.LocalPart here =
+                alone -> routeHere(topic, message, strategy, terms, content, id, alone);
         Caller sender = context.caller();
         return placement.knowsAll()
                 ? exported.route(sender, strategy, message, id, content, here)
@@ -315,7 +345,8 @@ final class ClientSends {
             SendStrategy strategy,
             DeliveryTerms terms,
             MessageContent content,
-            Ulid id) {
+            Ulid id,
+            boolean alone) {
         boolean ownLife = message.timeToLive().isPresent();
         TopicName name = TopicName.of(topic);
         // The other cluster has sent this message because a binding's pattern matches; it does not
@@ -338,6 +369,7 @@ final class ClientSends {
                 content,
                 id,
                 message.priority(),
+                alone,
                 (queue, guarantee) -> {
                     permissions.authorizeUnlessDenied(Action.SEND, queue);
                     DeliveryTerms bound =
@@ -345,18 +377,21 @@ final class ClientSends {
                                     ? terms
                                     : terms(message.guarantee(guarantee.get()));
                     QueueSend copy = new QueueSend(id, content, bound, ownLife);
-                    if (TemporaryQueue.isTemporary(queue)) {
-                        return sendAdditional(queue, message, copy);
-                    }
-                    if (isArrival(message)) {
-                        return deliver(queue, copy, false);
-                    }
-                    return placement.send(
-                            queue,
-                            copy,
-                            message.park() ? SendOptions.PARKED : SendOptions.PLAIN,
-                            false);
+                    return new TopicSender.RoutedCopy(
+                            () -> checkRoom(queue, message, copy),
+                            admitted -> sendCopy(queue, message, copy, admitted));
                 });
+    }
+
+    private CompletableFuture<SendReceipt> sendCopy(
+            String queue, QueueMessage message, QueueSend copy, boolean admitted) {
+        if (TemporaryQueue.isTemporary(queue)) {
+            return sendAdditional(queue, message, copy);
+        }
+        if (isArrival(message)) {
+            return deliver(queue, copy, false);
+        }
+        return placement.send(queue, copy, SendOptions.ofCopy(message.park(), admitted), false);
     }
 
     /**

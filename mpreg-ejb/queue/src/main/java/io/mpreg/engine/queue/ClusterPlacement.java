@@ -7,6 +7,7 @@ import io.mpreg.api.queue.QueueSpec;
 import io.mpreg.api.queue.SendReceipt;
 import io.mpreg.engine.cluster.Cluster;
 import io.mpreg.engine.cluster.spi.DefinitionGate;
+import io.mpreg.engine.cluster.spi.ReleaseLevel;
 import io.mpreg.engine.consensus.spi.ReplicaDisk;
 import io.mpreg.engine.gate.Gate;
 import io.mpreg.engine.gate.Permissions;
@@ -284,6 +285,20 @@ final class ClusterPlacement implements QueuePlacement {
         return isShared(name)
                 ? cluster.sends.send(name, send, options, drive)
                 : lone.send(name, send, options, drive);
+    }
+
+    @Override
+    public void checkRoom(String name, int size, boolean park, Supplier<QueueSend> copy) {
+        if (isShared(name)) {
+            cluster.sends.checkRoom(name, size, park, copy);
+        } else {
+            lone.checkRoom(name, size, park, copy);
+        }
+    }
+
+    @Override
+    public boolean hasReached(ReleaseLevel level) {
+        return cluster.context.cluster().releaseGate().hasReached(level);
     }
 
     @Override

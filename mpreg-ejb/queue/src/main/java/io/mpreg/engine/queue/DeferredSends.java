@@ -9,6 +9,7 @@ import io.mpreg.api.queue.QueueSpec;
 import io.mpreg.api.queue.QueueType;
 import io.mpreg.api.queue.SendStrategy;
 import io.mpreg.api.queue.temporary.TemporaryQueue;
+import io.mpreg.engine.cluster.spi.ReleaseLevel;
 import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.queue.cluster.send.ParkedSends;
 import io.mpreg.engine.queue.cluster.send.Parking;
@@ -18,6 +19,7 @@ import io.mpreg.engine.queue.live.QueueArguments;
 import io.mpreg.engine.queue.live.QueueContext;
 import io.mpreg.engine.queue.live.QueueSend;
 import io.mpreg.engine.queue.live.SendTerms;
+import io.mpreg.engine.queue.spi.DeliveryTerms;
 import io.mpreg.engine.queue.spi.MessageContent;
 import io.mpreg.engine.queue.spi.QueueEngineSettings;
 import io.mpreg.engine.queue.spi.SendOrigin;
@@ -73,9 +75,12 @@ public final class DeferredSends {
     /** A message and its room in a queue. Used by one thread at a time. */
     public static final class Reservation {
         private final String name;
-        private final QueueMessage message;
-        private final MessageContent content;
+        private QueueMessage message;
+        private MessageContent content;
         private final boolean restored;
+
+        /** True for the copy of a fan-out, which its queue takes even if it is full by then. */
+        private final boolean admitted;
 
         /** True for the copy of a temporary queue, which looks for room only in the commit. */
         private final boolean additional;
@@ -90,6 +95,7 @@ public final class DeferredSends {
             this.restored = restored;
             this.additional = copy && TemporaryQueue.isTemporary(name);
             this.name = name;
+            this.admitted = (copy && !additional) || isForName();
             this.message = message;
             this.content = content(message);
         }
@@ -101,6 +107,17 @@ public final class DeferredSends {
 
         public QueueMessage message() {
             return message;
+        }
+
+        /** Returns whether the queue is that of a persistent name. */
+        public boolean isForName() {
+            return QueueKind.of(name).isSubscription();
+        }
+
+        /** Replaces the message by a later form of it. */
+        public void renew(QueueMessage later) {
+            message = later;
+            content = content(later);
         }
 
         public Ulid messageId() {
@@ -194,6 +211,14 @@ public final class DeferredSends {
         return placement.lacksBindings();
     }
 
+    /**
+     * Returns whether a commit writes to persistent names. A node of 0.4.0 that took it over would
+     * store those copies in the wrong form.
+     */
+    public boolean writesNames() {
+        return placement.hasReached(ReleaseLevel.V0_5);
+    }
+
     /** Returns whether this node knows all queues and bindings now. */
     public boolean knowsAll() {
         return placement.knowsAll();
@@ -241,9 +266,15 @@ public final class DeferredSends {
 
     private Reservation reserveRoom(String queue, QueueMessage given, boolean copy) {
         QueueMessage message = withDefaults(queue, given);
-        SendTerms.of(message, shared);
+        DeliveryTerms terms = SendTerms.of(message, shared);
         Reservation reservation = new Reservation(queue, message, false, copy);
         if (reservation.additional) {
+            return reservation;
+        }
+        // Pub/sub has checked a name for room. It keeps none, so that a transaction may have more
+        // publications than the limit of a name whose subscriber keeps up.
+        if (reservation.isForName()) {
+            placement.parking().checkRoom(queue);
             return reservation;
         }
         // A FIRE_AND_FORGET message is delivered at once or dropped, so it needs no reserved room.
@@ -256,6 +287,15 @@ public final class DeferredSends {
         }
         try {
             placement.parking().checkRoom(queue);
+            if (copy && !destination.name().equals(queue)) {
+                placement.checkRoom(
+                        queue,
+                        reservation.size(),
+                        true,
+                        () ->
+                                new QueueSend(
+                                        reservation.messageId(), reservation.content, terms, true));
+            }
             if (message.topic().isEmpty()) {
                 destination.writer().checkGuarantee(message.guarantee());
             }
@@ -294,7 +334,10 @@ public final class DeferredSends {
      * {@code waits} is set.
      */
     public void checkMajority(Reservation send, boolean waits) {
-        placement.parking().checkMajority(send.name, waits);
+        // A name never refuses a plain publication.
+        if (!send.isForName() || send.message.guarantee() != Guarantee.FIRE_AND_FORGET) {
+            placement.parking().checkMajority(send.name, waits);
+        }
     }
 
     /** Throws if a message would be parked because this node knows no owner of its queue. */
@@ -360,13 +403,13 @@ public final class DeferredSends {
     }
 
     /*
-     * Drops a message whose temporary queue has ended. Only a node without a cluster finds that out
+     * Drops a message whose temporary queue or persistent name has ended. Only a node without a cluster finds that out
      * here. A member gets a parking queue from pinDestination instead, and ParkedMessages drops the
      * message once the end of its queue is certain.
      */
     private boolean dropIfEnded(Reservation reservation, Map<String, LiveQueue> pinned) {
         boolean ended =
-                TemporaryQueue.isTemporary(reservation.name)
+                (TemporaryQueue.isTemporary(reservation.name) || reservation.isForName())
                         && pinned.computeIfAbsent(reservation.name, placement::pinDestination)
                                 == null;
         if (ended) {
@@ -430,7 +473,8 @@ public final class DeferredSends {
             send =
                     Parking.wrap(
                             reservation.additional ? send.asAdditional() : send,
-                            reservation.firstSender);
+                            reservation.firstSender,
+                            reservation.admitted);
         }
         reservation.take(queue, send.content().size(), true);
         return new AtomicSends.Member(

@@ -59,7 +59,7 @@ final class ExportedSends {
             Optional<SendStrategy> strategy,
             QueueMessage message,
             MessageContent content) {
-        return port.store(link, port.entry(link, name, strategy, message, content));
+        return port.store(link, port.entry(link, name, strategy, message, content), false);
     }
 
     /** Returns the queues and link queues that a send by topic would reach. */
@@ -77,18 +77,29 @@ final class ExportedSends {
                 .toList();
     }
 
-    /** Sends by topic. It fails if a link queue refuses, even if other queues have the message. */
+    /** The part of a send by topic that goes to this cluster's queues. */
+    interface LocalPart {
+
+        /** Sends it, and is told whether no other cluster gets the message. */
+        CompletableFuture<RoutedReceipt> send(boolean alone);
+    }
+
+    /** Sends by topic. If a queue or a link queue is known to be full, none gets the message. */
     CompletableFuture<RoutedReceipt> route(
             Caller sender,
             SendStrategy strategy,
             QueueMessage message,
             Ulid id,
             MessageContent content,
-            Supplier<CompletableFuture<RoutedReceipt>> here) {
+            LocalPart here) {
         QueueExport.Diversion way = divert(sender, strategy, message.priority(), id, content);
+        boolean fansOut = way.linkQueues().size() > (way.here() ? 0 : 1);
+        if (fansOut) {
+            way.linkQueues().forEach(port::checkRoom);
+        }
         CompletableFuture<RoutedReceipt> all =
                 way.here()
-                        ? here.get()
+                        ? here.send(!fansOut)
                         : CompletableFuture.completedFuture(
                                 new RoutedReceipt(
                                         id,
@@ -96,15 +107,21 @@ final class ExportedSends {
                                         List.of(),
                                         List.of(),
                                         strategy));
+        if (all.isCompletedExceptionally()) {
+            return all;
+        }
         for (String link : way.linkQueues()) {
             all =
                     all.thenCombine(
-                            send(
+                            port.store(
                                     link,
-                                    content.topic().orElseThrow(),
-                                    Optional.of(strategy),
-                                    message.messageId(id),
-                                    content),
+                                    port.entry(
+                                            link,
+                                            content.topic().orElseThrow(),
+                                            Optional.of(strategy),
+                                            message.messageId(id),
+                                            content),
+                                    fansOut),
                             (before, sent) ->
                                     new RoutedReceipt(
                                             id,

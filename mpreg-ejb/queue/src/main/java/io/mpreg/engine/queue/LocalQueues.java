@@ -270,6 +270,17 @@ final class LocalQueues implements NodeQueueClient {
     }
 
     @Override
+    public void checkRoom(String queue, QueueMessage copy) {
+        sends.checkRoom(queue, copy);
+    }
+
+    @Override
+    public CompletableFuture<SendReceipt> sendAdmitted(
+            String queue, QueueMessage copy, boolean waits) {
+        return sends.sendAdmitted(queue, copy, waits);
+    }
+
+    @Override
     public CompletableFuture<SendReceipt> bury(Headers headers, Payload payload, String reason) {
         return placement.send(
                 QueueEngineSettings.UNROUTABLE,

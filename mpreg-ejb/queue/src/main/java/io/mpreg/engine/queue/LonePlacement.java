@@ -26,7 +26,6 @@ import io.mpreg.engine.queue.live.QueueReplication;
 import io.mpreg.engine.queue.live.QueueSend;
 import io.mpreg.engine.queue.spi.QueueEngineSettings;
 import io.mpreg.engine.queue.spi.QueueSubscription;
-import io.mpreg.engine.queue.spi.SendOrigin;
 import io.mpreg.engine.queue.spi.StoredQueue;
 import io.mpreg.engine.queue.spi.client.ConsumerEnd;
 import io.mpreg.engine.queue.spi.client.NodeConsumer;
@@ -195,7 +194,15 @@ record LonePlacement(ServedQueues served) implements QueuePlacement {
         if (queue == null && options.creates()) {
             create(served.implicit(name), options.sender());
         }
-        return send.writeTo(queue == null ? served.get(name) : queue, SendOrigin.HERE, drive);
+        return options.write(send, queue == null ? served.get(name) : queue, drive);
+    }
+
+    @Override
+    public void checkRoom(String name, int size, boolean park, Supplier<QueueSend> copy) {
+        LiveQueue queue = served.find(name);
+        if (queue != null && !queue.writer().hasRoom(size)) {
+            queue.writer().checkRoom(copy.get());
+        }
     }
 
     @Override

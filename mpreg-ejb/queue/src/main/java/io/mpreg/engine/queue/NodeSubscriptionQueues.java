@@ -27,6 +27,7 @@ import io.mpreg.engine.queue.spi.client.NameStanding;
 import io.mpreg.engine.queue.spi.client.NodeConsumer;
 import io.mpreg.engine.queue.spi.client.NodeDelivery;
 import io.mpreg.engine.queue.spi.client.NodeQueueClient;
+import io.mpreg.engine.queue.spi.client.OrderedSends;
 import io.mpreg.engine.queue.spi.client.QueuePage;
 import io.mpreg.engine.queue.spi.client.SubscriptionQueues;
 import io.mpreg.engine.queue.state.ConsumerState.Seat;
@@ -53,6 +54,7 @@ final class NodeSubscriptionQueues implements SubscriptionQueues {
     private static final int PAGE = 256;
 
     private final QueuePlacement placement;
+    private final ExportedSends exported;
     private final QueueContext shared;
     private final ClientContext context;
     private final NodeQueueClient client;
@@ -60,10 +62,12 @@ final class NodeSubscriptionQueues implements SubscriptionQueues {
 
     NodeSubscriptionQueues(
             QueuePlacement placement,
+            ExportedSends exported,
             ClientContext node,
             NodeQueueClient client,
             Supplier<NameStanding> standing) {
         this.placement = placement;
+        this.exported = exported;
         this.shared = placement.served().shared();
         this.context = node;
         this.client = client;
@@ -146,12 +150,33 @@ final class NodeSubscriptionQueues implements SubscriptionQueues {
     }
 
     @Override
-    public CompletableFuture<SendReceipt> send(String queue, Entry message) {
+    public CompletableFuture<SendReceipt> send(String queue, Entry message, WhenFull whenFull) {
         try {
-            return placement.send(queue, send(message), SendOptions.PLAIN, false);
+            if (whenFull == WhenFull.HOLD) {
+                return exported.port()
+                        .deliver(
+                                new OrderedSends.Send(
+                                        queue,
+                                        message.id(),
+                                        message.content(),
+                                        message.terms(),
+                                        true,
+                                        null,
+                                        false));
+            }
+            return placement.send(
+                    queue,
+                    send(message),
+                    SendOptions.ofCopy(false, whenFull == WhenFull.EXCEED),
+                    false);
         } catch (MpregException e) {
             return CompletableFuture.failedFuture(e);
         }
+    }
+
+    @Override
+    public void checkRoom(String queue, int size, Supplier<Entry> message) {
+        placement.checkRoom(queue, size, false, () -> send(message.get()));
     }
 
     private static QueueSend send(Entry message) {

@@ -3,7 +3,6 @@ package io.mpreg.engine.queue;
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.NodeInfo;
 import io.mpreg.api.queue.QueueBinding;
-import io.mpreg.api.queue.QueueClient;
 import io.mpreg.api.queue.QueueSettings;
 import io.mpreg.api.queue.QueueSpec;
 import io.mpreg.api.queue.SendStrategy;
@@ -149,7 +148,7 @@ public final class QueueEngine implements AutoCloseable {
     }
 
     /** Creates a client whose sends never create a queue. */
-    public QueueClient existing(ClientContext context) {
+    public NodeQueueClient nonCreating(ClientContext context) {
         return client(context, false);
     }
 
@@ -178,7 +177,8 @@ public final class QueueEngine implements AutoCloseable {
 
     /** Creates the port of pub/sub to the queues of its persistent names; it acts as the node. */
     public SubscriptionQueues subscriptions(ClientContext node) {
-        return new NodeSubscriptionQueues(placement, node, client(node, false), () -> standing);
+        return new NodeSubscriptionQueues(
+                placement, exported, node, client(node, false), () -> standing);
     }
 
     /** Begins to follow the declarations of applications, before the cluster starts. */

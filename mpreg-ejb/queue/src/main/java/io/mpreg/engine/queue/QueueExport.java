@@ -63,7 +63,12 @@ public interface QueueExport {
         return message;
     }
 
-    default CompletableFuture<SendReceipt> store(String linkQueue, QueueMessage entry) {
+    /** Throws if this node knows that a link queue is full. */
+    default void checkRoom(String linkQueue) {}
+
+    /** Stores an entry; an admitted one has passed {@link #checkRoom}, and may exceed the limit. */
+    default CompletableFuture<SendReceipt> store(
+            String linkQueue, QueueMessage entry, boolean admitted) {
         throw new IllegalStateException("no send is diverted to " + linkQueue);
     }
 

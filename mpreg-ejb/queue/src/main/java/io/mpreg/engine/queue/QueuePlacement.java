@@ -3,14 +3,17 @@ package io.mpreg.engine.queue;
 import io.mpreg.api.MpregRequestException;
 import io.mpreg.api.queue.QueueBinding;
 import io.mpreg.api.queue.QueueSpec;
+import io.mpreg.engine.cluster.spi.ReleaseLevel;
 import io.mpreg.engine.gate.Permissions;
 import io.mpreg.engine.queue.backup.QueueHomes;
 import io.mpreg.engine.queue.cluster.OwnerRequests;
 import io.mpreg.engine.queue.cluster.consume.ConsumerRequest;
 import io.mpreg.engine.queue.cluster.send.OrderedSender;
+import io.mpreg.engine.queue.cluster.send.SendOptions;
 import io.mpreg.engine.queue.host.QueueEditor;
 import io.mpreg.engine.queue.host.UnusedQueues;
 import io.mpreg.engine.queue.live.LiveQueue;
+import io.mpreg.engine.queue.live.QueueSend;
 import io.mpreg.engine.queue.spi.QueueSubscription;
 import io.mpreg.engine.queue.spi.client.NodeConsumer;
 import io.mpreg.engine.queue.spi.client.QueueHolds;
@@ -96,6 +99,21 @@ interface QueuePlacement
     void awaitCreation(String name);
 
     // Sends
+
+    /**
+     * Throws if this node knows that a queue would refuse a copy now. It reserves nothing and asks
+     * no other node. A fan-out checks all its queues, and then sends {@linkplain
+     * SendOptions#admitted admitted} copies.
+     *
+     * @param park true if the copy may wait on this node's disk for an absent owner
+     * @param copy is called only if the size alone does not decide
+     */
+    void checkRoom(String name, int size, boolean park, Supplier<QueueSend> copy);
+
+    /** Returns whether all nodes run a release or a later one. */
+    default boolean hasReached(ReleaseLevel level) {
+        return true;
+    }
 
     /** Waits for the outcome of a send. */
     <T> T awaitSend(CompletableFuture<T> sent);

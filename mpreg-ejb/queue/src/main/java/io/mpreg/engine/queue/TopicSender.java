@@ -37,13 +37,15 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Function;
 
 /**
  * Sends to the queues that are bound to a topic.
  *
  * <p>The send fails if a queue is away, full or refuses its copy for another reason, as a
- * guaranteed publication does. It passes over a queue that has just been deleted, or that a rule
- * denies to the sender, unless no other is left.
+ * guaranteed publication does. With several queues it checks all for room first, so that such a
+ * refusal has no effect. It passes over a queue that has just been deleted, or that a rule denies
+ * to the sender, unless no other is left.
  *
  * <p>Temporary queues take no part in any of that. Each gets an additional copy, unless the send
  * has failed at once.
@@ -68,6 +70,8 @@ final class TopicSender {
 
     /**
      * Sends by the bindings that this node has; call it through {@link QueuePlacement#whenKnown}.
+     *
+     * @param alone false if other clusters get the message too
      */
     CompletableFuture<RoutedReceipt> send(
             TopicName topic,
@@ -75,8 +79,9 @@ final class TopicSender {
             MessageContent content,
             Ulid id,
             int priority,
+            boolean alone,
             BoundQueueSender sender) {
-        return attempt(new Routed(topic, strategy, content, id, priority, sender, false), 0);
+        return attempt(new Routed(topic, strategy, content, id, priority, alone, sender, false), 0);
     }
 
     /** Returns the names of the queues that a send would reach, and sends nothing. */
@@ -93,10 +98,13 @@ final class TopicSender {
         BoundQueueSender check =
                 (queue, guarantee) -> {
                     sender.authorizeUnlessDenied(Action.SEND, queue);
-                    return unsent;
+                    return new RoutedCopy(() -> {}, admitted -> unsent);
                 };
         return StoreWait.await(
-                        attempt(new Routed(topic, strategy, content, id, priority, check, true), 0))
+                        attempt(
+                                new Routed(
+                                        topic, strategy, content, id, priority, true, check, true),
+                                0))
                 .queues();
     }
 
@@ -219,9 +227,32 @@ final class TopicSender {
 
     private static CompletableFuture<RoutedReceipt> copies(
             Routed routed, List<CandidateQueue> chosen, Duration time) {
-        List<CompletableFuture<SendReceipt>> outcomes = new ArrayList<>(chosen.size());
+        // The refusal of a single queue has no effect by itself, so that queue keeps its exact
+        // limit.
+        boolean fansOut = chosen.size() > 1 || !routed.alone;
+        List<RoutedCopy> copies = new ArrayList<>(chosen.size());
+        Map<String, MpregException> refusals = new LinkedHashMap<>(0);
         for (CandidateQueue queue : chosen) {
-            outcomes.add(begin(routed, queue.name(), queue.binding().guarantee()));
+            try {
+                RoutedCopy copy = routed.sender.copy(queue.name(), queue.binding().guarantee());
+                if (fansOut) {
+                    copy.checkRoom.run();
+                }
+                copies.add(copy);
+            } catch (MpregException e) {
+                copies.add(new RoutedCopy(() -> {}, admitted -> CompletableFuture.failedFuture(e)));
+                if (fansOut && !isPassedOver(e)) {
+                    refusals.put(queue.name(), e);
+                }
+            }
+        }
+        if (!refusals.isEmpty()) {
+            return CompletableFuture.failedFuture(
+                    incomplete(routed, refusals.values().iterator().next(), List.of(), refusals));
+        }
+        List<CompletableFuture<SendReceipt>> outcomes = new ArrayList<>(chosen.size());
+        for (RoutedCopy copy : copies) {
+            outcomes.add(copy.begin(fansOut));
         }
         CompletableFuture<?> all = outcomes.size() == 1 ? outcomes.get(0) : Futures.allOf(outcomes);
         return all.handle((done, failure) -> receipt(routed, chosen, time, outcomes));
@@ -230,7 +261,7 @@ final class TopicSender {
     private static CompletableFuture<SendReceipt> begin(
             Routed routed, String queue, Optional<Guarantee> guarantee) {
         try {
-            return routed.sender.send(queue, guarantee);
+            return routed.sender.copy(queue, guarantee).begin(false);
         } catch (MpregException e) {
             return CompletableFuture.failedFuture(e);
         }
@@ -262,11 +293,15 @@ final class TopicSender {
             throw failures.values().iterator().next();
         }
         for (MpregException failure : failures.values()) {
-            if (failure.code() != ErrorCode.FORBIDDEN && failure.code() != ErrorCode.NOT_FOUND) {
+            if (!isPassedOver(failure)) {
                 throw incomplete(routed, failure, reached, failures);
             }
         }
         return routed.receipt(reached, List.copyOf(patterns), time);
+    }
+
+    private static boolean isPassedOver(MpregException failure) {
+        return failure.code() == ErrorCode.FORBIDDEN || failure.code() == ErrorCode.NOT_FOUND;
     }
 
     private static MpregException incomplete(
@@ -376,7 +411,23 @@ final class TopicSender {
 
     /** The sender of one copy, which gets the guarantee of the queue's binding. */
     interface BoundQueueSender {
-        CompletableFuture<SendReceipt> send(String queue, Optional<Guarantee> guarantee);
+        RoutedCopy copy(String queue, Optional<Guarantee> guarantee);
+    }
+
+    /**
+     * A copy that is not sent yet.
+     *
+     * @param send takes whether the copy has passed its check for room
+     */
+    record RoutedCopy(Runnable checkRoom, Function<Boolean, CompletableFuture<SendReceipt>> send) {
+
+        CompletableFuture<SendReceipt> begin(boolean admitted) {
+            try {
+                return send.apply(admitted);
+            } catch (MpregException e) {
+                return CompletableFuture.failedFuture(e);
+            }
+        }
     }
 
     /** One topic-routed send. */
@@ -386,6 +437,7 @@ final class TopicSender {
             MessageContent content,
             Ulid id,
             int priority,
+            boolean alone,
             BoundQueueSender sender,
             boolean dryRun) {
 

@@ -2,6 +2,7 @@ package io.mpreg.engine.transaction;
 
 import io.mpreg.api.Correlation;
 import io.mpreg.api.ErrorCode;
+import io.mpreg.api.Guarantee;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.MpregRequestException;
 import io.mpreg.api.queue.Durability;
@@ -18,12 +19,14 @@ import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.gate.Permissions;
 import io.mpreg.engine.gate.PrincipalHeader;
 import io.mpreg.engine.queue.DeferredSends;
+import io.mpreg.engine.queue.spi.client.PublicationProgress;
 import io.mpreg.engine.topic.SegmentMatcher;
 import io.mpreg.wire.name.TopicGrammar;
 import io.mpreg.wire.transaction.DeferredCall;
 import io.mpreg.wire.transaction.EarlyDeclaration;
 import io.mpreg.wire.transaction.RefusalKind;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;
@@ -69,7 +72,7 @@ final class OperationRunner {
                 && strategy(routed) != SendStrategy.FANOUT_ALL) {
             queues.route(contexts.apply(sender), routed.message(), SendStrategy.FANOUT_ALL);
         } else {
-            admit(sender, operation).release();
+            admit(sender, operation, false).release();
         }
     }
 
@@ -97,12 +100,26 @@ final class OperationRunner {
         return contexts.apply(sender);
     }
 
-    /** Checks an operation, chooses its queues and takes their capacity. */
-    AdmittedOperation admit(Caller sender, DeferredOperation given) {
+    /** Returns whether some operations include a guaranteed publication. */
+    static boolean hasGuaranteed(Collection<? extends DeferredOperation> operations) {
+        return operations.stream().anyMatch(OperationRunner::isGuaranteed);
+    }
+
+    private static boolean isGuaranteed(DeferredOperation operation) {
+        return operation instanceof DeferredOperation.Publish publish
+                && publish.publication().guarantee() != Guarantee.FIRE_AND_FORGET;
+    }
+
+    /**
+     * Checks an operation, chooses its queues and takes their capacity.
+     *
+     * @param besideGuaranteed true if its first phase has a guaranteed publication. A plain one
+     *     then reaches the names in that phase too, so that it is not overtaken
+     */
+    AdmittedOperation admit(Caller sender, DeferredOperation given, boolean besideGuaranteed) {
         ClientContext context = contexts.apply(sender);
         DeferredOperation operation = stamped(sender, given);
         List<DeferredSends.Reservation> sends = new ArrayList<>(1);
-        AdmittedOperation admitted = new AdmittedOperation(operation, sends);
         try {
             switch (operation.kind()) {
                 case SEND ->
@@ -117,25 +134,35 @@ final class OperationRunner {
                         sends.add(queues.reserveCopy(queue, message(queue, operation)));
                     }
                 }
-                case PUBLISH ->
-                        targets.check(
-                                        context,
-                                        ((DeferredOperation.Publish) operation).publication())
-                                .forEach(
-                                        queue ->
-                                                sends.add(
-                                                        queues.reserveCopy(
-                                                                queue, message(queue, operation))));
+                case PUBLISH -> {
+                    for (String queue : receivers(context, operation, false, besideGuaranteed)) {
+                        sends.add(queues.reserveCopy(queue, message(queue, operation)));
+                    }
+                }
                 case INVALIDATE -> targets.check(context, (DeferredOperation.Invalidate) operation);
                 case CALL ->
                         targets.check(
                                 context, DeferredCall.request((DeferredOperation.Call) operation));
             }
         } catch (RuntimeException e) {
-            admitted.release();
+            sends.forEach(DeferredSends.Reservation::release);
             throw e;
         }
-        return admitted;
+        return new AdmittedOperation(operation, sends);
+    }
+
+    /** Checks a publication, and returns the queues of its first phase. */
+    private List<String> receivers(
+            ClientContext context,
+            DeferredOperation publish,
+            boolean committed,
+            boolean besideGuaranteed) {
+        boolean withNames = (besideGuaranteed || isGuaranteed(publish)) && queues.writesNames();
+        return targets
+                .check(context, ((DeferredOperation.Publish) publish).publication(), committed)
+                .stream()
+                .filter(queue -> withNames || !PublicationProgress.isName(queue))
+                .toList();
     }
 
     /** Checks an early operation as far as a node can that does not know its cluster. */
@@ -214,9 +241,7 @@ final class OperationRunner {
         }
         return operation instanceof DeferredOperation.Send send
                 ? List.of(queues.destination(context, send.queue(), send.message()))
-                : List.copyOf(
-                        targets.check(
-                                context, ((DeferredOperation.Publish) operation).publication()));
+                : receivers(context, operation, true, true);
     }
 
     /**
@@ -237,8 +262,9 @@ final class OperationRunner {
     }
 
     /** Admits an operation whose first phase is done. The second phase checks it. */
-    AdmittedOperation resume(Caller sender, DeferredOperation operation) {
-        return new AdmittedOperation(stamped(sender, operation), List.of());
+    AdmittedOperation resume(
+            Caller sender, DeferredOperation operation, PublicationProgress progress) {
+        return new AdmittedOperation(stamped(sender, operation), List.of(), progress);
     }
 
     private SendStrategy strategy(DeferredOperation.SendVia routed) {
@@ -247,7 +273,7 @@ final class OperationRunner {
 
     private QueueMessage message(String queue, DeferredOperation operation) {
         if (operation instanceof DeferredOperation.Publish publish) {
-            return targets.copy(publish.publication());
+            return targets.copy(queue, publish.publication());
         }
         if (operation instanceof DeferredOperation.Send send) {
             return queues.entry(queue, send.queue(), Optional.empty(), send.message());
@@ -277,6 +303,12 @@ final class OperationRunner {
         List<DeferredSends.Reservation> sends = new ArrayList<>();
         for (AdmittedOperation one : operations) {
             sends.addAll(one.sends());
+            for (DeferredSends.Reservation send : one.sends()) {
+                // A name's copy has the time of the publication, which is that of the commit.
+                if (send.isForName()) {
+                    send.renew(message(send.name(), one.operation()));
+                }
+            }
             if (one.operation() instanceof DeferredOperation.Invalidate invalidation) {
                 try {
                     invalidate(sender, invalidation);
@@ -288,6 +320,11 @@ final class OperationRunner {
                 }
             }
         }
+        sends.stream()
+                .filter(DeferredSends.Reservation::isForName)
+                .map(DeferredSends.Reservation::name)
+                .distinct()
+                .forEach(targets::awaitEarlier);
         return queues.send(sends, note, age, least);
     }
 
@@ -296,13 +333,13 @@ final class OperationRunner {
     }
 
     /** Runs the second phase of an operation, if it has one. */
-    void dispatch(Caller sender, DeferredOperation operation) {
+    void dispatch(Caller sender, DeferredOperation operation, PublicationProgress progress) {
         // This thread may be working for another request. Clear its correlation id, so that the
         // operation does not appear in that request's timeline.
         Object before = Correlation.enter(null);
         try {
             if (operation instanceof DeferredOperation.Publish publish) {
-                targets.publish(contexts.apply(sender), publish.publication());
+                targets.publish(contexts.apply(sender), publish.publication(), progress);
             } else if (operation instanceof DeferredOperation.Call call) {
                 targets.submit(contexts.apply(sender), DeferredCall.request(call), call.id());
             }

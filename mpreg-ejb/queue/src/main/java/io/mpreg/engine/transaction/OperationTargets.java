@@ -7,6 +7,7 @@ import io.mpreg.api.topic.Publication;
 import io.mpreg.api.topic.SubscriptionSpec;
 import io.mpreg.api.transaction.DeferredOperation;
 import io.mpreg.engine.gate.ClientContext;
+import io.mpreg.engine.queue.spi.client.PublicationProgress;
 import java.util.Set;
 
 /**
@@ -14,14 +15,21 @@ import java.util.Set;
  * through the gate.
  */
 public interface OperationTargets {
-    /** Checks a publication, and returns the names of the queues that get a copy. */
-    Set<String> check(ClientContext context, Publication publication);
+    /**
+     * Checks a publication, and returns the bound queues and those of names that get a copy.
+     *
+     * @param committed false to refuse it if a name or a link queue is full
+     */
+    Set<String> check(ClientContext context, Publication publication, boolean committed);
 
     /** Makes the checks of a publication that do not depend on its receivers. */
     void checkEarly(ClientContext context, Publication publication);
 
-    /** Returns the message that a bound queue gets for a publication. */
-    QueueMessage copy(Publication publication);
+    /** Returns the message that a queue gets for a publication now. */
+    QueueMessage copy(String queue, Publication publication);
+
+    /** Waits for the publications that are on their way from this node to a name's queue. */
+    void awaitEarlier(String queue);
 
     /** Checks an invalidation. */
     void check(ClientContext context, DeferredOperation.Invalidate invalidation);
@@ -29,8 +37,8 @@ public interface OperationTargets {
     /** Checks a durable request. */
     void check(ClientContext context, RpcRequest request);
 
-    /** Publishes to all receivers except the queues of this node. */
-    void publish(ClientContext context, Publication publication);
+    /** Publishes to the receivers that lack the message, except the bound queues. */
+    void publish(ClientContext context, Publication publication, PublicationProgress progress);
 
     /** Drops cache entries. */
     void invalidate(ClientContext context, DeferredOperation.Invalidate invalidation);

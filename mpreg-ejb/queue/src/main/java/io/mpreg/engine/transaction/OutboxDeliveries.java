@@ -6,11 +6,14 @@ import io.mpreg.api.Ulid;
 import io.mpreg.api.queue.Durability;
 import io.mpreg.api.transaction.DeferredOperation;
 import io.mpreg.engine.gate.Caller;
+import io.mpreg.engine.memory.RecentMap;
 import io.mpreg.engine.queue.DeferredSends;
+import io.mpreg.engine.queue.spi.client.PublicationProgress;
 import io.mpreg.wire.transaction.DeliveryOrder;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -34,6 +37,8 @@ final class OutboxDeliveries {
     /** The operations of one write; their ids fit into a record of the smallest journal. */
     private static final int BATCH = 200;
 
+    private static final int MAX_UNFINISHED = 10_000;
+
     final LongAdder delivered = new LongAdder();
     final LongAdder duplicates = new LongAdder();
     private final OperationRunner runner;
@@ -43,6 +48,13 @@ final class OutboxDeliveries {
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition ended = lock.newCondition();
     private final Set<Ulid> inFlight = new HashSet<>();
+
+    /**
+     * The publications whose second phase has failed. One that is displaced here repeats that
+     * phase, as after a restart.
+     */
+    private final Map<Ulid, PublicationProgress> unfinished =
+            Collections.synchronizedMap(RecentMap.lastAdded(MAX_UNFINISHED));
 
     OutboxDeliveries(
             OperationRunner runner, DeferredSends store, DeliveredIds ids, EarlyCommits early) {
@@ -89,8 +101,13 @@ final class OutboxDeliveries {
             List<AdmittedOperation> admitted,
             Refusals refusals) {
         Set<String> undeclared = early.undeclared(sender.application());
+        boolean guaranteed = OperationRunner.hasGuaranteed(operations);
         for (DeferredOperation one : operations) {
-            boolean stored = ids.contains(one.id());
+            boolean stored =
+                    ids.contains(one.id())
+                            || (one instanceof DeferredOperation.Publish
+                                    && (ids.contains(namesId(one))
+                                            || unfinished.containsKey(one.id())));
             if (OperationRunner.isDispatched(one) ? ids.contains(dispatchId(one)) : stored) {
                 duplicates.increment();
             } else if (EarlyCommits.target(one).filter(undeclared::contains).isPresent()) {
@@ -105,8 +122,8 @@ final class OutboxDeliveries {
                         () ->
                                 admitted.add(
                                         stored
-                                                ? runner.resume(sender, one)
-                                                : admitNew(sender, one)));
+                                                ? runner.resume(sender, one, progress(one))
+                                                : admitNew(sender, one, guaranteed)));
             }
         }
     }
@@ -116,8 +133,9 @@ final class OutboxDeliveries {
      * queue has no leader, or if the queue of an ordered message has no known owner. The outbox
      * relay tries again by itself, and a wait here would delay its other destinations.
      */
-    private AdmittedOperation admitNew(Caller sender, DeferredOperation operation) {
-        AdmittedOperation admitted = runner.admit(sender, operation);
+    private AdmittedOperation admitNew(
+            Caller sender, DeferredOperation operation, boolean besideGuaranteed) {
+        AdmittedOperation admitted = runner.admit(sender, operation, besideGuaranteed);
         if (operation instanceof DeferredOperation.Invalidate invalidation) {
             // As a part of the batch's write, its refusal would fail all other operations.
             runner.invalidate(sender, invalidation);
@@ -187,7 +205,11 @@ final class OutboxDeliveries {
                                 one ->
                                         !one.sends().isEmpty()
                                                 || !OperationRunner.isDispatched(one.operation()))
-                        .map(one -> one.operation().id())
+                        .map(
+                                one ->
+                                        one.progress().hasNames()
+                                                ? namesId(one.operation())
+                                                : one.operation().id())
                         .toList();
         if (done.isEmpty()) {
             return;
@@ -245,7 +267,8 @@ final class OutboxDeliveries {
                 late.attempt(
                         operation,
                         () -> {
-                            runner.dispatch(sender, operation);
+                            runner.dispatch(sender, operation, one.progress());
+                            unfinished.remove(operation.id());
                             done.add(dispatchId(operation));
                         });
             }
@@ -253,7 +276,7 @@ final class OutboxDeliveries {
         for (AdmittedOperation one : admitted) {
             MpregException refusal = late.byId.get(one.operation().id());
             if (refusal != null) {
-                refusals.add(one.operation(), refusal);
+                refusals.add(one.operation(), interrupted(one, refusal));
             }
         }
         if (!done.isEmpty()) {
@@ -267,6 +290,34 @@ final class OutboxDeliveries {
                 remember(ref, source(sender), done);
             }
         }
+    }
+
+    /** Keeps the progress of a publication that has had an effect, and says so in its refusal. */
+    private MpregException interrupted(AdmittedOperation one, MpregException refusal) {
+        if (one.progress().isUntouched()) {
+            return refusal;
+        }
+        unfinished.put(one.operation().id(), one.progress());
+        Map<String, Object> details = new HashMap<>(refusal.details());
+        details.put("uncertain", true);
+        return MpregException.of(
+                refusal.code(), String.valueOf(refusal.getMessage()), details, refusal);
+    }
+
+    private PublicationProgress progress(DeferredOperation resumed) {
+        PublicationProgress progress = unfinished.get(resumed.id());
+        if (progress == null) {
+            progress = new PublicationProgress();
+            if (ids.contains(namesId(resumed))) {
+                progress.reachedNames();
+            }
+        }
+        return progress;
+    }
+
+    /* The id of a first phase that has written to persistent names. Under the operation's own id, which is all that 0.4.0 has stored, the names still need their copies. */
+    private static Ulid namesId(DeferredOperation operation) {
+        return new Ulid(~operation.id().high(), operation.id().low());
     }
 
     private static Ulid dispatchId(DeferredOperation operation) {

@@ -2,6 +2,7 @@ package io.mpreg.engine.transaction;
 
 import io.mpreg.api.MpregException;
 import io.mpreg.api.Ulid;
+import io.mpreg.api.queue.QueueMessage;
 import io.mpreg.api.transaction.DeferredOperation;
 import io.mpreg.api.transaction.TransactionWork;
 import io.mpreg.engine.queue.DeferredSends;
@@ -9,6 +10,7 @@ import io.mpreg.engine.topic.QueueKind;
 import io.mpreg.wire.text.LogText;
 import java.lang.System.Logger;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -58,21 +60,28 @@ final class ParkedCommits {
         // than the commit's. Flipping this bit leaves the id's timestamp unchanged, so the new id
         // sorts beside the commit's.
         Ulid id = new Ulid(committed.id.high() ^ 1, committed.id.low());
-        Map<Ulid, List<DeferredSends.Reservation>> copies =
+        Map<QueueMessage, List<DeferredSends.Reservation>> copies =
                 replicated.stream()
                         .filter(send -> parked.contains(send.messageId()))
                         .collect(
                                 Collectors.groupingBy(
-                                        DeferredSends.Reservation::messageId,
+                                        DeferredSends.Reservation::message,
                                         LinkedHashMap::new,
                                         Collectors.toList()));
         List<DeferredOperation> sends = new ArrayList<>();
         List<byte[]> notes = new ArrayList<>();
+        Map<Ulid, Integer> forms = new HashMap<>();
         copies.forEach(
                 (message, all) -> {
+                    // Names and bound queues store one publication in different forms. The first
+                    // has the message's id, by which Takeovers finds it parked.
+                    Ulid first = all.get(0).messageId();
+                    long form = forms.merge(first, 1, Integer::sum) - 1L;
                     DeferredOperation send =
                             new DeferredOperation.Send(
-                                    message, all.get(0).name(), all.get(0).message());
+                                    new Ulid(first.high(), first.low() ^ (form << Integer.SIZE)),
+                                    all.get(0).name(),
+                                    message);
                     sends.add(send);
                     notes.add(
                             TransactionNotes.prepared(

@@ -95,11 +95,12 @@ final class PreparedOperations {
         List<byte[]> forms = new ArrayList<>(leading);
         List<Long> refs = List.of();
         long reserved = 0;
+        boolean guaranteed = OperationRunner.hasGuaranteed(more);
         try {
             for (DeferredOperation operation : more) {
                 if (!operationIds.contains(operation.id())
                         && !admitted.containsKey(operation.id())) {
-                    AdmittedOperation one = admit(takeMark(operation));
+                    AdmittedOperation one = admit(takeMark(operation), guaranteed);
                     admitted.put(operation.id(), one);
                     one.sends().forEach(send -> services.store().checkMajority(send, true));
                     byte[] form = noted ? note(one) : null;
@@ -132,10 +133,10 @@ final class PreparedOperations {
         return unmarked.orElse(operation);
     }
 
-    private AdmittedOperation admit(DeferredOperation operation) {
+    private AdmittedOperation admit(DeferredOperation operation, boolean besideGuaranteed) {
         OperationRunner runner = services.runner();
         if (!EarlyOperations.isMarked(operation)) {
-            return runner.admit(sender, operation);
+            return runner.admit(sender, operation, besideGuaranteed);
         }
         Optional<EarlyDeclaration> declaration = EarlyDeclaration.in(operation);
         if (declaration.isPresent()) {
@@ -145,7 +146,7 @@ final class PreparedOperations {
         }
         return services.early().delays(operation)
                 ? runner.admitEarly(sender, operation)
-                : runner.admit(sender, runner.unmarked(sender, operation));
+                : runner.admit(sender, runner.unmarked(sender, operation), besideGuaranteed);
     }
 
     /** Returns whether the queues of an early operation are yet to be chosen. */
@@ -260,7 +261,10 @@ final class PreparedOperations {
             }
             try {
                 services.runner()
-                        .dispatch(sender, TimeLeft.of(EarlyOperations.unmarked(operation), age));
+                        .dispatch(
+                                sender,
+                                TimeLeft.of(EarlyOperations.unmarked(operation), age),
+                                operations.get(dispatched).progress());
             } catch (MpregException e) {
                 if (RefusalKind.isTransient(e)) {
                     return Optional.of(e);

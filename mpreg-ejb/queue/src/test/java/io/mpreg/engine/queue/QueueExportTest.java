@@ -36,7 +36,8 @@ class QueueExportTest {
         }
 
         @Override
-        public CompletableFuture<SendReceipt> store(String linkQueue, QueueMessage entry) {
+        public CompletableFuture<SendReceipt> store(
+                String linkQueue, QueueMessage entry, boolean admitted) {
             exported.add(entry.payload() + " to " + linkQueue);
             return CompletableFuture.completedFuture(
                     new SendReceipt(entry.messageId().orElseThrow(), "", false, Durability.DISK));

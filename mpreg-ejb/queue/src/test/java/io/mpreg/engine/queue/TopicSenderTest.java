@@ -147,7 +147,8 @@ class TopicSenderTest {
         bind("large", 0, 1, "a.*");
         via("a.b", SendStrategy.FANOUT_ALL);
         assertThatThrownBy(() -> via("a.b", SendStrategy.FANOUT_ALL))
-                .hasMessageContainingAll("not kept by the queues [small]", "kept by [large]");
+                .hasMessageContaining("not kept by the queues [small]");
+        assertThat(world.client.browse("large", 9)).hasSize(1);
         world.client.delete("large");
         assertThatThrownBy(() -> via("a.b", SendStrategy.FANOUT_ALL))
                 .hasMessageContaining("capacity");

@@ -139,7 +139,7 @@ public final class RpcFixture {
                         monitor,
                         MemoryBudget.unlimited(),
                         new ExchangeNeighbours(
-                                Optional.of(queueing::existing),
+                                Optional.of(queueing::nonCreating),
                                 Optional.empty(),
                                 Optional.empty(),
                                 Optional.empty()));

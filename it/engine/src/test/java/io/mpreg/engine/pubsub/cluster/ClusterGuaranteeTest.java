@@ -98,6 +98,7 @@ class ClusterGuaranteeTest extends ThreeNodes {
         listen("b", STORED).subscription.close();
         TopicClient local = on("b");
         numbers(0, 10_000).forEach(n -> local.publish(KEPT));
+        nodes.advance(Duration.ofSeconds(2));
         Publication once =
                 KEPT.payload(2).guarantee(Guarantee.EXACTLY_ONCE).messageId(new Ulid(1, 2));
         assertThatThrownBy(() -> on("a").publish(once))

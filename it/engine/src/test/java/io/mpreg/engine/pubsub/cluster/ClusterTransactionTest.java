@@ -1,6 +1,7 @@
 package io.mpreg.engine.pubsub.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.mpreg.api.Guarantee;
 import io.mpreg.api.Ulid;
@@ -13,7 +14,6 @@ import io.mpreg.api.transaction.DeferredOperation;
 import io.mpreg.api.transaction.DeferredOperations;
 import io.mpreg.api.transaction.TransactionClient;
 import java.time.Clock;
-import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -84,15 +84,16 @@ class ClusterTransactionTest extends ThreeNodes {
     }
 
     @Test
-    void aFullQueueOfAnotherNodeGetsItsCopyWhenItHasRoom() {
+    void aQueueOfAnotherNodeThatHasJustFilledTakesItsCopyAndRefusesTheNext() {
         Heard heard = listen("c", "t");
         QueueClient far = bind("b", "far");
         far.configure(QueueSpec.builder("far").maxDepth(1).build());
         far.send("far", 0);
         assertThat(at("a").commit(prepare(1, Guarantee.EXACTLY_ONCE))).isTrue();
-        far.purge("far");
-        nodes.advance(Duration.ofSeconds(5));
-        assertThat(far.browse("far", 9)).hasSize(1);
+        assertThatThrownBy(() -> prepare(2, Guarantee.EXACTLY_ONCE))
+                .hasMessageContaining("capacity of 1");
+        settle();
+        assertThat(far.browse("far", 9)).hasSize(2);
         assertThat(heard.numbers()).containsExactly(1);
     }
 }

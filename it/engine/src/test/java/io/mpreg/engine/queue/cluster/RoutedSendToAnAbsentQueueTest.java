@@ -28,7 +28,7 @@ class RoutedSendToAnAbsentQueueTest {
                             ErrorCode.UNAVAILABLE,
                             () -> lab.at("b").sendVia("t", message, SendStrategy.FANOUT_ALL));
             assertThat(failure.details())
-                    .containsEntry("queues", List.of("near"))
+                    .containsEntry("queues", List.of())
                     .containsEntry("refused", Map.of("far", "MPREG-1503"));
             lab.heal();
             Ulid id = Ulid.parse(String.valueOf(failure.details().get("messageId")));

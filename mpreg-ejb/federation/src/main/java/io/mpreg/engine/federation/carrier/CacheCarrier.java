@@ -106,7 +106,8 @@ public final class CacheCarrier {
                                     headers,
                                     change.value().orElse(Payload.NULL),
                                     options),
-                            targets.size() > 1)
+                            targets.size() > 1,
+                            false)
                     .whenComplete(
                             (stored, failure) -> {
                                 if (failure != null) {

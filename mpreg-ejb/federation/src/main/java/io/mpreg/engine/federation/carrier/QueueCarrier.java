@@ -280,8 +280,14 @@ public final class QueueCarrier implements QueueExport {
     }
 
     @Override
-    public CompletableFuture<SendReceipt> store(String linkQueue, QueueMessage entry) {
-        return queues.store(LinkQueues.target(linkQueue), entry);
+    public void checkRoom(String linkQueue) {
+        queues.checkRoom(LinkQueues.target(linkQueue));
+    }
+
+    @Override
+    public CompletableFuture<SendReceipt> store(
+            String linkQueue, QueueMessage entry, boolean admitted) {
+        return queues.store(LinkQueues.target(linkQueue), entry, admitted);
     }
 
     /* The node itself sends the copies of a publication, with the headers of its publisher. */

@@ -1,6 +1,7 @@
 package io.mpreg.engine.federation.carrier;
 
 import io.mpreg.api.Guarantee;
+import io.mpreg.api.MpregException;
 import io.mpreg.api.MpregRequestException;
 import io.mpreg.api.Priority;
 import io.mpreg.api.federation.FederationKind;
@@ -31,6 +32,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiConsumer;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -140,20 +142,38 @@ public final class TopicCarrier implements PublicationExport {
                     }
 
                     @Override
+                    public void checkRoom(BiConsumer<String, CompletableFuture<?>> refusals) {
+                        for (Export export : chosen) {
+                            try {
+                                queues.checkRoom(export.cluster());
+                            } catch (MpregException e) {
+                                refusals.accept(
+                                        LinkQueues.PREFIX + export.cluster(),
+                                        CompletableFuture.failedFuture(e));
+                            }
+                        }
+                    }
+
+                    @Override
                     public CompletableFuture<?> store(
+                            Predicate<String> lacking,
                             BiConsumer<String, CompletableFuture<?>> writes) {
                         CompletableFuture<?> quorum =
                                 message.guarantee() == Guarantee.QUORUM
                                         ? queues.quorum(message.id(), acks)
                                         : CompletableFuture.completedFuture(true);
-                        chosen.forEach(
-                                export ->
-                                        writes.accept(
-                                                LinkQueues.PREFIX + export.cluster(),
-                                                queues.store(
-                                                        export,
-                                                        outbound(message, export, all),
-                                                        chosen.size() > 1)));
+                        for (Export export : chosen) {
+                            String queue = LinkQueues.PREFIX + export.cluster();
+                            if (lacking.test(queue)) {
+                                writes.accept(
+                                        queue,
+                                        queues.store(
+                                                export,
+                                                outbound(message, export, all),
+                                                chosen.size() > 1,
+                                                true));
+                            }
+                        }
                         return quorum;
                     }
                 });
@@ -326,7 +346,7 @@ public final class TopicCarrier implements PublicationExport {
                 send(export, onward, chosen.size() > 1);
                 continue;
             }
-            CompletableFuture<?> write = queues.store(export, onward, chosen.size() > 1);
+            CompletableFuture<?> write = queues.store(export, onward, chosen.size() > 1, false);
             if (write.isCompletedExceptionally()) {
                 return write;
             }

@@ -32,7 +32,7 @@ public final class FederationQueues {
         this.host = host;
         this.engine = engine;
         client = engine.client(host.ownContext(Runnable::run));
-        existing = engine.existing(host.ownContext(Runnable::run));
+        existing = engine.nonCreating(host.ownContext(Runnable::run));
         ordered = engine.ordered(host.ownContext(Runnable::run));
         leaders = engine.leaders();
     }

@@ -3,6 +3,7 @@ package io.mpreg.engine.federation.durable;
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.Payload;
+import io.mpreg.api.Ulid;
 import io.mpreg.api.queue.QueueMessage;
 import io.mpreg.api.queue.QueueSpec;
 import io.mpreg.api.queue.SendReceipt;
@@ -35,6 +36,10 @@ final class LinkIntake {
     /** The heap of a delayed entry, apart from its payload. */
     private static final int ENTRY_BYTES = 512;
 
+    /** Stands for any entry in a check for room, which so encodes nothing. */
+    private static final QueueMessage PROBE =
+            QueueMessage.of(Payload.NULL).messageId(new Ulid(0, 0));
+
     private enum State {
         /** The own queue takes the messages, behind its backlog. */
         OWN,
@@ -46,7 +51,11 @@ final class LinkIntake {
     }
 
     private record Delayed(
-            QueueMessage entry, long size, long since, CompletableFuture<SendReceipt> stored) {}
+            QueueMessage entry,
+            boolean admitted,
+            long size,
+            long since,
+            CompletableFuture<SendReceipt> stored) {}
 
     private final FederationHost host;
     private final FederationQueues queues;
@@ -97,24 +106,40 @@ final class LinkIntake {
         return queues.leaders.isReplicated(replicated);
     }
 
-    CompletableFuture<SendReceipt> store(QueueMessage entry) {
+    void checkRoom() {
+        State now = state;
+        if (now == State.DRAINING || now == State.CREATING) {
+            checkDelayed();
+        }
+        queues.client.checkRoom(now == State.OWN ? own : replicated, PROBE);
+    }
+
+    private synchronized void checkDelayed() {
+        if (delayedBytes > host.settings.bufferBytes()) {
+            throw MpregException.of(
+                    ErrorCode.LIMIT_REACHED, "too many messages wait for its replicas");
+        }
+    }
+
+    CompletableFuture<SendReceipt> store(QueueMessage entry, boolean admitted) {
         if (state == State.REPLICATED && exists()) {
-            return send(replicated, entry);
+            return send(replicated, entry, admitted);
         }
         if (state == State.OWN && replicas == 1 && !exists()) {
-            return send(own, entry);
+            return send(own, entry, admitted);
         }
         synchronized (this) {
             if (state == State.OWN) {
-                return sendOwn(entry);
+                return sendOwn(entry, admitted);
             }
-            if (delayedBytes > host.settings.bufferBytes()) {
-                throw MpregException.of(
-                        ErrorCode.LIMIT_REACHED, "too many messages wait for its replicas");
+            if (!admitted) {
+                checkDelayed();
             }
             long size =
                     ENTRY_BYTES + (entry.payload() instanceof Payload bytes ? bytes.size() : 0L);
-            Delayed one = new Delayed(entry, size, host.clock.nanos(), new CompletableFuture<>());
+            Delayed one =
+                    new Delayed(
+                            entry, admitted, size, host.clock.nanos(), new CompletableFuture<>());
             delayed.add(one);
             delayedBytes += one.size;
             host.memory.add(one.size);
@@ -124,12 +149,15 @@ final class LinkIntake {
         }
     }
 
-    private CompletableFuture<SendReceipt> send(String queue, QueueMessage entry) {
-        return queues.existing.sendAsync(queue, entry).toCompletableFuture();
+    private CompletableFuture<SendReceipt> send(
+            String queue, QueueMessage entry, boolean admitted) {
+        return admitted
+                ? queues.client.sendAdmitted(queue, entry, false)
+                : queues.existing.sendAsync(queue, entry).toCompletableFuture();
     }
 
-    private CompletableFuture<SendReceipt> sendOwn(QueueMessage entry) {
-        CompletableFuture<SendReceipt> stored = send(own, entry);
+    private CompletableFuture<SendReceipt> sendOwn(QueueMessage entry, boolean admitted) {
+        CompletableFuture<SendReceipt> stored = send(own, entry, admitted);
         ownWrites.incrementAndGet();
         return stored.whenComplete((receipt, failure) -> ownWrites.decrementAndGet());
     }
@@ -199,7 +227,9 @@ final class LinkIntake {
     private void release(State next) {
         while (!delayed.isEmpty()) {
             Delayed one = next();
-            (next == State.OWN ? sendOwn(one.entry) : send(replicated, one.entry))
+            (next == State.OWN
+                            ? sendOwn(one.entry, one.admitted)
+                            : send(replicated, one.entry, one.admitted))
                     .whenComplete(
                             (receipt, failure) -> {
                                 if (failure == null) {

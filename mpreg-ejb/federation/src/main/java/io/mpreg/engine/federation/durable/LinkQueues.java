@@ -231,27 +231,39 @@ public final class LinkQueues {
 
     /** Stores a message for a target. The future completes on a storage thread. */
     public CompletableFuture<SendReceipt> store(
-            Export export, FederationMessage message, boolean shared) {
-        return store(export.cluster(), entry(message, export.rule().strategy(), shared));
+            Export export, FederationMessage message, boolean shared, boolean admitted) {
+        return store(export.cluster(), entry(message, export.rule().strategy(), shared), admitted);
     }
 
-    public CompletableFuture<SendReceipt> store(String cluster, QueueMessage entry) {
+    /** Stores an entry; an admitted one has passed {@link #checkRoom}, and may exceed the limit. */
+    public CompletableFuture<SendReceipt> store(
+            String cluster, QueueMessage entry, boolean admitted) {
         return CompletableFuture.completedFuture(cluster)
-                .thenCompose(target -> link(target).intake.store(entry))
+                .thenCompose(target -> link(target).intake.store(entry, admitted))
                 .exceptionally(
                         failure -> {
-                            MpregException error = FederationHost.typed(failure);
-                            host.events.count(cluster, DropCause.OVERFLOW);
-                            throw MpregException.of(
-                                    error.code() == ErrorCode.NOT_FOUND
-                                            ? ErrorCode.UNAVAILABLE
-                                            : error.code(),
-                                    "the link queue for cluster '"
-                                            + cluster
-                                            + "' did not take the message; check the link with federation.status, or raise mpreg.federation.queue-depth: "
-                                            + error.getMessage(),
-                                    error.details());
+                            throw refusal(cluster, FederationHost.typed(failure));
                         });
+    }
+
+    /** Throws if this node knows that the link queue for a cluster is full. */
+    public void checkRoom(String cluster) {
+        try {
+            link(cluster).intake.checkRoom();
+        } catch (MpregException e) {
+            throw refusal(cluster, e);
+        }
+    }
+
+    private MpregException refusal(String cluster, MpregException error) {
+        host.events.count(cluster, DropCause.OVERFLOW);
+        return MpregException.of(
+                error.code() == ErrorCode.NOT_FOUND ? ErrorCode.UNAVAILABLE : error.code(),
+                "the link queue for cluster '"
+                        + cluster
+                        + "' did not take the message; check the link with federation.status, or raise mpreg.federation.queue-depth: "
+                        + error.getMessage(),
+                error.details());
     }
 
     /**

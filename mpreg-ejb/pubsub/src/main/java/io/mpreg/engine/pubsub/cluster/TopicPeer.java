@@ -89,11 +89,16 @@ final class TopicPeer {
         silent = false;
         Expected one = expected.remove(ticket);
         if (one != null) {
-            boolean stopping =
-                    report.outcomes().stream()
-                            .map(StorageReport.Outcome::failure)
-                            .anyMatch(why -> why != null && why.code() == ErrorCode.UNAVAILABLE);
-            one.report.complete(stopping && !one.required ? StorageReport.NOTHING : report);
+            // A node that stores nothing has only live subscribers, which may miss a message.
+            // A failure would make the publisher repeat it for all who have it.
+            boolean missed =
+                    !one.required
+                            && report.outcomes().stream()
+                                    .anyMatch(outcome -> outcome.failure() != null);
+            if (missed) {
+                peers.lost.increment();
+            }
+            one.report.complete(missed ? StorageReport.NOTHING : report);
         }
     }
 

@@ -7,13 +7,16 @@ import io.mpreg.api.Ulid;
 import io.mpreg.api.topic.Publication;
 import io.mpreg.api.topic.PublishReceipt;
 import io.mpreg.concurrent.Futures;
+import io.mpreg.engine.cluster.spi.ErrorCodec;
 import io.mpreg.engine.pubsub.deliver.StorageReport.Place;
+import io.mpreg.engine.queue.spi.client.PublicationProgress;
 import io.mpreg.engine.route.UnifiedMessage;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -67,6 +70,56 @@ public final class StorageOutcomes {
     private Predicate<String> excluded = queue -> false;
     private List<ListenerWrite> listeners = List.of();
     private boolean duplicate;
+    private boolean arrival;
+    private @Nullable Ulid committed;
+    private @Nullable PublicationProgress progress;
+
+    /** Marks the message as one from another cluster. */
+    public void markArrival() {
+        arrival = true;
+    }
+
+    public boolean isArrival() {
+        return arrival;
+    }
+
+    /** Makes these the outcomes of a commit's second phase, which update its progress. */
+    public void resume(UnifiedMessage message, PublicationProgress earlier) {
+        committed = message.id();
+        progress = earlier;
+    }
+
+    /** Returns whether a queue needs a message, which may also be an event of this dispatch. */
+    public boolean isMissing(UnifiedMessage message, String queue) {
+        return progress == null || !message.id().equals(committed) || progress.lacks(queue);
+    }
+
+    /** Returns the outcome of a copy, which a commit's progress has by then. */
+    public CompletableFuture<?> track(String queue, CompletableFuture<?> sent) {
+        PublicationProgress known = progress;
+        return known == null
+                ? sent
+                : sent.whenComplete(
+                        (stored, why) -> {
+                            if (why == null
+                                    || ErrorCodec.typed(why).code() == ErrorCode.NOT_FOUND) {
+                                known.reached(queue);
+                            }
+                        });
+    }
+
+    /** Returns whether a listener that stores the message itself has failed, once settled. */
+    public boolean hasFailedListener() {
+        return destinations.stream()
+                .anyMatch(one -> one.place == Place.NODE && failure(one.outcome) != null);
+    }
+
+    /** Throws as {@link #receipt} does, for a caller that needs no receipt. */
+    public void throwRefusal(Publication publication, Ulid id) {
+        if (!destinations.isEmpty()) {
+            var unused = receipt(publication, new PublishReceipt(id, Optional.empty(), 0));
+        }
+    }
 
     /** Sets the queues that get no copy, on any node. */
     public void exclude(Predicate<String> queues) {

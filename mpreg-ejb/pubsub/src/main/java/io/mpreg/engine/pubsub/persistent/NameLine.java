@@ -7,6 +7,7 @@ import io.mpreg.api.MpregLimitException;
 import io.mpreg.concurrent.Futures;
 import io.mpreg.engine.pubsub.deliver.ExchangeContext;
 import io.mpreg.engine.queue.spi.client.SubscriptionQueues;
+import io.mpreg.engine.queue.spi.client.SubscriptionQueues.WhenFull;
 import io.mpreg.engine.topic.TopicName;
 import java.util.ArrayDeque;
 import java.util.Map;
@@ -46,7 +47,10 @@ final class NameLine implements Runnable {
     private long bytes;
 
     private record Send(
-            SubscriptionQueues.Entry entry, int size, CompletableFuture<Void> outcome) {}
+            SubscriptionQueues.Entry entry,
+            WhenFull whenFull,
+            int size,
+            CompletableFuture<Void> outcome) {}
 
     NameLine(ExchangeContext shared, SubscriptionQueues queues, String queue) {
         this.shared = shared;
@@ -59,19 +63,28 @@ final class NameLine implements Runnable {
      * under way.
      */
     CompletableFuture<Void> add(SubscriptionQueues.Entry entry) {
-        Send send = new Send(entry, OVERHEAD + entry.content().size(), new CompletableFuture<>());
-        long limit = shared.settings.bufferBytes();
-        if (entry.terms().guarantee() != Guarantee.FIRE_AND_FORGET) {
-            limit = Math.max(limit, shared.settings.durableBytes());
-        }
+        return add(entry, WhenFull.REFUSE);
+    }
+
+    /** Adds a message; one that has passed {@link #checkRoom} is never too many. */
+    CompletableFuture<Void> add(SubscriptionQueues.Entry entry, WhenFull whenFull) {
+        Send send =
+                new Send(
+                        entry,
+                        whenFull,
+                        OVERHEAD + entry.content().size(),
+                        new CompletableFuture<>());
+        long limit = limit(entry.terms().guarantee());
         boolean starts;
         synchronized (this) {
-            if (bytes >= Math.max(limit, MIN_BYTES)) {
+            if (whenFull == WhenFull.REFUSE && bytes >= Math.max(limit, MIN_BYTES)) {
                 return CompletableFuture.failedFuture(full(limit));
             }
             bytes += send.size;
             waiting.add(send);
-            last = send.outcome;
+            // An arrival waits for as long as its holding queue is full, and precedes no local
+            // message.
+            last = whenFull == WhenFull.HOLD ? last : send.outcome;
             starts = !sending;
             sending = true;
         }
@@ -82,6 +95,19 @@ final class NameLine implements Runnable {
             shared.sequencer.defer(this::resume);
         }
         return send.outcome;
+    }
+
+    /** Throws if too many messages are under way. */
+    synchronized void checkRoom(Guarantee guarantee) {
+        if (bytes >= Math.max(limit(guarantee), MIN_BYTES)) {
+            throw full(limit(guarantee));
+        }
+    }
+
+    private long limit(Guarantee guarantee) {
+        return guarantee == Guarantee.FIRE_AND_FORGET
+                ? shared.settings.bufferBytes()
+                : Math.max(shared.settings.bufferBytes(), shared.settings.durableBytes());
     }
 
     private static boolean isEvent(SubscriptionQueues.Entry entry) {
@@ -135,7 +161,7 @@ final class NameLine implements Runnable {
     private void send(Send next) {
         CompletableFuture<?> stored;
         try {
-            stored = queues.send(queue, next.entry);
+            stored = queues.send(queue, next.entry, next.whenFull);
         } catch (RuntimeException | Error e) {
             stored = CompletableFuture.failedFuture(e);
         }

@@ -25,6 +25,7 @@ import io.mpreg.engine.pubsub.spi.SubscriptionTerms;
 import io.mpreg.engine.queue.spi.DroppedMessage;
 import io.mpreg.engine.queue.spi.QueueSubscription;
 import io.mpreg.engine.queue.spi.client.SubscriptionQueues;
+import io.mpreg.engine.queue.spi.client.SubscriptionQueues.WhenFull;
 import io.mpreg.engine.route.InterestKind;
 import io.mpreg.engine.route.MessageFilter;
 import io.mpreg.engine.route.MessageKind;
@@ -155,28 +156,49 @@ public final class NameReceiver implements RouteReceiver {
         return !internal && wants(message);
     }
 
-    private boolean wants(UnifiedMessage message) {
+    boolean wants(UnifiedMessage message) {
         return terms.wants(message)
                 && (OtherNodes.travels(message.topic()) || queues.isServed(queue));
     }
 
+    /** Throws if this node knows that the queue would refuse a message. */
+    void checkRoom(UnifiedMessage message) {
+        line.checkRoom(message.guarantee());
+        queues.checkRoom(queue, message.payload().size(), () -> entry(message));
+    }
+
     @Override
     public void accept(UnifiedMessage message) {
-        if (!wants(message)) {
+        StorageOutcomes outcomes = shared.outcomes();
+        if (!wants(message) || (outcomes != null && !outcomes.isMissing(message, queue))) {
+            return;
+        }
+        boolean guaranteed = message.guarantee() != Guarantee.FIRE_AND_FORGET;
+        if (guaranteed && outcomes != null) {
+            keep(message, outcomes);
             return;
         }
         CompletableFuture<Void> sent = send(message);
-        boolean guaranteed = message.guarantee() != Guarantee.FIRE_AND_FORGET;
-        StorageOutcomes outcomes = guaranteed ? shared.outcomes() : null;
-        if (outcomes != null && internal) {
-            outcomes.expect(sent.handle((stored, failure) -> report(failure)));
-        } else if (outcomes != null) {
-            outcomes.keeping(
-                    name.name(), directory.mayMiss(this) ? unlessFull(message, sent) : sent);
-        } else if (guaranteed
+        if (guaranteed
                 || terms.onSlow() != SlowConsumerPolicy.BLOCK
                 || !shared.blockedOffers.add(() -> awaitRoom(message, sent))) {
             reportLoss(message, sent);
+        }
+    }
+
+    private void keep(UnifiedMessage message, StorageOutcomes outcomes) {
+        CompletableFuture<?> sent =
+                outcomes.track(
+                        queue,
+                        directory.mayMiss(this)
+                                ? unlessFull(message, send(message))
+                                : line.add(
+                                        entry(message),
+                                        outcomes.isArrival() ? WhenFull.HOLD : WhenFull.EXCEED));
+        if (internal) {
+            outcomes.expect(sent.handle((stored, failure) -> report(failure)));
+        } else {
+            outcomes.keeping(name.name(), sent);
         }
     }
 
@@ -209,12 +231,14 @@ public final class NameReceiver implements RouteReceiver {
     }
 
     private CompletableFuture<Void> send(UnifiedMessage message) {
-        if (internal) {
-            return line.add(directory.internal.entry(message));
-        }
-        return line.add(
-                QueuedPublication.entry(
-                        message, shared.node.node(), terms.coalesceBy(), QueueSubscription.LIVE));
+        return line.add(entry(message));
+    }
+
+    private SubscriptionQueues.Entry entry(UnifiedMessage message) {
+        return internal
+                ? directory.internal.entry(message)
+                : QueuedPublication.entry(
+                        message, shared.node.node(), terms.coalesceBy(), QueueSubscription.LIVE);
     }
 
     /* Only the queue's owner knows whether there is room, so the publisher waits for each answer. */

@@ -16,6 +16,7 @@ import io.mpreg.engine.queue.spi.ConsumerSharing;
 import io.mpreg.engine.queue.spi.QueueSubscription;
 import io.mpreg.engine.queue.spi.SubscriptionGauges;
 import io.mpreg.engine.queue.spi.client.SubscriptionQueues;
+import io.mpreg.engine.queue.spi.client.SubscriptionQueues.WhenFull;
 import io.mpreg.engine.route.UnifiedMessage;
 import io.mpreg.engine.time.HybridClock;
 import java.util.ArrayList;
@@ -186,7 +187,10 @@ public final class PersistentNames implements AutoCloseable {
                     Futures.forAll(
                             part,
                             message ->
-                                    queues.send(queue, entry(message, request.terms(), copying))));
+                                    queues.send(
+                                            queue,
+                                            entry(message, request.terms(), copying),
+                                            WhenFull.REFUSE)));
         }
     }
 
@@ -340,6 +344,11 @@ public final class PersistentNames implements AutoCloseable {
         return directory.of(new PersistentName(caller.owner(), durable)).stream()
                 .map(NameReceiver::queue)
                 .anyMatch(queues::isProvisional);
+    }
+
+    /** Returns the names as fan-outs and commits use them. */
+    public NameCopies copies() {
+        return new NameCopies(shared, queues, directory);
     }
 
     /** Returns the names of the node itself. */

@@ -3,9 +3,7 @@ package io.mpreg.engine.pubsub.publish;
 import io.mpreg.api.Guarantee;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.Ulid;
-import io.mpreg.api.queue.QueueClient;
 import io.mpreg.api.queue.QueueMessage;
-import io.mpreg.api.queue.SendReceipt;
 import io.mpreg.api.topic.CopyOptions;
 import io.mpreg.api.topic.Publication;
 import io.mpreg.api.topic.PublishReceipt;
@@ -16,7 +14,10 @@ import io.mpreg.engine.gate.Permissions;
 import io.mpreg.engine.pubsub.deliver.ExchangeContext;
 import io.mpreg.engine.pubsub.deliver.StorageOutcomes;
 import io.mpreg.engine.pubsub.deliver.StorageReport;
+import io.mpreg.engine.pubsub.persistent.NameCopies;
 import io.mpreg.engine.pubsub.spi.PublicationExport;
+import io.mpreg.engine.queue.spi.client.NodeQueueClient;
+import io.mpreg.engine.queue.spi.client.PublicationProgress;
 import io.mpreg.engine.route.Interest;
 import io.mpreg.engine.route.InterestKind;
 import io.mpreg.engine.route.MessageKind;
@@ -31,13 +32,13 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.IntSupplier;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Publishes messages with a guarantee of AT_LEAST_ONCE or above. They reach the subscribers, every
  * queue that is bound to the topic and every persistent durable name. They are confirmed when those
- * queues and names have them on stable storage.
+ * queues and names have them on stable storage. All of them are checked for room first, so that a
+ * refusal by a full one has no effect.
  *
  * <p><b>Threads.</b> Safe for use by any number of threads.
  */
@@ -45,11 +46,14 @@ public final class GuaranteedPublisher {
 
     private final ExchangeContext shared;
     private final Publisher publisher;
+    private final Optional<NameCopies> names;
     private volatile @Nullable DefinitionGate cluster;
 
-    public GuaranteedPublisher(ExchangeContext shared, Publisher publisher) {
+    public GuaranteedPublisher(
+            ExchangeContext shared, Publisher publisher, Optional<NameCopies> names) {
         this.shared = shared;
         this.publisher = publisher;
+        this.names = names;
     }
 
     /**
@@ -69,7 +73,7 @@ public final class GuaranteedPublisher {
      */
     public CompletableFuture<PublishReceipt> publishAsync(
             ClientContext context,
-            Optional<QueueClient> queues,
+            Optional<NodeQueueClient> queues,
             Publication given,
             WaitingPublications order) {
         UnifiedMessage message = publisher.message(context, given);
@@ -89,7 +93,7 @@ public final class GuaranteedPublisher {
      */
     public CompletableFuture<PublishReceipt> publish(
             ClientContext context,
-            Optional<QueueClient> queues,
+            Optional<NodeQueueClient> queues,
             Publication given,
             WaitingPublications order) {
         UnifiedMessage message = publisher.message(context, given);
@@ -120,7 +124,7 @@ public final class GuaranteedPublisher {
 
     private CompletableFuture<PublishReceipt> route(
             ClientContext context,
-            Optional<QueueClient> queues,
+            Optional<NodeQueueClient> queues,
             Publication given,
             UnifiedMessage message,
             boolean waits) {
@@ -136,22 +140,96 @@ public final class GuaranteedPublisher {
         if (shipment != null && message.targetCluster().isPresent()) {
             outcomes.exclude(queue -> true);
         }
+        List<String> bound =
+                queues.isEmpty() ? List.of() : List.copyOf(bound(message, outcomes::excludes));
+        boolean arrival = publisher.isArrival(context.caller());
+        QueueMessage copy = bound.isEmpty() ? null : copy(publication, message, arrival);
+        if (arrival) {
+            outcomes.markArrival();
+        } else {
+            if (copy != null) {
+                bound.forEach(queue -> checkRoom(queues.get(), queue, copy, outcomes));
+            }
+            checkRoom(publication, message, shipment, outcomes);
+        }
         publisher.admit(message);
         int matched = publisher.publish(context, message, waits, outcomes);
-        CompletableFuture<?> quorum = shipment == null ? null : shipment.store(outcomes::sending);
+        CompletableFuture<?> quorum =
+                shipment == null ? null : shipment.store(link -> true, outcomes::sending);
         matched += shipment == null ? 0 : shipment.clusters();
-        if (queues.isPresent()) {
-            send(queues.get(), context, publication, message, waits, outcomes);
+        for (int i = 0; copy != null && i < bound.size(); i++) {
+            // A blocking publisher writes the journal for all queues with its last send.
+            boolean last = waits && i == bound.size() - 1;
+            outcomes.sending(bound.get(i), queues.get().sendAdmitted(bound.get(i), copy, last));
         }
         CompletableFuture<Void> settled = outcomes.settled();
         PublishReceipt plain =
                 new PublishReceipt(message.id(), message.headers().correlationId(), matched);
         CompletableFuture<PublishReceipt> stored =
                 settled.thenApply(all -> outcomes.receipt(publication, plain));
-        // A transaction, which comes without queues, has committed and waits for no quorum.
-        return quorum == null || queues.isEmpty()
+        return quorum == null
                 ? stored
                 : stored.thenCompose(receipt -> quorum.thenApply(reached -> receipt));
+    }
+
+    private static void checkRoom(
+            NodeQueueClient queues, String queue, QueueMessage copy, StorageOutcomes refusals) {
+        try {
+            queues.checkRoom(queue, copy);
+        } catch (MpregException e) {
+            refusals.sending(queue, CompletableFuture.failedFuture(e));
+        }
+    }
+
+    /** Checks the names and link queues, and throws their refusals with those recorded before. */
+    private void checkRoom(
+            Publication publication,
+            UnifiedMessage message,
+            PublicationExport.@Nullable Shipment shipment,
+            StorageOutcomes refusals) {
+        names.ifPresent(all -> all.checkRoom(message, refusals));
+        if (shipment != null) {
+            shipment.checkRoom(refusals::sending);
+        }
+        refusals.throwRefusal(publication, message.id());
+    }
+
+    /**
+     * Runs the second phase of a committed publication, and waits for the receivers that store it,
+     * but for no quorum. No limit of a queue refuses it. After a failure, another call reaches only
+     * the receivers that lack it.
+     */
+    public void publishRest(
+            ClientContext context, Publication publication, PublicationProgress progress) {
+        UnifiedMessage message = publisher.message(context, publication);
+        awaitReceivers(message, order());
+        StorageOutcomes outcomes = new StorageOutcomes();
+        outcomes.resume(message, progress);
+        Optional<PublicationExport.Shipment> shipment =
+                publisher.shipment(context.caller(), message, publication.requiredAcks());
+        if (progress.isPublished()) {
+            names.ifPresent(all -> publisher.repeatTo(all.receivers(message), message, outcomes));
+        } else {
+            if (context.permissions().hasDenials(Action.SEND)) {
+                recordDenials(message, context.permissions());
+            }
+            publisher.admit(message);
+            publisher.publish(context, message, true, outcomes);
+        }
+        if (shipment.isPresent()) {
+            var unused =
+                    shipment.get()
+                            .store(
+                                    progress::lacks,
+                                    (link, sent) ->
+                                            outcomes.sending(link, outcomes.track(link, sent)));
+        }
+        progress.published(true);
+        CompletableFuture<Void> settled = outcomes.settled();
+        names.ifPresentOrElse(all -> all.await(settled), () -> publisher.result(settled));
+        // A listener that stores messages itself has no queue, so only another dispatch reaches it.
+        progress.published(!outcomes.hasFailedListener());
+        outcomes.throwRefusal(publication, message.id());
     }
 
     /**
@@ -172,40 +250,13 @@ public final class GuaranteedPublisher {
         return outcomes.settled().thenApply(all -> outcomes.report());
     }
 
-    private void send(
-            QueueClient queues,
-            ClientContext context,
-            Publication publication,
-            UnifiedMessage message,
-            boolean waits,
-            StorageOutcomes outcomes) {
-        List<String> names = List.copyOf(bound(message, outcomes::excludes));
-        if (names.isEmpty()) {
-            return;
-        }
+    private static QueueMessage copy(
+            Publication publication, UnifiedMessage message, boolean arrival) {
         QueueMessage plain = copy(publication, message.id());
         if (MessageSeries.includes(message.guarantee(), message.id(), message.headers())) {
             plain = plain.dedupeId(MessageSeries.Rule.NEXT.dedupeId(message.id()));
         }
-        QueueMessage copy = publisher.isArrival(context.caller()) ? plain.park(true) : plain;
-        for (int i = 0; i < names.size(); i++) {
-            String queue = names.get(i);
-            // A blocking publisher writes the journal for all queues with its last send.
-            boolean last = waits && i == names.size() - 1;
-            outcomes.sending(
-                    queue,
-                    last
-                            ? sent(() -> queues.send(queue, copy))
-                            : queues.sendAsync(queue, copy).toCompletableFuture());
-        }
-    }
-
-    private static CompletableFuture<SendReceipt> sent(Supplier<SendReceipt> sending) {
-        try {
-            return CompletableFuture.completedFuture(sending.get());
-        } catch (MpregException e) {
-            return CompletableFuture.failedFuture(e);
-        }
+        return arrival ? plain.park(true) : plain;
     }
 
     /* A denied queue does not fail the publication: whoever binds one could then stop a topic. */
@@ -230,38 +281,46 @@ public final class GuaranteedPublisher {
 
     /** Returns the names of the queues whose bindings match. */
     private Set<String> bound(UnifiedMessage message, Predicate<String> denied) {
-        Set<String> names = new LinkedHashSet<>();
+        Set<String> queues = new LinkedHashSet<>();
         for (Target target : shared.router.route(message.withKind(MessageKind.QUEUE)).targets()) {
             Interest interest = target.interest();
             if (interest.kind() == InterestKind.QUEUE_BINDING
                     && !denied.test(interest.id())
                     && interest.selects(message)) {
 
-                names.add(interest.id());
+                queues.add(interest.id());
             }
         }
-        return names;
+        return queues;
     }
 
     /**
      * Checks a publication of any guarantee, and returns the names of the queues that would get a
      * copy.
+     *
+     * @param committed false to refuse it if a name or a link queue is full
      */
-    public Set<String> check(ClientContext context, Publication publication) {
+    public Set<String> check(ClientContext context, Publication publication, boolean committed) {
         UnifiedMessage message = publisher.message(context, publication);
+        Set<String> queues = new LinkedHashSet<>();
         if (publication.guarantee() != Guarantee.FIRE_AND_FORGET) {
             awaitReceivers(message, order());
+            PublicationExport.Shipment shipment =
+                    publisher
+                            .shipment(context.caller(), message, publication.requiredAcks())
+                            .orElse(null);
+            if (!committed) {
+                checkRoom(publication, message, shipment, new StorageOutcomes());
+            }
+            if (shipment == null || message.targetCluster().isEmpty()) {
+                queues.addAll(
+                        bound(
+                                message,
+                                queue -> context.permissions().isDenied(Action.SEND, queue)));
+            }
         }
-        return publication.guarantee() == Guarantee.FIRE_AND_FORGET
-                        || (publisher
-                                        .shipment(
-                                                context.caller(),
-                                                message,
-                                                publication.requiredAcks())
-                                        .isPresent()
-                                && message.targetCluster().isPresent())
-                ? Set.of()
-                : bound(message, queue -> context.permissions().isDenied(Action.SEND, queue));
+        names.ifPresent(all -> queues.addAll(all.forCommit(message)));
+        return queues;
     }
 
     /** Makes the checks of a publication that do not depend on its receivers. */

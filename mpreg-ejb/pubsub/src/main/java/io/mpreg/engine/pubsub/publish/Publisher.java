@@ -28,6 +28,7 @@ import io.mpreg.engine.pubsub.event.PublicationRecorder;
 import io.mpreg.engine.pubsub.persistent.NameReceiver;
 import io.mpreg.engine.pubsub.spi.PublicationExport;
 import io.mpreg.engine.pubsub.spi.StandIns;
+import io.mpreg.engine.queue.spi.client.PublicationProgress;
 import io.mpreg.engine.route.Interest;
 import io.mpreg.engine.route.InterestKind;
 import io.mpreg.engine.route.MessageKind;
@@ -44,6 +45,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.IntSupplier;
@@ -355,6 +357,40 @@ public final class Publisher {
                 provenance,
                 now,
                 deadline(publication, now));
+    }
+
+    /** Builds the message of a publication that a transaction has checked and encoded. */
+    public UnifiedMessage committed(Publication publication) {
+        return message(
+                publication.messageId().orElseThrow(),
+                topics.of(publication.topic()),
+                publication,
+                (Payload) Objects.requireNonNull(publication.payload()),
+                publication.headers().without(MessageSeries.HEADER),
+                shared.platform.clock().millis());
+    }
+
+    /** Publishes a committed FIRE_AND_FORGET message, except to the names that have it. */
+    public void publishRest(
+            ClientContext context, Publication publication, PublicationProgress progress) {
+        UnifiedMessage message = message(context, publication);
+        StorageOutcomes outcomes = new StorageOutcomes();
+        outcomes.resume(message, progress);
+        publish(context, message, true, outcomes);
+        copies.send(context.permissions(), publication, message);
+    }
+
+    /** Hands a message that the subscribers have had to persistent names alone. */
+    void repeatTo(List<NameReceiver> names, UnifiedMessage message, StorageOutcomes outcomes) {
+        shared.sequencer.exclusively(
+                () -> {
+                    shared.outcomes(outcomes);
+                    try {
+                        names.forEach(name -> name.accept(message));
+                    } finally {
+                        shared.outcomes(null);
+                    }
+                });
     }
 
     /** Validates a guaranteed publication and builds its message. */

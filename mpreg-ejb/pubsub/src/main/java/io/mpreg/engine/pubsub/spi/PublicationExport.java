@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
+import java.util.function.Predicate;
 
 /**
  * The publisher's port to other clusters.
@@ -39,10 +40,14 @@ public interface PublicationExport {
     interface Shipment {
         int clusters();
 
+        /** Reports a failed write for each link queue that this node knows to be full. */
+        void checkRoom(BiConsumer<String, CompletableFuture<?>> refusals);
+
         /**
-         * Reports the write to each link queue, and returns a future that completes when the
-         * quorum, if any, is reached.
+         * Writes to each link queue that lacks the message, even beyond its limit. It reports these
+         * writes, and returns a future that completes when the quorum, if any, is reached.
          */
-        CompletableFuture<?> store(BiConsumer<String, CompletableFuture<?>> writes);
+        CompletableFuture<?> store(
+                Predicate<String> lacking, BiConsumer<String, CompletableFuture<?>> writes);
     }
 }

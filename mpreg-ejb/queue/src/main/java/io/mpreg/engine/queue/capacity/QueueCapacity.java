@@ -1,5 +1,8 @@
 package io.mpreg.engine.queue.capacity;
 
+import java.util.concurrent.atomic.AtomicReference;
+import org.jspecify.annotations.Nullable;
+
 /**
  * The capacity that one queue uses: messages, bytes and cached content. A message counts from the
  * start of its send until none of its copies waits or is in flight.
@@ -25,6 +28,7 @@ public final class QueueCapacity {
     private final LotReservation heap;
     private final LotReservation notes;
     private final long maxBytes;
+    private final AtomicReference<@Nullable Runnable> onRelease = new AtomicReference<>();
     private volatile int maxDepth;
     private boolean hasOrphans;
     private long cached;
@@ -130,6 +134,15 @@ public final class QueueCapacity {
         if (!closed) {
             heap.adjustTo(messages.taken());
         }
+        Runnable waiting = onRelease.get() == null ? null : onRelease.getAndSet(null);
+        if (waiting != null) {
+            waiting.run();
+        }
+    }
+
+    /** Sets the one action that the next release runs, possibly under the queue's lock. */
+    public void onNextRelease(Runnable action) {
+        onRelease.set(action);
     }
 
     /** Returns whether the budget covers this total of notes on failed copies, and books it. */

@@ -58,6 +58,7 @@ public final class AtomicSends {
 
         boolean isFireAndForget() {
             return deadReason == null
+                    && queue.subscription().isEmpty()
                     && message.head().terms().guarantee() == Guarantee.FIRE_AND_FORGET;
         }
     }

@@ -47,18 +47,34 @@ final class LiveSubscription {
         queue.run(state -> state.subscription().configure(changed));
     }
 
+    /** Returns whether the queue is below all its limits, without taking its lock. */
+    boolean hasRoom() {
+        return capacity.messages().taken() < terms.limits().messages()
+                && capacity.bytes().taken() < terms.limits().bytes()
+                && capacity.hasMemory(unreserved.get() + 1);
+    }
+
+    /** Throws as {@link #admit} would, and takes nothing. */
+    void checkRoom(QueueSend send) {
+        if (!capacity.hasMemory(unreserved.get() + 1)) {
+            throw lackOfMemory();
+        }
+        queue.run(state -> state.subscription().admit(send.terms(), send.content().headers()));
+    }
+
     /**
      * Takes the capacity of a send, or throws. A message without a guarantee takes it only when it
      * is stored, so that it refuses no other.
      */
-    void admit(PendingSend send) {
+    void admit(PendingSend send, boolean beyondLimits) {
         DeliveryTerms message = send.message.head().terms();
         // Limits apply only to new publications, which have the priority LIVE. Any other message
         // was accepted earlier and is only transferred here, so a refusal would lose it. A repeated
         // send to a replicated queue may be stored already, so a refusal could wrongly tell the
         // sender that it is not.
         boolean checked =
-                message.priority() == QueueSubscription.LIVE
+                !beyondLimits
+                        && message.priority() == QueueSubscription.LIVE
                         && !(send.message.origin().repeat() && queue.settings().replicas() > 1);
         if (checked && !capacity.hasMemory(unreserved.get() + 1)) {
             throw lackOfMemory();
@@ -68,7 +84,7 @@ final class LiveSubscription {
             queue.run(
                     state -> {
                         if (checked) {
-                            state.subscription().admit(message);
+                            state.subscription().admit(message, send.message.content().headers());
                         }
                         if (send.reserved) {
                             capacity.force(send.size);

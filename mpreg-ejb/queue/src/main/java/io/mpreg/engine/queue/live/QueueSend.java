@@ -96,8 +96,14 @@ public record QueueSend(
 
     /** Starts the write of a message that was confirmed earlier, which a full queue takes too. */
     public CompletableFuture<SendReceipt> writeBeyondLimits(LiveQueue queue, SendOrigin origin) {
+        return writeBeyondLimits(queue, origin, false);
+    }
+
+    /** Starts such a write, which the thread of a blocking caller may do. */
+    public CompletableFuture<SendReceipt> writeBeyondLimits(
+            LiveQueue queue, SendOrigin origin, boolean drive) {
         return deadReason.isEmpty()
-                ? queue.writer().sendBeyondLimits(stamped(queue, origin), resent)
+                ? queue.writer().sendBeyondLimits(stamped(queue, origin), resent, drive)
                 : writeTo(queue, origin, false);
     }
 

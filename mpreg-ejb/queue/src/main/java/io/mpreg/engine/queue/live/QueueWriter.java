@@ -53,7 +53,8 @@ public final class QueueWriter {
         PLAIN,
         DRIVING,
         ADDITIONAL,
-        BEYOND_LIMITS
+        BEYOND_LIMITS,
+        DRIVING_BEYOND_LIMITS
     }
 
     QueueWriter(LiveQueue queue, QueueCapacity capacity, FullQueueRefusals refusals) {
@@ -79,6 +80,48 @@ public final class QueueWriter {
         return full ? refusals.ofMessages() : null;
     }
 
+    /** Returns whether any message of a size fits now, without taking the queue's lock. */
+    public boolean hasRoom(int size) {
+        LiveSubscription subscription = queue.subscription().orElse(null);
+        return subscription != null
+                ? subscription.hasRoom()
+                : heldBack == null
+                        && !capacity.messages().isFull()
+                        && size <= capacity.bytes().limit() - capacity.bytes().taken()
+                        && capacity.hasMemory(1);
+    }
+
+    /** Throws the refusal that a send would get for lack of room, and keeps no room for it. */
+    public void checkRoom(QueueSend send) {
+        List<DedupeKey> keys = queue.deduplication().keys(send.terms(), send.id(), send.content());
+        if (!keys.isEmpty() && queue.call(s -> s.deduplication().find(keys, s.now()) != null)) {
+            return;
+        }
+        if (queue.subscription().isPresent()) {
+            queue.subscription().get().checkRoom(send);
+        } else if (send.terms().guarantee() != Guarantee.FIRE_AND_FORGET) {
+            checkCapacity(send.content().size());
+        }
+    }
+
+    private void checkCapacity(int size) {
+        checkNotHeldBack();
+        if (capacity.messages().isFull()) {
+            throw refusals.ofMessages().refusal();
+        }
+        if (size > capacity.bytes().limit() - capacity.bytes().taken()) {
+            throw lackOfBytes(size);
+        }
+        if (!capacity.hasMemory(1)) {
+            throw shared.memory.refusal("the message");
+        }
+    }
+
+    /** See {@link QueueCapacity#onNextRelease}. */
+    public void onNextRelease(Runnable action) {
+        capacity.onNextRelease(action);
+    }
+
     public CompletableFuture<SendReceipt> send(StoredMessage message) {
         return send(message, keys(message), null, Mode.PLAIN);
     }
@@ -89,10 +132,12 @@ public final class QueueWriter {
     }
 
     /** Sends or resends a message even if the queue is full. */
-    CompletableFuture<SendReceipt> sendBeyondLimits(StoredMessage message, boolean resent) {
+    CompletableFuture<SendReceipt> sendBeyondLimits(
+            StoredMessage message, boolean resent, boolean drive) {
+        Mode mode = drive ? Mode.DRIVING_BEYOND_LIMITS : Mode.BEYOND_LIMITS;
         return resent
-                ? send(message, lasting(message), () -> {}, Mode.BEYOND_LIMITS)
-                : send(message, keys(message), null, Mode.BEYOND_LIMITS);
+                ? send(message, lasting(message), () -> {}, mode)
+                : send(message, keys(message), null, mode);
     }
 
     /** Sends an additional copy. If that does not fit, the queue counts as ended. */
@@ -160,7 +205,8 @@ public final class QueueWriter {
 
     private CompletableFuture<SendReceipt> send(
             StoredMessage message, List<DedupeKey> keys, @Nullable Runnable onStored, Mode mode) {
-        boolean drive = mode == Mode.DRIVING;
+        boolean drive = mode == Mode.DRIVING || mode == Mode.DRIVING_BEYOND_LIMITS;
+        boolean beyondLimits = mode == Mode.BEYOND_LIMITS || mode == Mode.DRIVING_BEYOND_LIMITS;
         queue.admit();
         StoredHead head = message.head();
         // A redriven dead letter of a stream is stored as an ordinary message for its group.
@@ -188,13 +234,13 @@ public final class QueueWriter {
         }
         try {
             if (subscription != null) {
-                subscription.admit(pending);
+                subscription.admit(pending, beyondLimits);
             } else if (message.origin().repeat() && queue.settings().replicas() > 1) {
                 // The replicas may already have this repeated send, which may even be what fills
                 // the queue. A refusal would tell the sender that the message is not stored, so the
                 // repeat is exempt from the limits.
                 forceCapacity(pending.size);
-            } else if (mode == Mode.BEYOND_LIMITS) {
+            } else if (beyondLimits) {
                 forceCapacity(pending.size);
             } else if (mode != Mode.ADDITIONAL) {
                 reserveCapacity(pending.size);
@@ -417,19 +463,13 @@ public final class QueueWriter {
 
     /** Takes the capacity of a message, or throws if the queue or the node's memory is full. */
     public void reserveCapacity(int size) {
-        String reason = heldBack;
-        if (reason != null) {
-            throw MpregException.of(
-                    ErrorCode.UNAVAILABLE,
-                    "queue '" + queue.name() + "' is " + reason,
-                    Map.of("uncertain", false));
-        }
+        checkNotHeldBack();
         if (!capacity.messages().take(1)) {
             throw refusals.ofMessages().refusal();
         }
         if (!capacity.bytes().take(size)) {
             capacity.messages().release(1);
-            throw size > capacity.bytes().limit() ? tooLarge(size) : refusals.ofBytes().refusal();
+            throw lackOfBytes(size);
         }
         if (!capacity.hasMemory()) {
             capacity.release(size);
@@ -457,6 +497,20 @@ public final class QueueWriter {
     /** Returns a future that completes, on a sender's thread, with the refusal of such a copy. */
     public CompletableFuture<MpregException> overflow() {
         return overflow;
+    }
+
+    private void checkNotHeldBack() {
+        String reason = heldBack;
+        if (reason != null) {
+            throw MpregException.of(
+                    ErrorCode.UNAVAILABLE,
+                    "queue '" + queue.name() + "' is " + reason,
+                    Map.of("uncertain", false));
+        }
+    }
+
+    private MpregException lackOfBytes(int size) {
+        return size > capacity.bytes().limit() ? tooLarge(size) : refusals.ofBytes().refusal();
     }
 
     private MpregException tooLarge(int size) {

@@ -2,6 +2,7 @@ package io.mpreg.engine.queue.state;
 
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.Guarantee;
+import io.mpreg.api.Headers;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.MpregLimitException;
 import io.mpreg.api.Ulid;
@@ -121,7 +122,7 @@ public final class SubscriptionRules {
      * Throws if there is no room for a publication. A guaranteed one must take its room in this
      * step.
      */
-    public void admit(DeliveryTerms message) {
+    public void admit(DeliveryTerms message, Headers headers) {
         SubscriptionLimits limits = terms.limits();
         boolean full =
                 isDroppable(message)

@@ -1,18 +1,21 @@
 package io.mpreg.engine.queue.cluster.send;
 
+import io.mpreg.api.Guarantee;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.MpregLimitException;
 import io.mpreg.api.queue.SendReceipt;
 import io.mpreg.engine.cluster.spi.ErrorCodec;
+import io.mpreg.engine.cluster.spi.Member;
 import io.mpreg.engine.queue.capacity.BoundedCounter;
+import io.mpreg.engine.queue.cluster.directory.FullQueues;
 import io.mpreg.engine.queue.cluster.directory.OwnerContext;
 import io.mpreg.engine.queue.cluster.directory.QueueCreation;
 import io.mpreg.engine.queue.cluster.directory.QueueDirectory;
 import io.mpreg.engine.queue.cluster.directory.QueueLoads;
+import io.mpreg.engine.queue.cluster.directory.QueueLocation;
 import io.mpreg.engine.queue.live.LiveQueue;
 import io.mpreg.engine.queue.live.QueueArguments;
 import io.mpreg.engine.queue.live.QueueSend;
-import io.mpreg.engine.queue.spi.SendOrigin;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -44,6 +47,7 @@ public final class ForwardedSends {
     final QueueDirectory directory;
     final QueueCreation creation;
     final SendCarrier carrier;
+    final FullQueues full;
     final Parking parking;
     final AtomicLong epochs;
     final AtomicInteger inFlight = new AtomicInteger();
@@ -66,7 +70,8 @@ public final class ForwardedSends {
         this.creation = creation;
         this.loads = loads;
         this.epochs = new AtomicLong(context.cluster().self().incarnation() >>> 2);
-        this.carrier = new SendCarrier(context, directory);
+        this.full = new FullQueues(context, directory);
+        this.carrier = new SendCarrier(context, directory, full);
         this.parking = new Parking(context, directory, creation, carrier);
         this.openBytes = new BoundedCounter(context.shared().memory.limit() / MEMORY_PART);
         directory.watch(
@@ -83,10 +88,10 @@ public final class ForwardedSends {
         LiveQueue own =
                 lines.containsKey(queue) || parking.isAhead(queue) ? null : directory.pinOwn(queue);
         if (own != null) {
-            return own.pins().unpinAfter(() -> send.writeTo(own, SendOrigin.HERE, drive));
+            return own.pins().unpinAfter(() -> options.write(send, own, drive));
         }
         OpenSend open = new OpenSend(send, options, context.now());
-        admit(queue, open.bytes);
+        admit(queue, open.bytes, options.admitted());
         loads.sent(queue);
         if (!context.isSelf(directory.locate(queue).owner())) {
             context.shared().events.passed("queue.forwarded", queue, send.id(), send.content());
@@ -97,23 +102,76 @@ public final class ForwardedSends {
         return open.outcome;
     }
 
-    private void admit(String queue, int bytes) {
+    /**
+     * Throws if this node knows that a send would be refused now, here or by its queue.
+     *
+     * @param park true if the sender has asked for parking
+     */
+    public void checkRoom(String queue, int size, boolean park, Supplier<QueueSend> send) {
+        QueueLocation location = directory.locate(queue);
+        Member owner = location.owner();
+        LiveQueue served = directory.served(queue);
+        if ((served == null || location.replicated()) && !hasMemory(queue, size)) {
+            throw lackOfMemory(queue);
+        }
+        if ((owner == null || parking.isAhead(queue))
+                && (park || context.settings().parks(queue))
+                && send.get().terms().guarantee() != Guarantee.FIRE_AND_FORGET) {
+            parking.checkSpace(queue, send.get());
+            return;
+        }
+        if (location.state() == QueueLocation.State.AWAY) {
+            refused.increment();
+            throw location.refusal(queue, false);
+        }
+        if (parking.isAhead(queue)) {
+            parking.checkRoom(queue);
+        }
+        if (served != null && !served.writer().hasRoom(size)) {
+            served.writer().checkRoom(send.get());
+        } else if (owner != null) {
+            full.check(owner, queue, send);
+        }
+    }
+
+    private boolean hasMemory(String queue, int bytes) {
+        if (!hasShare(queue) || !context.memory().reserve(bytes)) {
+            return false;
+        }
+        context.memory().release(bytes);
+        return true;
+    }
+
+    /* Sends for queues without an owner leave half of the memory to those that can go on. */
+    private boolean hasShare(String queue) {
+        return openBytes.taken() < openBytes.limit() / 2
+                || (!openBytes.isFull()
+                        && (directory.locate(queue).owner() != null || !directory.has(queue)));
+    }
+
+    private void admit(String queue, int bytes, boolean admitted) {
         if (closed) {
             throw OwnerContext.stopping();
         }
         if (!directory.has(queue)) {
             QueueArguments.check(queue);
         }
-        if (openBytes.isFull() || !context.memory().reserve(bytes)) {
-            refused.increment();
-            throw MpregLimitException.refusal(
-                    "the message for queue '"
-                            + queue
-                            + "' does not fit into the memory for sends that wait for other nodes (a quarter of mpreg.node.memory); wait for receipts before sending more",
-                    openBytes.limit(),
-                    RETRY_AFTER_MS);
+        if (admitted) {
+            context.memory().add(bytes);
+        } else if (!hasShare(queue) || !context.memory().reserve(bytes)) {
+            throw lackOfMemory(queue);
         }
         openBytes.force(bytes);
+    }
+
+    private MpregException lackOfMemory(String queue) {
+        refused.increment();
+        return MpregLimitException.refusal(
+                "the message for queue '"
+                        + queue
+                        + "' does not fit into the memory for sends that wait for other nodes (a quarter of mpreg.node.memory); wait for receipts before sending more",
+                openBytes.limit(),
+                RETRY_AFTER_MS);
     }
 
     /** Waits for a queue that an earlier send is about to create. */
@@ -134,10 +192,13 @@ public final class ForwardedSends {
         return openBytes.taken() == 0;
     }
 
-    /** Frees the state of closed queues, and deletes unused parking queues. */
+    /**
+     * Frees the state of closed queues, deletes unused parking queues, and announces full queues.
+     */
     public void tidy() {
         carrier.tidy();
         parking.tidy();
+        full.reviewAll();
     }
 
     /** Reports each metric with its name. */
@@ -184,7 +245,8 @@ public final class ForwardedSends {
     }
 
     void park(String queue, OpenSend send) {
-        parking.park(queue, send.item())
+        // Parking that was asked for can gather a long backlog, which has to wait for room.
+        parking.park(queue, send.item(!send.options.park() && !context.settings().parks(queue)))
                 .whenComplete(
                         (receipt, failure) -> {
                             if (failure == null) {

@@ -2,6 +2,7 @@ package io.mpreg.engine.queue.cluster.send;
 
 import io.mpreg.api.queue.SendReceipt;
 import io.mpreg.engine.queue.live.QueueSend;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /** A send that its node keeps until it is confirmed, refused or parked. */
@@ -28,7 +29,9 @@ final class OpenSend {
         this.bytes = OVERHEAD + send.content().size();
     }
 
-    SendBatch.Item item() {
-        return new SendBatch.Item(send, uncertain);
+    /** Returns the send for a batch; an admitted copy is forced if it may exceed a limit. */
+    SendBatch.Item item(boolean mayExceed) {
+        return new SendBatch.Item(
+                send, uncertain, Optional.empty(), mayExceed && options.admitted());
     }
 }

@@ -15,6 +15,7 @@ import io.mpreg.engine.queue.spi.SendOrigin;
 import io.mpreg.engine.queue.state.QueueContents;
 import io.mpreg.engine.time.Scheduler;
 import io.mpreg.engine.time.SerialLoop;
+import io.mpreg.engine.topic.QueueKind;
 import io.mpreg.wire.text.LogText;
 import java.lang.System.Logger;
 import java.time.Duration;
@@ -157,7 +158,7 @@ final class ParkedMessages implements SendForwarder.Route {
     }
 
     private boolean hasTargetEnded() {
-        return TemporaryQueue.isTemporary(target)
+        return (TemporaryQueue.isTemporary(target) || QueueKind.of(target).isSubscription())
                 && parking.directory.locate(target).state() == QueueLocation.State.ABSENT;
     }
 
@@ -236,7 +237,9 @@ final class ParkedMessages implements SendForwarder.Route {
                             send,
                             item.repeat(),
                             item.firstSender(),
-                            forwarder.position() + items.size() < forcedUntil
+                            (forwarder.position() + items.size() < forcedUntil
+                                            || (item.forced()
+                                                    && parking.carrier.full.areAnnounced()))
                                     && !send.additional()));
         }
         return parking.carrier.send(owner, new SendBatch(target, 0, 0, true, items));

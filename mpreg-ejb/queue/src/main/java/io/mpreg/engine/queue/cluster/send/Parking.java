@@ -78,9 +78,10 @@ public final class Parking implements ParkedSends {
      * Returns a send in the form in which a parking queue stores it.
      *
      * @param firstSender the node that may have sent it already
+     * @param admitted true for the copy of a fan-out, which even a full queue takes
      */
-    public static QueueSend wrap(QueueSend send, Optional<String> firstSender) {
-        return wrap(new SendBatch.Item(send, firstSender.isPresent(), firstSender, false));
+    public static QueueSend wrap(QueueSend send, Optional<String> firstSender, boolean admitted) {
+        return wrap(new SendBatch.Item(send, firstSender.isPresent(), firstSender, admitted));
     }
 
     private static QueueSend wrap(SendBatch.Item item) {
@@ -180,6 +181,14 @@ public final class Parking implements ParkedSends {
     @Override
     public void checkRoom(String target) {
         Optional.ofNullable(byTarget.get(target)).ifPresent(ParkedMessages::checkRoom);
+    }
+
+    /** Throws if the parking queue of a target is full. */
+    void checkSpace(String target, QueueSend send) {
+        ParkedMessages parked = byTarget.get(target);
+        if (parked != null) {
+            parked.queue.writer().checkRoom(send);
+        }
     }
 
     @Override

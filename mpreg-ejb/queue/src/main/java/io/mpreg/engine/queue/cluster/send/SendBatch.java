@@ -32,7 +32,8 @@ record SendBatch(String queue, long epoch, long sequence, boolean parked, List<I
      *
      * @param repeat true if an earlier attempt may have stored it
      * @param firstSender the node that has made that attempt, if it may be another one
-     * @param forced true if it is confirmed and its node leaves, so that even a full queue takes it
+     * @param forced true if even a full queue takes it: it is an admitted copy of a fan-out, or it
+     *     is confirmed and its node leaves
      */
     record Item(QueueSend send, boolean repeat, Optional<String> firstSender, boolean forced) {
         private static final int OWN_LIFE = 1;

@@ -5,6 +5,7 @@ import io.mpreg.engine.cluster.spi.ErrorCodec;
 import io.mpreg.engine.cluster.spi.FrameType;
 import io.mpreg.engine.cluster.spi.Lane;
 import io.mpreg.engine.cluster.spi.Member;
+import io.mpreg.engine.queue.cluster.directory.FullQueues;
 import io.mpreg.engine.queue.cluster.directory.OwnerContext;
 import io.mpreg.engine.queue.cluster.directory.QueueDirectory;
 import io.mpreg.engine.queue.live.LiveQueue;
@@ -26,10 +27,12 @@ final class SendCarrier {
     private static final Duration ANSWER = Duration.ofSeconds(25);
     private final OwnerContext context;
     private final QueueDirectory directory;
+    final FullQueues full;
     private final Map<Member, SerialLoop> senders = new ConcurrentHashMap<>();
     private final Map<LiveQueue, Map<String, SendIntake>> intakes = new ConcurrentHashMap<>();
 
-    SendCarrier(OwnerContext context, QueueDirectory directory) {
+    SendCarrier(OwnerContext context, QueueDirectory directory, FullQueues full) {
+        this.full = full;
         this.context = context;
         this.directory = directory;
         context.cluster().onRequest(FrameType.QUEUE_SENDS, this::received);
@@ -76,13 +79,22 @@ final class SendCarrier {
         // writes the reply to a socket.
         return CompletableFuture.completedFuture(request)
                 .thenComposeAsync(
-                        bytes -> write(from, SendBatch.of(bytes, millis)),
+                        bytes -> writeAndReview(from, SendBatch.of(bytes, millis)),
                         senders.computeIfAbsent(from, key -> context.workers().loop()))
                 .whenComplete((outcomes, failure) -> context.memory().release(size))
                 .thenApplyAsync(
                         outcomes ->
                                 BinaryWriter.record(out -> outcomes.forEach(one -> one.write(out))),
                         context.workers());
+    }
+
+    /* A sender that waits for its receipt knows by then that its copy has filled the queue. */
+    private CompletableFuture<List<SendOutcome>> writeAndReview(Member from, SendBatch batch) {
+        CompletableFuture<List<SendOutcome>> written = write(from, batch);
+        return batch.items().stream().anyMatch(SendBatch.Item::forced) && full.review(batch.queue())
+                ? written.thenCombine(
+                        context.cluster().catalog().propagated(), (outcomes, known) -> outcomes)
+                : written;
     }
 
     private CompletableFuture<List<SendOutcome>> write(Member from, SendBatch batch) {

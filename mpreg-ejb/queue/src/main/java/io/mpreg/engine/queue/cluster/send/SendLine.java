@@ -9,6 +9,7 @@ import io.mpreg.engine.queue.cluster.directory.OwnerCodec;
 import io.mpreg.engine.queue.cluster.directory.OwnerContext;
 import io.mpreg.engine.queue.cluster.directory.QueueLocation;
 import io.mpreg.engine.queue.host.TemporaryQueues;
+import io.mpreg.engine.queue.live.QueueSend;
 import io.mpreg.engine.time.Deadlines;
 import io.mpreg.engine.time.Scheduler;
 import io.mpreg.engine.time.SerialLoop;
@@ -213,7 +214,19 @@ final class SendLine {
 
     private boolean parks(OpenSend send) {
         return send.send.terms().guarantee() != Guarantee.FIRE_AND_FORGET
-                && (send.options.park() || context.settings().parks(queue));
+                && (send.options.park()
+                        || context.settings().parks(queue)
+                        || (send.options.admitted() && parksCopy(send.send)));
+    }
+
+    /* A failure would make the sender repeat its whole fan-out. But a confirmed message for a replicated queue must be on a majority, and a parked message of a series would count as a duplicate once another node has sent the next one. */
+    private boolean parksCopy(QueueSend copy) {
+        QueueLocation location = sends.directory.locate(queue);
+        return copy.terms().seriesKey(copy.id()) == null
+                && (location.state() == QueueLocation.State.AWAY
+                        || (location.owner() != null
+                                && !location.replicated()
+                                && sends.parking.isAhead(queue)));
     }
 
     /** Sends the next batch; returns false if the oldest send must stay behind parked ones. */
@@ -228,7 +241,7 @@ final class SendLine {
                 && !(parkedAhead && parks(waiting.element()))) {
             OpenSend next = waiting.remove();
             batch.add(next);
-            items.add(next.item());
+            items.add(next.item(sends.full.areAnnounced()));
             bytes += next.bytes;
         }
         if (batch.isEmpty()) {

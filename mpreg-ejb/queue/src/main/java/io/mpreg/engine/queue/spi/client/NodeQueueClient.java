@@ -6,6 +6,7 @@ import io.mpreg.api.Ulid;
 import io.mpreg.api.queue.ConsumerSpec;
 import io.mpreg.api.queue.DeadLetter;
 import io.mpreg.api.queue.QueueClient;
+import io.mpreg.api.queue.QueueMessage;
 import io.mpreg.api.queue.QueueType;
 import io.mpreg.api.queue.SendReceipt;
 import io.mpreg.api.queue.WaitingMessage;
@@ -71,6 +72,18 @@ public interface NodeQueueClient extends QueueClient {
      * @param spared the ids of messages that must stay
      */
     CompletionStage<Optional<Ulid>> dropOldest(String queue, List<Ulid> spared);
+
+    /**
+     * Throws if this node knows that a queue would refuse the copy of a fan-out. It does not block.
+     */
+    void checkRoom(String queue, QueueMessage copy);
+
+    /**
+     * Sends a copy that has passed {@link #checkRoom}, even if its queue has become full since.
+     *
+     * @param waits true to block for the outcome; the caller's thread may then do the write
+     */
+    CompletableFuture<SendReceipt> sendAdmitted(String queue, QueueMessage copy, boolean waits);
 
     /** Stores a dead letter in the queue of the unroutable messages. */
     CompletableFuture<SendReceipt> bury(Headers headers, Payload payload, String reason);

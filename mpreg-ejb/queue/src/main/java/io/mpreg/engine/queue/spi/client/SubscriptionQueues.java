@@ -13,6 +13,7 @@ import java.util.Iterator;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
 /**
@@ -32,6 +33,15 @@ public interface SubscriptionQueues {
 
         /** Reports a loss of a queue that this node serves. */
         void dropped(String queue, DroppedMessage message);
+    }
+
+    /** The ways in which a send meets a full queue. */
+    enum WhenFull {
+        REFUSE,
+        /** The message has passed {@link SubscriptionQueues#checkRoom}, and exceeds the limit. */
+        EXCEED,
+        /** The message comes from another cluster, and waits in a holding queue. */
+        HOLD
     }
 
     /** A message for a queue. */
@@ -67,7 +77,10 @@ public interface SubscriptionQueues {
     void restore(String queue, QueueSubscription subscription, Iterator<Entry> messages);
 
     /** Sends a message behind this node's earlier ones. It waits only for room in the store. */
-    CompletableFuture<SendReceipt> send(String queue, Entry message);
+    CompletableFuture<SendReceipt> send(String queue, Entry message, WhenFull whenFull);
+
+    /** Throws if this node knows that a queue would refuse a message, without blocking. */
+    void checkRoom(String queue, int size, Supplier<Entry> message);
 
     /** Waits for outcomes of {@link #send}, and throws their failure. */
     void await(CompletableFuture<?> sent);
