@@ -1283,7 +1283,7 @@ export class Mpreg {
    * @param {string} queue
    * @param {(delivery: Delivery) => any} callback
    * @param {{consumer?: string, group?: string, prefetch?: number, autoAck?: boolean, from?: Position, selector?: string,
-   *   keyAffinity?: boolean}} [options]
+   *   keyAffinity?: boolean, longRetries?: boolean}} [options]
    * @returns {Promise<Registration & {request: (n: number) => Promise<any>, ended: Promise<MpregError|null>,
    *   start?: {offset: number, adjusted: boolean}}>}
    */

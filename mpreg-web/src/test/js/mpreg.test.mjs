@@ -272,7 +272,20 @@ test("settles deliveries", async () => {
   assert.deepEqual(acked, [true]);
   assert.equal(it.of("queue.ack")[0].delivery, "d1");
   assert.deepEqual([it.of("queue.nack")[0].delivery, it.of("queue.nack")[0].reason], ["d2", "on purpose"]);
+  assert.equal(it.of("queue.nack")[0].exception.type, "Error");
+  assert.match(it.of("queue.nack")[0].exception.stack, /^Error\n +at /);
+  assert.equal(it.of("queue.consume")[0].longRetries, undefined);
   mpreg.close();
+});
+
+test("a consumer of edition 0.5 asks for long retries, which an older node cannot give", async () => {
+  const it = node({ hello: () => ({ features: ["retries"] }) });
+  const mpreg = await it.connect({ compatibility: "0.5" });
+  await mpreg.consume("q", () => {});
+  assert.equal(it.of("queue.consume")[0].longRetries, true);
+  const older = await node({ hello: () => ({ features: [] }) }).connect({ compatibility: "0.5" });
+  await assert.rejects(older.consume("q", () => {}), /longRetries/);
+  await older.consume("q", () => {}, { longRetries: false });
 });
 
 test("a consumer of a stream knows its start, and where each delivery stands", async () => {
@@ -801,7 +814,7 @@ test("reads and changes the federation", async () => {
 test("leaves a stopping node without a failed request", async () => {
   const it = node({ "queue.send": (frame, socket) => frame.payload > 1 && { via: it.sockets.indexOf(socket) } });
   const mpreg = await it.connect();
-  assert.deepEqual(it.seen[0].features, ["leaving", "streams", "shared", "throttle", "atomics", "workflows", "copies", "pull", "selectors", "unused", "signals", "workflowOptions", "redelivered", "late"]);
+  assert.deepEqual(it.seen[0].features, ["leaving", "streams", "shared", "throttle", "atomics", "workflows", "copies", "pull", "selectors", "unused", "signals", "workflowOptions", "retries", "redelivered", "late"]);
   const first = mpreg.send("q", 1);
   it.last().push({ op: "node.leaving" });
   await new Promise((resolve) => mpreg.onState(resolve));

@@ -49,3 +49,32 @@ test("a blocked queue says why, and its messages are edited, moved, found and re
     await globalThis.books.close();
   });
 });
+
+async function fail(markup) {
+  const { connect, ticket } = await import("/mpreg/mpreg.js");
+  const client = await connect(undefined, { ticket, client: "books" });
+  await client.createQueue("failing", { maxRetries: 1, backoffMs: 3_600_000 });
+  await client.send("failing", "order-8150");
+  const refusal = { reason: "no VAT", exception: { type: "shop.NoVat", stack: markup } };
+  await new Promise((failed) => client.consume("failing", (delivery) => failed(delivery.nack(refusal))));
+  globalThis.books = client;
+}
+
+test("a failed message is tried now, and its dead letter shows the stack as text", async () => {
+  await page.evaluate(fail, MARKUP);
+  await visit("queues/failing");
+  await press("Try now…");
+  await press("Try now", dialog);
+  await see("apart from 1 dead letter", page.getByRole("region", { name: "Why" }));
+
+  await visit("find/order-8150");
+  await press("Search the messages of all queues");
+  await press("Payload", row("failing"));
+  await see("shop.NoVat: no VAT", dialog);
+  await see(MARKUP, dialog);
+  await press("Close", dialog);
+  await page.evaluate(async () => {
+    await globalThis.books.request("queue.delete", { queue: "failing" });
+    await globalThis.books.close();
+  });
+});

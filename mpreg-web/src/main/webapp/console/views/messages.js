@@ -10,12 +10,15 @@ import { actions, List, numeric, prose, sparse, text } from "../ui/table.js";
 /** Browsing reads the disk, so it is repeated less often than counters. */
 export const BROWSE_MS = 8000;
 
+const stackOf = ({ exception, cause, stack }) =>
+  exception && html`<p>${exception}: ${cause}</p><pre class="panel padded" tabindex="0">${stack}</pre>`;
+
 /** Shows a message, which is the first item at an address unless it is gone. */
 export async function showPayload(address, messageId) {
   const content = await request("GET", address).then(
     ({ items: [message] }) =>
       message?.messageId === messageId
-        ? html`${facts(message.headers)}<${Payload} payload=${message.payload} />`
+        ? html`${facts(message.headers)}<${Payload} payload=${message.payload} />${stackOf(message)}`
         : "The message has left the queue.",
     (error) => error.message,
   );
@@ -35,6 +38,7 @@ export function Messages({ when, moreActions, ...list }) {
     sparse(text("Topic", "topic", (topic) => link("topics", topic))),
     numeric("Attempts", "attempts"),
     sparse(prose("Last error", "lastError", (error) => error && shortened(error, 200))),
+    sparse(text("Exception", "exception", (type) => type?.split(".").at(-1))),
     numeric("Size", "bytes", bytes),
     actions((row) => [button("Payload", () => showPayload(addressOf(row), row.messageId)), moreActions?.(row)]),
   ];

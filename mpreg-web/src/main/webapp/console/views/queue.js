@@ -11,7 +11,7 @@ import { actions, derived, List, numeric, text } from "../ui/table.js";
 import { DeadLetters } from "./dead-letters.js";
 import { Messages } from "./messages.js";
 import { definitionActions, pendingReplicas } from "./queue-settings.js";
-import { headersField, moveBacklog, parseHeaders, repairs, Why } from "./repairs.js";
+import { headersField, moveBacklog, parseHeaders, repairs, tryNow, Why } from "./repairs.js";
 import { Groups, groupName, isStream, RetainedMessages, retained, StreamCards } from "./stream.js";
 
 /* A stream can get the kind of retention that it lacks. */
@@ -99,6 +99,7 @@ function WaitingMessages({ address, query: { state }, data }) {
     filter="Part of id, payload, header, key or error" when=${text("Sent", "sentAt", time)} moreActions=${(row) => repairs(data, row)}>
     ${states.map((one) => html`<button aria-pressed=${one === shown} onClick=${() => setQuery({ state: one })}>${one || "waiting"}</button>`)}
     ${!stream && data.ready > 0 && data.may.includes("administer") && data.may.includes("send") && moveBacklog(data)}
+    ${data.delayed > 0 && data.may.includes("administer") && tryNow(data.queue)}
   <//>`;
 }
 

@@ -108,6 +108,11 @@ export function repairs({ queue, may, nextOffset }, row) {
   ];
 }
 
+export const tryNow = (queue) =>
+  confirmed("Try now", `Tries the failed and postponed messages of ${queue} now.`, () =>
+    request("POST", path`queues/${queue}/messages/retry`),
+  );
+
 export const moveBacklog = ({ queue, ready }) =>
   move(`the ${count(ready, "ready message")} of ${queue}`, path`queues/${queue}/messages/move`, { state: "ready" }, "Move all ready");
 

@@ -23,6 +23,24 @@ class RepairCommandsTest extends ScriptedNode {
     }
 
     @Test
+    void aRetryAsksAndCounts() {
+        assertThat(run("queue", "retry", "q").exit()).isNotZero();
+        assertThat(requests).isEmpty();
+        replies.add("{'retried':2}");
+        assertThat(run("queue", "retry", "q", "--yes").out()).isEqualTo("2 messages made ready.");
+    }
+
+    @Test
+    void aStackFollowsItsClassAndCause() {
+        replies.add(
+                "{'items':[{'cause':'no VAT','exception':'a.Bad','stack':'a.Bad\\n\\tat a.B.c'}]}");
+        assertThat(run("queue", "stack", "q", "--id", "M1").out().lines())
+                .containsExactly("a.Bad: no VAT", "    at a.B.c");
+        replies.add("{'items':[]}");
+        assertThat(run("queue", "stack", "q", "--id", "M1").err()).contains("no dead letter M1");
+    }
+
+    @Test
     void aRemovalAsksAndFailsForAMessageThatDoesNotWait() {
         assertThat(run("queue", "remove", "q", "--id", "M1").exit()).isNotZero();
         assertThat(requests).isEmpty();

@@ -4,12 +4,12 @@ import io.mpreg.api.Correlation;
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.MpregRequestException;
-import io.mpreg.api.edition.EditionOption;
 import io.mpreg.api.queue.Consumer;
 import io.mpreg.api.queue.ConsumerSpec;
 import io.mpreg.api.queue.ExceptionText;
 import io.mpreg.api.queue.Refusal;
 import io.mpreg.api.spi.DistantConsumer;
+import io.mpreg.api.spi.OrdinaryRetries;
 import io.mpreg.api.spi.TraceScope;
 import io.mpreg.api.stream.StreamStart;
 import io.mpreg.client.connection.Callback;
@@ -77,7 +77,8 @@ final class RemoteConsumer<T> implements Consumer, DistantConsumer, Restorable {
         this.operation = operation;
         this.spec = spec;
         this.listener = listener;
-        this.longRetries = listener.codec().edition().has(EditionOption.LONG_RETRIES);
+        this.longRetries =
+                OrdinaryRetries.areLengthened(listener.codec().edition(), listener.listener());
         this.connection = connection;
         this.warnings = new RateLimit(WARNING_PAUSE, connection.threads()::nanos);
         this.ended = ended;

@@ -11,6 +11,7 @@ import io.mpreg.cli.terminal.Table;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -54,7 +55,7 @@ public final class DeadLetterCommands extends BaseCommand {
 
     /** Returns the commands. */
     public List<Object> all() {
-        return List.of(new Dead(), new Redrive(), new Move(), new Discard());
+        return List.of(new Dead(), new Stack(), new Redrive(), new Move(), new Discard());
     }
 
     @Command(name = "dead", description = "Counts dead letters by cause.")
@@ -83,6 +84,47 @@ public final class DeadLetterCommands extends BaseCommand {
                             .time("first", "firstAt")
                             .time("last", "lastAt")
                             .texts("cause"));
+        }
+    }
+
+    @Command(name = "stack", description = "Shows the exception of a dead letter.")
+    final class Stack implements Runnable {
+        @Parameters(paramLabel = "QUEUE")
+        String queue = "";
+
+        @Option(names = "--id", required = true, description = "The dead letter.")
+        String id = "";
+
+        @Override
+        public void run() {
+            if (id.isBlank()) {
+                throw CommandFailure.wrongUse("--id is empty; 'queue browse --dead' lists the ids");
+            }
+            List<Row> letters =
+                    rest().list(
+                                    path("queues", queue, "dead-letters"),
+                                    Row.of("messageId", id),
+                                    Long.SIZE)
+                            .rows("items");
+            if (letters.isEmpty()) {
+                throw CommandFailure.of(
+                        ErrorCode.NOT_FOUND.id(),
+                        queue + " has no dead letter " + id + "; 'queue browse --dead' lists them");
+            }
+            for (Row letter : letters) {
+                String type = letter.text("exception");
+                String head =
+                        (type.isEmpty() ? "No exception" : type) + ": " + letter.text("cause");
+                terminal.result(
+                        letter,
+                        Stream.concat(
+                                        Stream.of(head),
+                                        letter.text("stack")
+                                                .lines()
+                                                .dropWhile(type::equals)
+                                                .map(line -> line.replace("\t", "    ")))
+                                .toList());
+            }
         }
     }
 

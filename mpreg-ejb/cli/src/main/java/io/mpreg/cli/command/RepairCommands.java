@@ -18,7 +18,10 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** The verbs {@code why}, {@code find}, {@code remove}, {@code release} and {@code edit}. */
+/**
+ * The verbs {@code why}, {@code find}, {@code remove}, {@code release}, {@code retry} and {@code
+ * edit}.
+ */
 public final class RepairCommands extends BaseCommand {
     /** Some messages of a queue. */
     static final class Named {
@@ -43,7 +46,7 @@ public final class RepairCommands extends BaseCommand {
 
     /** Returns the commands. */
     public List<Object> all() {
-        return List.of(new Why(), new Find(), new Remove(), new Release(), new Edit());
+        return List.of(new Why(), new Find(), new Remove(), new Release(), new Retry(), new Edit());
     }
 
     @Command(name = "why", description = "Explains why a queue is not delivering.")
@@ -111,6 +114,25 @@ public final class RepairCommands extends BaseCommand {
         public void run() {
             confirmation.require(terminal, named.text() + " will be ready now.");
             change(named, "release", "released", "is not delayed");
+        }
+    }
+
+    @Command(name = "retry", description = "Tries all failed and postponed messages now.")
+    final class Retry implements Runnable {
+        @Parameters(paramLabel = "QUEUE")
+        String queue = "";
+
+        @Mixin Confirmation confirmation = new Confirmation();
+
+        @Override
+        public void run() {
+            confirmation.require(
+                    terminal,
+                    "The failed and postponed messages of " + queue + " will be tried now.");
+            Row reply = rest().send("POST", path("queues", queue, "messages", "retry"), Row.of());
+            terminal.result(
+                    reply,
+                    Formats.count((long) reply.number("retried"), "message") + " made ready.");
         }
     }
 

@@ -23,6 +23,13 @@ public enum AlertType {
             300,
             1800,
             "The oldest ready message of queue '{subject}' has waited {value}"),
+    /** The time for which a message that waits for another try has been failing or postponed. */
+    MESSAGE_FAILING(
+            "queue",
+            Unit.SECONDS,
+            300,
+            21_600,
+            "A message of queue '{subject}' has not got through for {value}"),
     /** A queue's new dead letters in five minutes. */
     DEAD_LETTERS(
             "queue",

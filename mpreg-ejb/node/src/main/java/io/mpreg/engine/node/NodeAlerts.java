@@ -286,6 +286,9 @@ final class NodeAlerts implements AutoCloseable {
                             || systems.queues().isHalfFullName(name)) {
                         readings.add(AlertType.QUEUE_AGE, name, waited, whyWaiting(name, queue));
                     }
+                    if (queue.delayed() > 0 && QueueKind.of(name).isConsumed()) {
+                        measureFailing(name, readings);
+                    }
                     if (queue.dead() > 0) {
                         readings.add(
                                 AlertType.DEAD_BACKLOG,
@@ -325,6 +328,20 @@ final class NodeAlerts implements AutoCloseable {
         return watch.standstill(stream.info(), now);
     }
 
+    /* Whoever sees a queue reads its alerts, also without the right to browse it. */
+    private void measureFailing(String queue, Alerts.Readings readings) {
+        boolean readable = !systems.settings().gate().access().secured();
+        systems.queues()
+                .failing(queue)
+                .ifPresent(
+                        all ->
+                                readings.add(
+                                        AlertType.MESSAGE_FAILING,
+                                        queue,
+                                        all.millis() / 1e3,
+                                        all.describe(queue, readable)));
+    }
+
     private void measureNode(Alerts.Readings readings) {
         String node = systems.info().node();
         measureDisk();
@@ -359,7 +376,7 @@ final class NodeAlerts implements AutoCloseable {
                 resolved ? Level.INFO : Level.WARNING,
                 "MPREG alert, {0}: {1}",
                 state,
-                LogText.of(alert.message()));
+                LogText.message(alert.message()));
         systems.events()
                 .publish(
                         Taxonomy.MONITORING_ALERT.topic(state, alert.type()),

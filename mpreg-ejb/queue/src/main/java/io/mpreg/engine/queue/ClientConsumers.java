@@ -2,11 +2,11 @@ package io.mpreg.engine.queue;
 
 import io.mpreg.api.MpregRequestException;
 import io.mpreg.api.Payload;
-import io.mpreg.api.edition.EditionOption;
 import io.mpreg.api.queue.ConsumerSpec;
 import io.mpreg.api.queue.DeliveryListener;
 import io.mpreg.api.queue.pull.PullConsumer;
 import io.mpreg.api.queue.temporary.TemporaryQueue;
+import io.mpreg.api.spi.OrdinaryRetries;
 import io.mpreg.api.spi.Taker;
 import io.mpreg.engine.gate.Action;
 import io.mpreg.engine.gate.ClientContext;
@@ -43,7 +43,7 @@ record ClientConsumers(
         Function<ConsumerRequest, NodeConsumer> scope) {
 
     <T> NodeConsumer consume(ConsumerSpec spec, Type type, DeliveryListener<T> listener) {
-        return attach(spec, type, sink(listener), client(hasLongRetries()));
+        return attach(spec, type, sink(listener), client(hasLongRetries(listener)));
     }
 
     <T> PullConsumer<T> openPull(ConsumerSpec spec, Type type) {
@@ -52,11 +52,15 @@ record ClientConsumers(
                 context.callbacks(),
                 shared.platform.clock()::nanos,
                 listener ->
-                        attachPull(spec.autoAck(false), type, hasLongRetries(), sink(listener)));
+                        attachPull(
+                                spec.autoAck(false),
+                                type,
+                                hasLongRetries(listener),
+                                sink(listener)));
     }
 
-    private boolean hasLongRetries() {
-        return context.codec().edition().has(EditionOption.LONG_RETRIES);
+    private boolean hasLongRetries(DeliveryListener<?> listener) {
+        return OrdinaryRetries.areLengthened(context.codec().edition(), listener);
     }
 
     private LocalConsumer.Client client(boolean longRetries) {

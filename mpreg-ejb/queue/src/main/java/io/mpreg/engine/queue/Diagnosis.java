@@ -149,9 +149,11 @@ public record Diagnosis(FlowReading flow, QueueSettings settings, boolean readab
     }
 
     private Standstill ofKey(Group group, CopyView holder) {
-        String key = "Ordering key '" + holder.orderingKey().orElseThrow() + "'";
-        String held =
-                (readable ? key : "An ordering key") + of(group) + " is held by " + name(holder);
+        String key =
+                holder.orderingKey()
+                        .map(one -> readable ? "Ordering key '" + one + "'" : "An ordering key")
+                        .orElse("The whole queue");
+        String held = key + of(group) + " is held by " + name(holder);
         Optional<CopyView> message = Optional.of(holder);
         if (holder.unsettled().flatMap(CopyView.Unsettled::transaction).isPresent()) {
             return found(Reason.HELD, group)
@@ -162,7 +164,8 @@ public record Diagnosis(FlowReading flow, QueueSettings settings, boolean readab
             String remedy =
                     settings.isStream()
                             ? "release it, or seek beyond it"
-                            : "edit, release or remove it";
+                            : (holder.orderingKey().isPresent() ? "edit, " : "")
+                                    + "release or remove it";
             return found(Reason.KEY_FAILING, group)
                     .at(message)
                     .says(

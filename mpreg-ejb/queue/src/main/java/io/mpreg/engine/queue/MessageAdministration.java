@@ -90,6 +90,11 @@ public final class MessageAdministration {
         return placement.await(new MessageRepair(queues.own(queue)).release(ids));
     }
 
+    /** Makes all failed and postponed messages ready, and returns their number. */
+    public int retry(String queue) {
+        return placement.await(new MessageRepair(queues.own(queue)).retry());
+    }
+
     /**
      * Changes a waiting message or a dead letter, and returns its state. The caller becomes its
      * sender, because consumers may act with the sender's rights.

@@ -28,6 +28,7 @@ import io.mpreg.engine.queue.spi.QueueGauges;
 import io.mpreg.engine.queue.spi.QueueStore;
 import io.mpreg.engine.queue.spi.QueueSubscription;
 import io.mpreg.engine.queue.spi.SubscriptionGauges;
+import io.mpreg.engine.queue.spi.client.FailingMessages;
 import io.mpreg.engine.queue.spi.client.NameStanding;
 import io.mpreg.engine.queue.spi.client.NodeQueueClient;
 import io.mpreg.engine.queue.spi.client.OrderedSends;
@@ -305,6 +306,12 @@ public final class QueueEngine implements AutoCloseable {
     public List<String> unattendedGroups(String queue) {
         LiveQueue live = served.find(queue);
         return live == null ? List.of() : live.call(QueueState::unattendedGroups);
+    }
+
+    /** Returns the messages of a queue of this node that wait for another try. */
+    public Optional<FailingMessages> failing(String queue) {
+        return Optional.ofNullable(served.find(queue))
+                .flatMap(live -> live.call(QueueReadings::failing));
     }
 
     /** Returns the number of dead letters that count towards the depth of a queue of this node. */

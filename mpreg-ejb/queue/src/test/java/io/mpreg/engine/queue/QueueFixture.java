@@ -4,8 +4,10 @@ import static org.awaitility.Awaitility.await;
 
 import io.mpreg.api.NodeInfo;
 import io.mpreg.api.Payload;
+import io.mpreg.api.codec.ApplicationCodec;
 import io.mpreg.api.codec.Codecs;
 import io.mpreg.api.codec.ValueCodec;
+import io.mpreg.api.edition.Edition;
 import io.mpreg.api.queue.Consumer;
 import io.mpreg.api.queue.ConsumerSpec;
 import io.mpreg.api.queue.Delivery;
@@ -123,6 +125,16 @@ public class QueueFixture implements AutoCloseable {
 
     QueueClient client(Executor callbacks) {
         return engine.client(context(callbacks));
+    }
+
+    /** Returns a client of the edition 0.5. */
+    QueueClient newestClient() {
+        return engine.client(
+                new ClientContext(
+                        Caller.local("test"),
+                        Codecs.inEdition(new ApplicationCodec.Unbound(codec), Edition.of("0.5")),
+                        new Gate(GateSettings.defaults()),
+                        tasks::add));
     }
 
     private ClientContext context(Executor callbacks) {

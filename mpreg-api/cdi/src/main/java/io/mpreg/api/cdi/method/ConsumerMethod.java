@@ -230,7 +230,11 @@ record ConsumerMethod(
         declared.apply(spec.queue(), queues);
         Consumer consumer =
                 declared.creatingIfMissing(
-                        spec.queue(), queues, () -> queues.consume(spec, type, listener));
+                        spec.queue(),
+                        queues,
+                        () ->
+                                queues.consume(
+                                        spec, type, declared.retrying(spec.queue(), listener)));
         listener.attach(consumer);
         return consumer;
     }

@@ -6,6 +6,7 @@ import io.mpreg.api.MpregRequestException;
 import io.mpreg.api.MpregUnavailableException;
 import io.mpreg.api.queue.ConsumerSpec;
 import io.mpreg.api.queue.Dedupe;
+import io.mpreg.api.queue.DeliveryListener;
 import io.mpreg.api.queue.MpregConsumer;
 import io.mpreg.api.queue.MpregReplicas;
 import io.mpreg.api.queue.MpregThrottle;
@@ -13,6 +14,7 @@ import io.mpreg.api.queue.QueueClient;
 import io.mpreg.api.queue.QueueInfo;
 import io.mpreg.api.queue.QueueSettings;
 import io.mpreg.api.queue.QueueSpec;
+import io.mpreg.api.spi.OrdinaryRetries;
 import io.mpreg.api.stream.MpregStream;
 import io.mpreg.api.stream.StreamPosition;
 import io.mpreg.wire.DurationText;
@@ -146,6 +148,13 @@ final class DeclaredQueues {
     /** Returns the queues from which methods consume. */
     Set<String> names() {
         return names;
+    }
+
+    /** Returns a listener that keeps to the queue's {@code maxRetries}, if a method sets that. */
+    <T> DeliveryListener<T> retrying(String queue, DeliveryListener<T> listener) {
+        return declared.containsKey(new Setting(queue, "maxRetries"))
+                ? new OrdinaryRetries<>(listener)
+                : listener;
     }
 
     /** Returns whether a method declares the queue as a stream. */

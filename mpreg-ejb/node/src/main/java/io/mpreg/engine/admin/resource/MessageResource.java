@@ -3,6 +3,7 @@ package io.mpreg.engine.admin.resource;
 import io.mpreg.api.MpregRequestException;
 import io.mpreg.api.Ulid;
 import io.mpreg.api.queue.DeadLetter;
+import io.mpreg.api.queue.ExceptionText;
 import io.mpreg.engine.admin.inquiry.Inquiry;
 import io.mpreg.engine.admin.inquiry.Paging;
 import io.mpreg.engine.admin.inquiry.Row;
@@ -192,17 +193,17 @@ final class MessageResource {
                                 && hasCause(in, Causes.of(reason, error));
         Set<Ulid> ids = ids(in);
         // Choosing the ids first spares reading the other dead letters from the store.
-        Map<Ulid, QueueAdministration.Letter> chosen = new HashMap<>();
+        Map<Ulid, List<QueueAdministration.Letter>> chosen = new HashMap<>();
         for (QueueAdministration.Letter letter : in.queues().deadLetters(in.text("queue"))) {
             if ((ids.isEmpty() || ids.contains(letter.id()))
                     && wanted.test(letter.cause().reason(), letter.cause().lastError())) {
-                chosen.put(letter.id(), letter);
+                chosen.computeIfAbsent(letter.id(), id -> new ArrayList<>(1)).add(letter);
             }
         }
         Predicate<DeadLetter> sink =
                 letter -> {
                     QueueAdministration.Letter head =
-                            Objects.requireNonNull(chosen.get(letter.messageId()));
+                            headOf(letter, Objects.requireNonNull(chosen.get(letter.messageId())));
                     boolean found =
                             wanted.test(letter.reason(), letter.lastError())
                                     && search.finds(
@@ -227,7 +228,20 @@ final class MessageResource {
                                         letter -> !search.hasReadEnough() && sink.test(letter)));
     }
 
+    /* A message can be dead for several groups, each with a cause of its own. */
+    private static QueueAdministration.Letter headOf(
+            DeadLetter letter, List<QueueAdministration.Letter> heads) {
+        return heads.stream()
+                .filter(
+                        one ->
+                                one.cause().diedAt() == letter.diedAt().toEpochMilli()
+                                        && one.cause().reason().equals(letter.reason()))
+                .findFirst()
+                .orElse(heads.get(0));
+    }
+
     private static Row row(Inquiry in, DeadLetter letter, QueueAdministration.Letter head) {
+        Optional<ExceptionText> exception = head.cause().exception();
         return PayloadView.addTo(
                 new Row()
                         .with("messageId", letter.messageId().toString())
@@ -241,7 +255,13 @@ final class MessageResource {
                         .with("cause", Causes.of(letter.reason(), letter.lastError()))
                         .with("reason", letter.reason())
                         .with("lastError", letter.lastError())
-                        .with("diedAt", letter.diedAt()),
+                        .with("diedAt", letter.diedAt())
+                        .with("exception", exception.map(ExceptionText::type))
+                        .with(
+                                "stack",
+                                exception
+                                        .filter(any -> in.given().has("messageId"))
+                                        .map(ExceptionText::stack)),
                 in,
                 letter.payload());
     }

@@ -43,6 +43,7 @@ final class RepairResource {
                 "GET /queues/{queue}/why", in -> orNoOwner(in, () -> why.at(holder.apply(in), in)));
         table.add("POST /queues/{queue}/messages/remove", RepairResource::remove);
         table.addAt("POST /queues/{queue}/messages/release", holder, RepairResource::release);
+        table.addAt("POST /queues/{queue}/messages/retry", holder, RepairResource::retry);
         table.addAt("POST /queues/{queue}/messages/edit", holder, RepairResource::edit);
     }
 
@@ -99,6 +100,10 @@ final class RepairResource {
                         MessageForms.REMOVE,
                         named -> in.queues().messages().release(named.queue(), named.messageIds()));
         return new Row().with("released", released.stream().map(Ulid::toString).toList());
+    }
+
+    private static Row retry(Inquiry in) {
+        return new Row().with("retried", in.queues().messages().retry(in.text("queue")));
     }
 
     private static Row edit(Inquiry in) {

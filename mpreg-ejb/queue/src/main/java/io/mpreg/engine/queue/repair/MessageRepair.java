@@ -56,6 +56,21 @@ public final class MessageRepair {
         return change(ids, List.of(MessageState.DELAYED), Repairs::release);
     }
 
+    /** Ends the pauses of all copies that wait for another try, and returns their number. */
+    public CompletableFuture<Integer> retry() {
+        return asJob(
+                () -> {
+                    List<WriteResult> writes = new ArrayList<>();
+                    for (Copy copy : queue.call(at -> at.repairs().awaitingTry())) {
+                        WriteResult stored = new WriteResult();
+                        if (queue.call(stored, at -> at.repairs().tryNow(copy))) {
+                            writes.add(stored);
+                        }
+                    }
+                    return Futures.allOf(writes).thenApply(stored -> writes.size());
+                });
+    }
+
     private CompletableFuture<List<Ulid>> change(
             List<Ulid> ids, List<MessageState> states, BiPredicate<Repairs, Copy> command) {
         if (ids.size() > MAX_IDS) {

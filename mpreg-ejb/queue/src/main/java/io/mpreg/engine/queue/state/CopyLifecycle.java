@@ -284,6 +284,11 @@ final class CopyLifecycle {
         return waitingCopies - schedule.delayed();
     }
 
+    /** Returns whether a copy pauses before its next try, and not for an interrupted move. */
+    boolean awaitsTry(Copy copy) {
+        return copy.state == BACKOFF && notes.move(copy).isEmpty();
+    }
+
     boolean keepsDead() {
         return keepsDead;
     }
@@ -340,7 +345,7 @@ final class CopyLifecycle {
                         storeFailures(copy, row.to() == BACKOFF ? step.ageAt(copy, due) : 0);
                 case STORE_DEAD -> {
                     counters.deadLettered++;
-                    logDeath(copy, Objects.requireNonNull(cause), true);
+                    step.effects().died(copy, groupOf(copy), Objects.requireNonNull(cause), true);
                     step.effects().deadLetter(copy, Objects.requireNonNull(cause));
                 }
                 case STORE_DONE -> storeDone(copy);
@@ -400,15 +405,15 @@ final class CopyLifecycle {
         } else if (keepsDead) {
             fire(copy, GIVE_UP, cause);
         } else {
-            logDeath(copy, cause, false);
+            step.effects().died(copy, groupOf(copy), cause, false);
             fire(copy, DISCARD);
         }
     }
 
-    private void logDeath(Copy copy, DeadLetterCause cause, boolean kept) {
+    /** Returns the name of a copy's group; empty for the default group, and without a group. */
+    String groupOf(Copy copy) {
         boolean known = copy.group >= 0 && (groups.mask() & 1L << copy.group) != 0;
-        String group = known ? groups.at(copy.group).name : null;
-        step.effects().died(copy, Objects.requireNonNullElse(group, ""), cause, kept);
+        return known ? Objects.requireNonNullElse(groups.at(copy.group).name, "") : "";
     }
 
     /**

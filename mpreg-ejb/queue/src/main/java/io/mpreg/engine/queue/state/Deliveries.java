@@ -112,9 +112,7 @@ public final class Deliveries {
 
     /** Returns whether a copy waits for an attempt that only long retries give it. */
     boolean awaitsLongRetry(Copy copy) {
-        return copy.state == Copy.State.BACKOFF
-                && lengthened.isLengthenedAt(copy.failed)
-                && copies.notes.move(copy).isEmpty();
+        return copies.awaitsTry(copy) && lengthened.isLengthenedAt(copy.failed);
     }
 
     /** Makes such a copy a dead letter ahead of its time. */

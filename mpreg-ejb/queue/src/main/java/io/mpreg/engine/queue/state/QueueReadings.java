@@ -8,6 +8,7 @@ import io.mpreg.engine.queue.spi.Failures;
 import io.mpreg.engine.queue.spi.QueueGauges;
 import io.mpreg.engine.queue.spi.StreamStore;
 import io.mpreg.engine.queue.spi.client.CopyView;
+import io.mpreg.engine.queue.spi.client.FailingMessages;
 import io.mpreg.engine.queue.spi.client.MessageState;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -33,6 +34,8 @@ public final class QueueReadings {
 
     /** A delay that counts as endless: a thousand years. */
     private static final long ENDLESS_MS = Duration.ofDays(365_000).toMillis();
+
+    private static final int NAMED_KEYS = 5;
 
     private QueueReadings() {}
 
@@ -216,6 +219,28 @@ public final class QueueReadings {
                 unsettled);
     }
 
+    /** Returns the copies that wait for another try; empty if there are none. */
+    public static Optional<FailingMessages> failing(QueueState state) {
+        List<Copy> all =
+                state.copies.notes.failing().stream().filter(state.copies::awaitsTry).toList();
+        if (all.isEmpty()) {
+            return Optional.empty();
+        }
+        Copy first = all.get(0);
+        return Optional.of(
+                new FailingMessages(
+                        view(state, first),
+                        state.copies.groupOf(first),
+                        state.now() - state.copies.notes.since(first),
+                        all.size(),
+                        all.stream()
+                                .flatMap(copy -> copy.terms.orderingKey().stream())
+                                .distinct()
+                                .limit(NAMED_KEYS)
+                                .toList(),
+                        state.deliveries().isBlocked()));
+    }
+
     /** Returns the facts that decide whether the queue delivers. It looks at no deep line. */
     public static FlowReading flow(QueueState state) {
         List<DeliveryState> inFlight = state.deliveries().inFlight.select(any -> true);
@@ -274,6 +299,9 @@ public final class QueueReadings {
                 one -> holders.computeIfPresent(one.copy(), (copy, plain) -> view(state, one)));
         held.forEach(
                 one -> holders.computeIfPresent(one.copy(), (copy, plain) -> view(state, one)));
+        Optional.ofNullable(state.copies.subscription)
+                .flatMap(SubscriptionRules::blocker)
+                .ifPresent(copy -> holders.put(copy, view(state, copy)));
         holders.keySet().removeIf(copy -> copy.state == Copy.State.WITHDRAWN);
         GroupFeed feed = group.name == null ? null : group.feed;
         long unloaded =

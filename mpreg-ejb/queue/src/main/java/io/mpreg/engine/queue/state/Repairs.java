@@ -5,6 +5,7 @@ import io.mpreg.engine.queue.spi.Failures;
 import io.mpreg.engine.queue.state.Copy.Event;
 import io.mpreg.engine.queue.state.Copy.State;
 import io.mpreg.engine.time.Deadlines;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -102,14 +103,35 @@ public final class Repairs {
         boolean released = false;
         for (Copy copy : copiesOf(seen)) {
             if (copy.state == State.SCHEDULED || copy.state == State.BACKOFF) {
-                copies.schedule.cancel(copy);
-                copies.notes.moving(copy, Optional.empty());
-                copies.storeFailures(copy, copy.failed > 0 ? 0 : Failures.RELEASED);
-                intake.delayEnded(copy);
+                endPause(copy);
                 released = true;
             }
         }
         return released;
+    }
+
+    /** Returns the copies that wait for another try, in the order of delivery. */
+    public List<Copy> awaitingTry() {
+        return copies.notes.failing().stream()
+                .filter(copies::awaitsTry)
+                .sorted(Comparator.comparingLong(copy -> copy.order))
+                .toList();
+    }
+
+    /** Ends the pause of one of these, and returns whether it still had one. */
+    public boolean tryNow(Copy copy) {
+        boolean waits = copies.awaitsTry(copy);
+        if (waits) {
+            endPause(copy);
+        }
+        return waits;
+    }
+
+    private void endPause(Copy copy) {
+        copies.schedule.cancel(copy);
+        copies.notes.moving(copy, Optional.empty());
+        copies.storeFailures(copy, copy.failed > 0 ? 0 : Failures.RELEASED);
+        intake.delayEnded(copy);
     }
 
     /**

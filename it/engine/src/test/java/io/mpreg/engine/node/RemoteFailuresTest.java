@@ -1,0 +1,126 @@
+package io.mpreg.engine.node;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import io.mpreg.api.Ulid;
+import io.mpreg.api.codec.ApplicationCodec;
+import io.mpreg.api.codec.Codecs;
+import io.mpreg.api.edition.Edition;
+import io.mpreg.api.queue.ConsumerSpec;
+import io.mpreg.api.queue.Delivery;
+import io.mpreg.api.queue.QueueClient;
+import io.mpreg.api.queue.QueueSpec;
+import io.mpreg.api.queue.Refusal;
+import io.mpreg.api.queue.pull.PullConsumer;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The failures of a consumer over a connection. */
+class RemoteFailuresTest {
+
+    @TempDir Path data;
+
+    private static QueueClient newest(ThreadedNode lab, UnaryOperator<String> rewrite) {
+        QueueClient queues =
+                lab.client(
+                                "shop",
+                                Codecs.inEdition(
+                                        new ApplicationCodec.Unbound(Codecs.plain()),
+                                        Edition.of("0.5")),
+                                inbound -> {
+                                    var session = lab.node.connect("shop", inbound);
+                                    return frame ->
+                                            session.accept(
+                                                    rewrite.apply(new String(frame, UTF_8))
+                                                            .getBytes(UTF_8));
+                                })
+                        .queues();
+        queues.create(QueueSpec.builder("q").backoff(Duration.ZERO).build());
+        return queues;
+    }
+
+    @Test
+    void theEditionAndTheExceptionArriveAndTheStackIsStored() {
+        Ulid id;
+        try (ThreadedNode lab = new ThreadedNode(data)) {
+            QueueClient queues = newest(lab, same -> same);
+            id = queues.send("q", 1).messageId();
+            queues.<Integer>consume(
+                    ConsumerSpec.of("q"),
+                    Integer.class,
+                    any -> {
+                        throw new IllegalStateException("no");
+                    });
+            await().until(() -> queues.deadLetter("q", id).isPresent());
+            assertThat(queues.deadLetter("q", id).orElseThrow().attempts()).isEqualTo(20);
+        }
+        try (ThreadedNode lab = new ThreadedNode(data)) {
+            assertThat(lab.client().queues().deadLetterException("q", id).orElseThrow().stack())
+                    .contains("IllegalStateException", "RemoteFailuresTest");
+        }
+    }
+
+    @Test
+    void aPullConsumerHasLongRetriesToo() {
+        try (ThreadedNode lab = new ThreadedNode(data)) {
+            QueueClient queues = newest(lab, same -> same);
+            queues.send("q", 1);
+            for (int attempt = 1; attempt <= 5; attempt++) {
+                try (PullConsumer<Integer> consumer =
+                        queues.openPull(ConsumerSpec.of("q"), Integer.class)) {
+                    consumer.take(Duration.ofSeconds(20))
+                            .orElseThrow()
+                            .nack("no")
+                            .toCompletableFuture()
+                            .join();
+                }
+            }
+            assertThat(queues.deadLetters("q", 1)).isEmpty();
+        }
+    }
+
+    @Test
+    void aNodeWithoutLongRetriesRefusesTheConsumer() {
+        try (ThreadedNode lab = new ThreadedNode(data)) {
+            QueueClient queues = newest(lab, frame -> frame.replace("\"retries\"", "\"unknown\""));
+            assertThatThrownBy(
+                            () ->
+                                    queues.<Integer>consume(
+                                            ConsumerSpec.of("q"), Integer.class, any -> {}))
+                    .hasMessageContainingAll("too old", "mpreg.client.long-retries");
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"POSTPONE,0", "UNKNOWN,1"})
+    void theClientKeepsADeliveryThatItsNodeCannotPostpone(String action, int kept) {
+        try (ThreadedNode lab = new ThreadedNode(data)) {
+            QueueClient queues = newest(lab, frame -> frame.replace("POSTPONE", action));
+            List<Delivery<Integer>> got = new CopyOnWriteArrayList<>();
+            queues.<Integer>consume(ConsumerSpec.of("q"), Integer.class, got::add);
+            queues.send("q", 1);
+            await().until(() -> got.size() == 1);
+            got.get(0).nack(Refusal.postpone(Duration.ofMillis(1), "later"));
+            await().until(() -> got.size() == 2);
+
+            assertThat(got.get(1).attempt()).isOne();
+            assertThat(
+                            got.get(1)
+                                    .nack(Refusal.postpone(Duration.ofHours(1), "later"))
+                                    .toCompletableFuture()
+                                    .join())
+                    .isTrue();
+            assertThat(lab.node.queues().gauges().get("q").unacknowledged()).isEqualTo(kept);
+        }
+    }
+}

@@ -1,0 +1,79 @@
+package example;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.mpreg.api.queue.DeadLetter;
+import io.mpreg.api.queue.MpregConsumer;
+import io.mpreg.api.queue.QueueClient;
+import io.mpreg.api.schedule.MpregSchedule;
+import io.mpreg.test.TestNode;
+import jakarta.enterprise.context.ApplicationScoped;
+import java.time.Duration;
+import java.util.Map;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The retries of annotated methods in the edition 0.5. */
+@Tag("slow")
+class LongRetriesTest {
+
+    private static final String EDITION = "mpreg.client.compatibility";
+
+    @ApplicationScoped
+    public static class Failing {
+        @MpregConsumer(queue = "plain")
+        public void plain(int order) {
+            throw new IllegalStateException("no");
+        }
+
+        @MpregConsumer(queue = "three", maxRetries = 3)
+        public void three(int order) {
+            throw new IllegalStateException("no");
+        }
+
+        @MpregSchedule(name = "report", every = "2m")
+        public void report() {
+            throw new IllegalStateException("no");
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"plain,20", "three,4"})
+    void theProfileDevShortensThePausesAndAnAnnotationTheTries(String queue, int tries) {
+        try (TestNode node =
+                TestNode.start(Map.of(EDITION, "0.5", "mp.config.profile", "dev"), Failing.class)) {
+            QueueClient queues = node.client().queues();
+            queues.send(queue, 1);
+            node.advance(Duration.ofSeconds(110));
+
+            assertThat(node.takeFailures()).isNotEmpty();
+            assertThat(queues.deadLetters(queue, 9))
+                    .extracting(DeadLetter::attempts)
+                    .containsExactly(tries);
+            assertThat(queues.info(queue).orElseThrow().settings().backoff()).hasSeconds(1);
+        }
+    }
+
+    @Test
+    void theTriesOfARunEndAtTheNextDueTime() {
+        try (TestNode node = TestNode.start(Map.of(EDITION, "0.5"), Failing.class)) {
+            node.advance(Duration.ofMinutes(7));
+            node.takeFailures();
+
+            QueueClient queues = node.client().queues();
+            assertThat(queues.deadLetters(MpregSchedule.QUEUES + "report", 9))
+                    .hasSize(2)
+                    .allSatisfy(
+                            letter -> {
+                                assertThat(letter.attempts()).isEqualTo(7);
+                                assertThat(letter.reason()).contains("next due time");
+                                assertThat(
+                                                queues.deadLetterException(
+                                                        letter.queue(), letter.messageId()))
+                                        .isPresent();
+                            });
+        }
+    }
+}
