@@ -200,7 +200,7 @@ export function inOrder(...commands) {
  * @property {boolean} [strictIds] whether a workflow is refused while an absent node may have its id
  * @property {boolean} [stepTimeouts] whether a workflow's `timeoutMs` limits each step, and not all together
  * @property {boolean} [typedReferences] whether the arguments of `invoke` are always data
- * @property {boolean} [longRetries] whether a message that a consumer rejects gets 20 tries over a day
+ * @property {boolean} [longRetries] whether a message that a consumer or persistent subscriber rejects gets 20 tries over a day
  * @property {number} [timeoutMs] the request timeout; 30 000 unless set
  * @property {number} [patienceMs] the time that a request waits for a connection; 10 000 unless set
  * @property {number} [heartbeatMs] the time between two pings; 20 000 unless set
@@ -532,6 +532,9 @@ function typed(headers) {
 
 /* Returns the option of a request that needs a feature of the node, if there is one. */
 function demandOf(op, fields) {
+  if ((op === "subscribe" || CHOOSING.test(op)) && fields.longRetries) {
+    return { field: "longRetries", feature: "retries", what: "the long retries of edition 0.5" };
+  }
   if (op === "subscribe" && fields.selector) {
     return { field: "selector", feature: "selectors", what: "selectors" };
   }
@@ -549,9 +552,6 @@ function demandOf(op, fields) {
   }
   if (op === "publish" && fields.headers?.["mpreg.copies"] != null) {
     return { field: "mpreg.copies", feature: "copies", what: "options of copies" };
-  }
-  if (CHOOSING.test(op) && fields.longRetries) {
-    return { field: "longRetries", feature: "retries", what: "the long retries of edition 0.5" };
   }
   const choice = CHOOSING.test(op) && choiceOf(fields);
   if (choice) {
@@ -849,6 +849,8 @@ export class Mpreg {
   /** By durable name: the promise that its callbacks have ended, and the latest acknowledgement that has no reply yet. */
   #handling = new Map();
   #acks = new Map();
+  /** By durable name: the last mark that the node has taken back behind a rejected message. */
+  #takenBack = new Map();
   /** The leases whose release has no reply yet, and the controllers that end the waits for locks and the campaigns. */
   #leases = new Set();
   #contenders = new Set();
@@ -1000,6 +1002,9 @@ export class Mpreg {
       Object.assign(subscription.fields, { acks: true, continues: before !== undefined });
       if (this.#options.namesYield) {
         subscription.fields.yields ??= true;
+      }
+      if (this.#options.longRetries) {
+        subscription.fields.longRetries ??= true;
       }
     }
     this.#sendAcks(); // the node takes back what is not acknowledged when the request arrives
@@ -2352,7 +2357,7 @@ export class Mpreg {
     this.#stopHeartbeat();
     this.#outgoing = [];
     this.#abortAll();
-    for (const ofSocket of [this.#marks, this.#handling, this.#acks]) {
+    for (const ofSocket of [this.#marks, this.#handling, this.#acks, this.#takenBack]) {
       ofSocket.clear();
     }
     for (const { round } of this.#consumers.values()) {
@@ -2620,12 +2625,61 @@ export class Mpreg {
     }
     if (subscription) {
       subscription.last = message.messageId;
+      if (subscription.fields.longRetries) {
+        this.#inTurn(subscription, message, mark);
+        return;
+      }
       let result;
       this.#guarded(() => {
         result = scoped(correlationOf(message), traceOf(message.headers), () => subscription.callback(message));
       });
       if (mark !== undefined && subscription.fields.durable !== undefined) {
         this.#handled(subscription.fields.durable, mark, result);
+      }
+    }
+  }
+
+  /* A callback waits for the one before it, whose rejection would take its message back. */
+  #inTurn({ callback, fields }, message, mark) {
+    const { durable, subscription } = fields;
+    const socket = this.#socket;
+    const turn = async () => {
+      if (!this.#subscriptions.has(subscription) || (mark !== undefined && this.#socket !== socket)) {
+        return;
+      }
+      if (mark <= this.#takenBack.get(durable)) {
+        if (fields.credit !== undefined) {
+          this.request("credit", { subscription, n: 1 }).catch(() => {});
+        }
+        return;
+      }
+      try {
+        await scoped(correlationOf(message), traceOf(message.headers), () => callback(message));
+        if (mark !== undefined && this.#socket === socket) {
+          this.#acknowledge(durable, mark);
+        }
+      } catch (failure) {
+        console.warn("MPREG: the callback of a subscription failed", failure);
+        if (mark !== undefined) {
+          await this.#rejectMarked(socket, durable, mark, failure);
+        }
+      }
+    };
+    this.#handling.set(durable, Promise.resolve(this.#handling.get(durable)).then(turn));
+  }
+
+  /* It needs an answer, because the next acknowledgement would end the message. */
+  async #rejectMarked(socket, durable, mark, failure) {
+    const rejected = { reason: String(failure?.message ?? failure).slice(0, 4096), exception: exceptionOf(failure) };
+    while (this.#socket === socket && this.#state !== "closed") {
+      try {
+        const reply = await this.request("subscription.ack", { durable, mark, rejected });
+        if (this.#socket === socket) {
+          this.#takenBack.set(durable, reply.skipThrough ?? 0);
+        }
+        return;
+      } catch {
+        await new Promise((resolve) => after(ACK_RETRY_MS, resolve));
       }
     }
   }

@@ -848,6 +848,29 @@ test("the marked messages of a frame get one acknowledgement, and others none", 
   assert.deepEqual(it.of("subscribe").map((frame) => frame.continues), [false, true]);
 });
 
+test("in edition 0.5 a failed callback rejects its message, and later ones do not overtake it", async (t) => {
+  t.mock.method(console, "warn", () => {});
+  const it = node({ hello: ({ features }) => ({ features }), "subscription.ack": ({ rejected }) => (rejected ? { skipThrough: 3 } : {}) });
+  const mpreg = await it.connect({ compatibility: "0.5" });
+  const seen = [];
+  const callback = async ({ payload }) => {
+    seen.push(payload);
+    if (payload === 2) {
+      throw new RangeError("not yet");
+    }
+  };
+  await mpreg.subscribe("a", callback, KEPT);
+  it.last().push([1, 2, 3, 4].flatMap((mark) => marked(mark)));
+  while (!acks(it).includes("d:4")) {
+    await tick();
+  }
+  assert.equal(it.of("subscribe")[0].longRetries, true);
+  assert.deepEqual(seen, [1, 2, 4]);
+  const { mark, rejected } = it.of("subscription.ack").find((frame) => frame.rejected);
+  assert.deepEqual([mark, rejected.reason, rejected.exception.type], [2, "not yet", "RangeError"]);
+  mpreg.close();
+});
+
 test("an acknowledgement waits for the promises of all earlier callbacks", async () => {
   const it = node();
   const mpreg = await it.connect();

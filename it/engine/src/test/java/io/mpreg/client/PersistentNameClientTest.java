@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.mpreg.api.Guarantee;
 import io.mpreg.api.Payload;
 import io.mpreg.api.codec.ApplicationCodec;
+import io.mpreg.api.codec.Codecs;
+import io.mpreg.api.edition.Edition;
 import io.mpreg.api.topic.Publication;
 import io.mpreg.api.topic.Subscription;
 import io.mpreg.api.topic.SubscriptionSpec;
@@ -81,12 +83,17 @@ class PersistentNameClientTest {
     }
 
     private RemoteMpregClient connect(Dialect dialect, ClientThreads threads) {
+        return connect(dialect, threads, Edition.DEFAULT);
+    }
+
+    private RemoteMpregClient connect(Dialect dialect, ClientThreads threads, Edition edition) {
         RemoteMpregClient client =
                 new ProtocolClient(
                                 new Wire(node, dialect),
                                 ClientSettings.of("test"),
                                 threads,
-                                new ApplicationCodec.Unbound(new PayloadCodec()))
+                                Codecs.inEdition(
+                                        new ApplicationCodec.Unbound(new PayloadCodec()), edition))
                         .start();
         clients.add(client);
         return client;
@@ -110,6 +117,29 @@ class PersistentNameClientTest {
     private Subscription listen(RemoteMpregClient client) {
         return client.topics()
                 .<Payload>subscribe(NAME, Payload.class, message -> got.add(message.body().text()));
+    }
+
+    @ParameterizedTest
+    @EnumSource(Dialect.class)
+    void aRejectedMessageComesAgainBeforeThoseThatWereFetchedAhead(Dialect dialect)
+            throws Exception {
+        RemoteMpregClient client = connect(dialect, ClientThreads.own(), Edition.of("0.5"));
+        listen(client).close();
+        publish(0, 20);
+        AtomicBoolean failed = new AtomicBoolean();
+        // Skipped messages must cost no credit.
+        client.topics()
+                .<Payload>subscribe(
+                        NAME.credit(21),
+                        Payload.class,
+                        message -> {
+                            got.add(message.body().text());
+                            if (message.body().text().equals("3") && !failed.getAndSet(true)) {
+                                throw new IllegalStateException("not yet");
+                            }
+                        });
+        expect(0, 4);
+        expect(3, 20);
     }
 
     @ParameterizedTest

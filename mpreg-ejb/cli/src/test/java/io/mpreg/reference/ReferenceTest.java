@@ -194,6 +194,7 @@ class ReferenceTest {
                         "@ObservedConsumer",
                         "@ObservedSubscriber",
                         "@Retried",
+                        "@Guarded",
                         "@CheckReturnValue"));
         assertThat(Files.readString(page.file())).contains(names);
         // A sentence describes an annotation with one member better than a table.

@@ -8,6 +8,7 @@ import io.mpreg.api.queue.Consumer;
 import io.mpreg.api.queue.ConsumerSpec;
 import io.mpreg.api.queue.ExceptionText;
 import io.mpreg.api.queue.Refusal;
+import io.mpreg.api.spi.CleanCall;
 import io.mpreg.api.spi.DistantConsumer;
 import io.mpreg.api.spi.OrdinaryRetries;
 import io.mpreg.api.spi.TraceScope;
@@ -213,7 +214,12 @@ final class RemoteConsumer<T> implements Consumer, DistantConsumer, Restorable {
             if (spec.autoAck()) {
                 settled(delivery.ack());
             }
-            listener.listener().onDelivery(delivery);
+            CleanCall clean = CleanCall.begin();
+            try {
+                listener.listener().onDelivery(delivery);
+            } finally {
+                clean.end();
+            }
         } catch (Exception | AssertionError | LinkageError | StackOverflowError e) {
             logRejection(e);
             settled(delivery.nack(Refusal.requeue(reason(e)), ExceptionText.of(e)));

@@ -4,6 +4,7 @@ import io.mpreg.api.MpregException;
 import io.mpreg.client.ConnectionState;
 import io.mpreg.client.connection.Connection;
 import io.mpreg.client.request.Request;
+import io.mpreg.wire.topic.Rejection;
 import io.mpreg.wire.topic.TopicForms;
 import java.time.Duration;
 import java.util.HashMap;
@@ -43,6 +44,9 @@ final class MarkAcks {
     /** The first message of the link that no listener has got. No later one may be acknowledged. */
     private final Map<String, Mark> gaps = new HashMap<>();
 
+    /** The last message that the node has taken back behind a rejected one. */
+    private final Map<String, Mark> takenBack = new HashMap<>();
+
     MarkAcks(Connection connection) {
         this.connection = connection;
     }
@@ -69,11 +73,44 @@ final class MarkAcks {
     void unreadable(Mark mark, String error) {
         if (isCurrent(mark) && !followsGap(mark)) {
             try {
-                connection.await(request(mark, Optional.of(error)));
+                connection.await(request(mark, Optional.of(error), Optional.empty()));
             } catch (MpregException e) {
                 dropped(mark);
             }
         }
+    }
+
+    /**
+     * Rejects a message, and waits to learn which later ones come again behind it. Without an
+     * answer all of its link do.
+     */
+    void reject(Mark mark, Rejection rejection) {
+        long through = Long.MAX_VALUE;
+        if (isCurrent(mark) && !followsGap(mark)) {
+            try {
+                through =
+                        TopicForms.ACK
+                                .reply()
+                                .read(
+                                        connection.await(
+                                                request(
+                                                        mark,
+                                                        Optional.empty(),
+                                                        Optional.of(rejection))))
+                                .skipThrough();
+            } catch (MpregException e) {
+                dropped(mark);
+            }
+        }
+        synchronized (this) {
+            takenBack.put(mark.durable, new Mark(mark.durable, mark.link, through));
+        }
+    }
+
+    /** Returns whether a message would overtake a rejected one. */
+    synchronized boolean isTakenBack(Mark mark) {
+        Mark last = takenBack.get(mark.durable);
+        return last != null && !mark.isAfter(last);
     }
 
     private synchronized boolean followsGap(Mark mark) {
@@ -118,13 +155,15 @@ final class MarkAcks {
     }
 
     private static Request request(Mark mark) {
-        return request(mark, Optional.empty());
+        return request(mark, Optional.empty(), Optional.empty());
     }
 
-    private static Request request(Mark mark, Optional<String> unreadable) {
+    private static Request request(
+            Mark mark, Optional<String> unreadable, Optional<Rejection> rejected) {
         return Request.of(
                         TopicForms.ACK,
-                        new TopicForms.Acknowledgement(mark.durable, mark.number, unreadable))
+                        new TopicForms.Acknowledgement(
+                                mark.durable, mark.number, unreadable, rejected))
                 .onLink(mark.link);
     }
 

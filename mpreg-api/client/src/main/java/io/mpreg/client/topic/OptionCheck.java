@@ -1,6 +1,7 @@
 package io.mpreg.client.topic;
 
 import io.mpreg.api.MpregRequestException;
+import io.mpreg.api.edition.EditionOption;
 import io.mpreg.api.topic.SubscriptionSpec;
 import io.mpreg.client.connection.Connection;
 import io.mpreg.client.connection.FeatureProbe;
@@ -16,7 +17,7 @@ import java.util.function.UnaryOperator;
  * Keeps a subscription from a node that would ignore one of its options. Such a node would deliver
  * what the selector excludes, or take a shared name from its other subscribers.
  */
-record OptionCheck(Connection connection, SubscriptionSpec spec) {
+record OptionCheck(Connection connection, SubscriptionSpec spec, boolean longRetries) {
 
     /** An option, and the feature that it needs. */
     private record Demand(String field, String feature, String purpose) {
@@ -54,8 +55,17 @@ record OptionCheck(Connection connection, SubscriptionSpec spec) {
                         .thenCompose(none -> restore.get());
     }
 
-    /* A node with selectors can also share. */
+    /* A node with one of these features has the later ones too. */
     private Optional<Demand> newest() {
+        if (longRetries) {
+            return Optional.of(
+                    new Demand(
+                            "longRetries",
+                            Feature.RETRIES,
+                            "for the long retries of edition 0.5 ("
+                                    + EditionOption.LONG_RETRIES.key()
+                                    + ")"));
+        }
         if (spec.selector().isPresent()) {
             return Optional.of(new Demand("selector", Feature.SELECTORS, "for selectors"));
         }

@@ -7,6 +7,7 @@ import io.mpreg.api.MpregException;
 import io.mpreg.api.MpregRequestException;
 import io.mpreg.api.Payload;
 import io.mpreg.api.Ulid;
+import io.mpreg.api.spi.CleanCall;
 import io.mpreg.api.spi.TraceScope;
 import io.mpreg.api.topic.Subscription;
 import io.mpreg.api.topic.SubscriptionSpec;
@@ -22,7 +23,9 @@ import io.mpreg.wire.Fields;
 import io.mpreg.wire.queue.UnreadablePayload;
 import io.mpreg.wire.rpc.CallDenial;
 import io.mpreg.wire.text.LogText;
+import io.mpreg.wire.topic.KeptListener;
 import io.mpreg.wire.topic.ListenerStop;
+import io.mpreg.wire.topic.Rejection;
 import io.mpreg.wire.topic.TopicForms;
 import io.mpreg.wire.trace.ThreadScope;
 import java.time.Duration;
@@ -88,6 +91,8 @@ final class RemoteSubscription<T> implements Subscription, Restorable {
 
     // Used only by the callbacks.
     private @Nullable String decodingError;
+    private @Nullable Rejection rejection;
+    private boolean marked;
     private long undecoded;
 
     private volatile int replayed;
@@ -150,7 +155,7 @@ final class RemoteSubscription<T> implements Subscription, Restorable {
         if (spec.credit().isEmpty()) {
             granted.set(window);
         }
-        return new OptionCheck(connection, spec)
+        return new OptionCheck(connection, spec, listener.retries(spec))
                 .before(() -> connection.requestEarly(request()))
                 .thenAccept(this::restored);
     }
@@ -183,7 +188,8 @@ final class RemoteSubscription<T> implements Subscription, Restorable {
                         true,
                         spec.persistent(),
                         continues,
-                        spec.persistent() && topics.namesYield()));
+                        spec.persistent() && topics.namesYield(),
+                        listener.retries(spec)));
     }
 
     /**
@@ -202,6 +208,12 @@ final class RemoteSubscription<T> implements Subscription, Restorable {
                     new Callback() {
                         @Override
                         public void run() {
+                            if (mark != null && topics.acks().isTakenBack(mark)) {
+                                skip(taken.get(0));
+                                return;
+                            }
+                            marked = mark != null;
+                            rejection = null;
                             decodingError = null;
                             boolean handled = deliver(taken);
                             if (mark != null && handled) {
@@ -224,8 +236,20 @@ final class RemoteSubscription<T> implements Subscription, Restorable {
         }
     }
 
+    /* The application's own credit is for the messages that its listener gets. */
+    private void skip(Message<Payload> message) {
+        waiting.decrementAndGet();
+        if (open.get() && spec.credit().isPresent()) {
+            grant(1);
+        } else if (open.get()) {
+            replenish(1, message.payload().size());
+        }
+    }
+
     private void settle(MarkAcks.Mark mark) {
-        if (decodingError == null) {
+        if (rejection != null) {
+            topics.acks().reject(mark, rejection);
+        } else if (decodingError == null) {
             topics.acks().handled(mark);
         } else {
             topics.acks().unreadable(mark, decodingError);
@@ -292,10 +316,11 @@ final class RemoteSubscription<T> implements Subscription, Restorable {
                 Correlation.enter(
                         TraceScope.ofMessage(
                                 given != null ? given : message.id(), message.headers()));
+        CleanCall clean = CleanCall.begin();
         try {
             Message<T> decoded = decode(message);
             if (decoded != null) {
-                listener.listener().onMessage(decoded);
+                KeptListener.call(listener.listener(), decoded, marked);
             }
         } catch (ListenerStop e) {
             stopped = true;
@@ -304,11 +329,15 @@ final class RemoteSubscription<T> implements Subscription, Restorable {
                 topics.denials().report(id, message, String.valueOf(e.getMessage()));
                 return;
             }
+            if (marked && listener.retries(spec)) {
+                rejection = Rejection.of(listener.listener(), e);
+            }
             LOG.log(
                     System.Logger.Level.WARNING,
                     "the listener of subscription '" + id + "' failed on " + message.topic(),
                     LogText.of(e));
         } finally {
+            clean.end();
             ThreadScope.restoreSpan(before);
         }
     }

@@ -104,16 +104,11 @@ public final class RemoteTopics implements TopicClient {
     @Override
     public <T> Subscription subscribe(
             SubscriptionSpec spec, Type type, MessageListener<T> listener) {
-        UnaryOperator<Request> bound = new OptionCheck(connection, spec).now();
+        TopicListener<T> typed = new TopicListener<>(codec, type, listener);
+        UnaryOperator<Request> bound = new OptionCheck(connection, spec, typed.retries(spec)).now();
         String id = ids.of(spec.id(), "c");
         RemoteSubscription<T> made =
-                new RemoteSubscription<>(
-                        id,
-                        spec,
-                        new TopicListener<>(codec, type, listener),
-                        connection,
-                        window,
-                        this);
+                new RemoteSubscription<>(id, spec, typed, connection, window, this);
         acks.flush();
         // In one step, or a message could reach it before it queues behind the former one.
         live.compute(

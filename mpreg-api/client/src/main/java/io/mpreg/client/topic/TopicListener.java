@@ -3,7 +3,9 @@ package io.mpreg.client.topic;
 import io.mpreg.api.Message;
 import io.mpreg.api.Payload;
 import io.mpreg.api.codec.ValueCodec;
+import io.mpreg.api.edition.EditionOption;
 import io.mpreg.api.topic.MessageListener;
+import io.mpreg.api.topic.SubscriptionSpec;
 import java.lang.reflect.Type;
 
 /**
@@ -12,6 +14,11 @@ import java.lang.reflect.Type;
  * @param codec converts in the listener's class loader
  */
 record TopicListener<T>(ValueCodec codec, Type type, MessageListener<T> listener) {
+
+    /** Returns whether its failure for a guaranteed message of a subscription is a rejection. */
+    boolean retries(SubscriptionSpec spec) {
+        return spec.persistent() && codec.edition().has(EditionOption.LONG_RETRIES);
+    }
 
     @SuppressWarnings("unchecked") // the body is the payload itself, and so the message is the same
     Message<T> decode(Message<Payload> message) {

@@ -7,8 +7,8 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Names the exceptions of a consumer or scheduled method that are not retried: the message is a
- * dead letter at once. A parameter that fails Bean Validation always is.
+ * Names the exceptions of a consumer, scheduled method or persistent subscriber that are not
+ * retried: the message is a dead letter at once. A parameter that fails Bean Validation always is.
  *
  * <pre><code>
  * &#64;MpregConsumer(queue = "labels")

@@ -26,8 +26,8 @@ import java.lang.annotation.Target;
  * two causes a redelivery, which the inbox skips if {@code mpreg.client.outbox} is set.
  *
  * <p><b>Failure.</b> An exception rejects the message for redelivery; that costs no attempt if its
- * cause is an outage of the database or the stop of the application. An invalid annotation keeps
- * the application from starting.
+ * cause is a refusal before the method's body, an outage that the edition waits out, or the stop of
+ * the application. An invalid annotation keeps the application from starting.
  *
  * @since 0.1
  */

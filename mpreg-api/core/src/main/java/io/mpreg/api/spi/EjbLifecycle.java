@@ -21,6 +21,15 @@ public interface EjbLifecycle {
      */
     CompletionStage<Void> started();
 
+    /**
+     * Waits until the application's observers of {@code Startup} have ended, or seem to wait for a
+     * receiver, or the application stops.
+     *
+     * @param receiver the same object for all calls of one receiver
+     * @since 0.5
+     */
+    default void awaitStartup(Object receiver) {}
+
     /** Adds an action that ends calls. The EJBs stop when it has returned. */
     void beforeStop(Runnable action);
 }

@@ -41,6 +41,7 @@ public final class TopicForms {
      * @param continues whether it goes on to handle those of the subscription that this one
      *     replaces
      * @param yields whether its persistent name becomes an orphan after a day without a subscriber
+     * @param longRetries whether a message that it rejects gets the long retries
      */
     public record Subscribe(
             SubscriptionSpec spec,
@@ -48,14 +49,20 @@ public final class TopicForms {
             boolean joined,
             boolean acks,
             boolean continues,
-            boolean yields) {}
+            boolean yields,
+            boolean longRetries) {}
 
     /**
      * The report that the listener of a durable name has handled all messages up to a mark.
      *
      * @param unreadable the error with which it has failed to decode the last one
+     * @param rejected the failure of the listener for the last one
      */
-    public record Acknowledgement(String durable, long mark, Optional<String> unreadable) {}
+    public record Acknowledgement(
+            String durable, long mark, Optional<String> unreadable, Optional<Rejection> rejected) {}
+
+    /** The mark up to which a rejection has taken messages back, which come again; 0 for none. */
+    public record Acknowledged(long skipThrough) {}
 
     /**
      * The id of a new subscription, the number of earlier messages that it gets, and whether some
@@ -100,18 +107,18 @@ public final class TopicForms {
                     Form.builder(Subscribe.class)
                             .inline("spec", SPEC)
                             .preset("tag", "")
-                            .omitPreset("acks", "continues", "yields")
+                            .omitPreset("acks", "continues", "yields", "longRetries")
                             .build(),
                     Form.builder(Subscribed.class).omitPreset("truncated").build());
 
     public static final Operation<String, Boolean> UNSUBSCRIBE =
             Operation.of("unsubscribe", TEXT.in("subscription"), FLAG.in("removed"));
 
-    public static final Operation<Acknowledgement, Nothing> ACK =
+    public static final Operation<Acknowledgement, Acknowledged> ACK =
             Operation.of(
                     "subscription.ack",
                     Form.builder(Acknowledgement.class).required("mark").atLeast("mark", 1).build(),
-                    Nothing.FORM);
+                    Form.builder(Acknowledged.class).omitPreset("skipThrough").build());
 
     public static final Operation<Denial, Nothing> DENY =
             Operation.of("subscription.deny", Form.of(Denial.class), Nothing.FORM);

@@ -32,6 +32,7 @@ import io.mpreg.engine.topic.TopicName;
 import io.mpreg.engine.traffic.TrafficMeter;
 import io.mpreg.engine.transaction.LocalTransactions;
 import io.mpreg.wire.lock.LeaseService;
+import io.mpreg.wire.topic.Rejection;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Executor;
@@ -141,6 +142,11 @@ final class NodeClient implements SessionClient {
     @Override
     public void acknowledge(String durable, long mark) {
         systems.exchange().acknowledge(context.caller(), durable, mark);
+    }
+
+    @Override
+    public long reject(String durable, long mark, Rejection rejection) {
+        return systems.exchange().reject(context.caller(), durable, mark, rejection);
     }
 
     @Override

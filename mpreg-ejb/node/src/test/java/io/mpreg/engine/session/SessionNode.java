@@ -56,6 +56,7 @@ import io.mpreg.engine.topic.TopicName;
 import io.mpreg.engine.transaction.LocalTransactions;
 import io.mpreg.engine.transport.spi.Channel;
 import io.mpreg.wire.lock.LeaseService;
+import io.mpreg.wire.topic.Rejection;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.List;
@@ -345,6 +346,11 @@ public final class SessionNode implements AutoCloseable {
         @Override
         public void acknowledge(String durable, long mark) {
             exchange.acknowledge(context.caller(), durable, mark);
+        }
+
+        @Override
+        public long reject(String durable, long mark, Rejection rejection) {
+            return exchange.reject(context.caller(), durable, mark, rejection);
         }
 
         @Override

@@ -37,6 +37,7 @@ import io.mpreg.engine.time.Platform;
 import io.mpreg.engine.time.UlidSource;
 import io.mpreg.engine.topic.TopicPattern;
 import io.mpreg.engine.traffic.TopicTraffic;
+import io.mpreg.wire.topic.Rejection;
 import java.time.Duration;
 import java.util.Iterator;
 import java.util.List;
@@ -315,6 +316,11 @@ public final class Exchange implements AutoCloseable {
     /** Ends the messages that a caller's persistent name has sent, up to the one with a mark. */
     public void acknowledge(Caller caller, String durable, long mark) {
         persistent.ifPresent(names -> names.acknowledge(caller, durable, mark));
+    }
+
+    /** Rejects the message with a mark, and returns the last mark that is void now; 0 for none. */
+    public long reject(Caller caller, String durable, long mark, Rejection rejection) {
+        return persistent.map(names -> names.reject(caller, durable, mark, rejection)).orElse(0L);
     }
 
     /** Keeps the message with a mark for a subscriber that can decode it. */

@@ -7,6 +7,7 @@ import io.mpreg.api.queue.DeliveryListener;
 import io.mpreg.api.queue.pull.PullConsumer;
 import io.mpreg.api.queue.temporary.TemporaryQueue;
 import io.mpreg.api.spi.OrdinaryRetries;
+import io.mpreg.api.spi.CleanCall;
 import io.mpreg.api.spi.Taker;
 import io.mpreg.engine.gate.Action;
 import io.mpreg.engine.gate.ClientContext;
@@ -71,12 +72,16 @@ record ClientConsumers(
         @SuppressWarnings({"unchecked", "rawtypes"}) // The codec returns the requested type.
         DeliveryListener<Object> any = (DeliveryListener) listener;
         TrafficMeter traffic = context.traffic();
-        if (!traffic.isDirect()) {
-            return any::onDelivery;
-        }
         return delivery -> {
-            traffic.delivered(1, delivery.payload().weight());
-            any.onDelivery(delivery);
+            if (traffic.isDirect()) {
+                traffic.delivered(1, delivery.payload().weight());
+            }
+            CleanCall clean = CleanCall.begin();
+            try {
+                any.onDelivery(delivery);
+            } finally {
+                clean.end();
+            }
         };
     }
 

@@ -17,6 +17,7 @@ import io.mpreg.engine.schedule.NodeSchedules;
 import io.mpreg.engine.traffic.TrafficMeter;
 import io.mpreg.engine.transaction.LocalTransactions;
 import io.mpreg.wire.lock.LeaseService;
+import io.mpreg.wire.topic.Rejection;
 import java.util.Optional;
 import java.util.Set;
 
@@ -63,6 +64,9 @@ public interface SessionClient extends MpregClient {
 
     /** Ends the messages that one of the caller's persistent names has sent, up to a mark. */
     void acknowledge(String durable, long mark);
+
+    /** Rejects the message with a mark, and returns the last mark that is void now; 0 for none. */
+    long reject(String durable, long mark, Rejection rejection);
 
     /** Keeps the message with a mark for a subscriber that can decode it. */
     void unreadable(String durable, long mark, String error);

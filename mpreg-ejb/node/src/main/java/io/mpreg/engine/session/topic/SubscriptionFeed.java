@@ -40,6 +40,7 @@ final class SubscriptionFeed extends Recipient implements BatchedListener {
     private final boolean persistent;
     private final boolean continues;
     private final boolean yields;
+    private final boolean longRetries;
 
     /** Null if the client acknowledges by itself, or there is nothing to acknowledge. */
     private final @Nullable ReadProofs proofs;
@@ -77,6 +78,7 @@ final class SubscriptionFeed extends Recipient implements BatchedListener {
         this.durable = request.spec().durable().orElse("");
         this.persistent = request.spec().persistent();
         this.continues = request.continues() || !request.acks();
+        this.longRetries = request.longRetries();
         this.proofs = proofs;
         this.yields = request.yields();
         this.averageBytes = session.host().settings().windowBytes() / INITIAL_WINDOW;
@@ -215,6 +217,11 @@ final class SubscriptionFeed extends Recipient implements BatchedListener {
     @Override
     public boolean isConnected() {
         return !session.isClosed();
+    }
+
+    @Override
+    public boolean retries() {
+        return longRetries;
     }
 
     @Override

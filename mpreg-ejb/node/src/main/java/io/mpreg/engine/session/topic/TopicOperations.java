@@ -63,7 +63,7 @@ public final class TopicOperations {
         rows.breaker(UNLESS_FORCED)
                 .add(TopicForms.UNSUBSCRIBE, SUBSCRIBE, READER, TopicOperations::unsubscribe);
         rows.breaker(UNLESS_FORCED)
-                .addVoid(TopicForms.ACK, SUBSCRIBE, READER, TopicOperations::acknowledge);
+                .add(TopicForms.ACK, SUBSCRIBE, READER, TopicOperations::acknowledge);
         rows.addVoid(TopicForms.DENY, SUBSCRIBE, READER, TopicOperations::deny);
         rows.add(
                 TopicForms.LATEST,
@@ -143,6 +143,11 @@ public final class TopicOperations {
 
     private void subscribe(Fields fields, PendingReply answer) {
         TopicForms.Subscribe request = TopicForms.SUBSCRIBE.request().read(fields);
+        if (request.longRetries() && !(request.spec().persistent() && request.acks())) {
+            throw MpregRequestException.field(
+                    "longRetries",
+                    "only a persistent name repeats a rejected message; set persistent and acks");
+        }
         String id = request.spec().id().orElseGet(() -> session.host().ulids().next().toString());
         SubscriptionFeed feed =
                 new SubscriptionFeed(
@@ -209,18 +214,23 @@ public final class TopicOperations {
     }
 
     /* It goes by the name, because a listener may return after its subscription has ended. */
-    private void acknowledge(TopicForms.Acknowledgement ack) {
+    private TopicForms.Acknowledged acknowledge(TopicForms.Acknowledgement ack) {
         if (!acknowledges) {
             throw MpregRequestException.field(
                     "mark",
                     "this connection has got none; subscribe under a persistent name with acks first");
         }
         if (!abandoned.contains(ack.durable())) {
+            if (ack.rejected().isPresent()) {
+                return new TopicForms.Acknowledged(
+                        session.client().reject(ack.durable(), ack.mark(), ack.rejected().get()));
+            }
             ack.unreadable()
                     .ifPresent(
                             error -> session.client().unreadable(ack.durable(), ack.mark(), error));
             session.client().acknowledge(ack.durable(), ack.mark());
         }
+        return new TopicForms.Acknowledged(0);
     }
 
     private boolean unsubscribe(String id) {

@@ -1,11 +1,13 @@
 package io.mpreg.engine.pubsub.deliver;
 
 import io.mpreg.api.Correlation;
+import io.mpreg.api.Guarantee;
 import io.mpreg.api.Headers;
 import io.mpreg.api.Message;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.Payload;
 import io.mpreg.api.edition.EditionOption;
+import io.mpreg.api.spi.CleanCall;
 import io.mpreg.api.spi.TraceScope;
 import io.mpreg.api.topic.MessageListener;
 import io.mpreg.engine.gate.Action;
@@ -26,7 +28,9 @@ import io.mpreg.engine.route.UnifiedMessage;
 import io.mpreg.wire.queue.UnreadablePayload;
 import io.mpreg.wire.rpc.CallDenial;
 import io.mpreg.wire.text.LogText;
+import io.mpreg.wire.topic.KeptListener;
 import io.mpreg.wire.topic.ListenerStop;
+import io.mpreg.wire.topic.Rejection;
 import java.lang.System.Logger;
 import java.lang.reflect.Type;
 import java.time.Instant;
@@ -67,6 +71,9 @@ public final class ListenerAdapter {
 
     /** The error of the message in hand; confined to the delivering thread. */
     private @Nullable String decodingError;
+
+    /** The failure of the listener for that message; confined to the delivering thread. */
+    private @Nullable Throwable thrown;
 
     // Guarded by this.
     private boolean ended;
@@ -246,15 +253,19 @@ public final class ListenerAdapter {
      * @return the number of delivered messages
      */
     public int deliver(DeliveryBatch batch, DeliveryRecorder deliveries, BooleanSupplier still) {
-        return deliver(batch, deliveries, still, (error, index) -> {});
+        return deliver(batch, deliveries, still, (error, index) -> {}, (failure, index) -> {});
     }
 
-    /** Delivers messages, and reports the error and the index of each that cannot be decoded. */
+    /**
+     * Delivers messages, and reports the error and the index of each that cannot be decoded, or for
+     * which the listener fails.
+     */
     public int deliver(
             DeliveryBatch batch,
             DeliveryRecorder deliveries,
             BooleanSupplier still,
-            ObjIntConsumer<String> unreadable) {
+            ObjIntConsumer<String> unreadable,
+            ObjIntConsumer<Throwable> failures) {
         if (batch.count() == 0) {
             return 0;
         }
@@ -278,6 +289,10 @@ public final class ListenerAdapter {
                 if (decodingError != null) {
                     unreadable.accept(decodingError, done);
                     decodingError = null;
+                }
+                if (thrown != null) {
+                    failures.accept(thrown, done);
+                    thrown = null;
                 }
                 done++;
             }
@@ -351,8 +366,10 @@ public final class ListenerAdapter {
             return false;
         }
         deliveries.add(message, replayed, details());
+        CleanCall clean = CleanCall.begin();
         try {
-            listener.onMessage(
+            KeptListener.call(
+                    listener,
                     new Message<>(
                             message.id(),
                             message.topic().value(),
@@ -360,17 +377,31 @@ public final class ListenerAdapter {
                             message.payload(),
                             message.headers(),
                             instant(message.timestamp()),
-                            replayed));
+                            replayed),
+                    message.guarantee() != Guarantee.FIRE_AND_FORGET);
             return true;
         } catch (Throwable e) {
             failed(message, e);
             return false;
+        } finally {
+            clean.end();
         }
     }
 
     /** Returns whether the listener belongs to an application in the node's JVM. */
     public boolean isInProcess() {
         return context.caller().origin() == Caller.Origin.LOCAL;
+    }
+
+    /** Returns whether a persistent name repeats a guaranteed message for which it fails. */
+    public boolean retries() {
+        return batched == null
+                ? context.codec().edition().has(EditionOption.LONG_RETRIES)
+                : batched.retries();
+    }
+
+    public Rejection rejection(Throwable failure) {
+        return Rejection.of(listener, failure);
     }
 
     /** Returns whether the listener takes whole batches. */
@@ -470,9 +501,8 @@ public final class ListenerAdapter {
             return;
         }
         shared.events.failed.increment();
-        if (e instanceof InterruptedException) {
-            Thread.currentThread().interrupt();
-        }
+        thrown = e;
+
         if (shared.events.warnings.allows()) {
             LOG.log(
                     Logger.Level.WARNING,

@@ -10,11 +10,13 @@ import io.mpreg.engine.pubsub.spi.MessageBatch;
 import io.mpreg.engine.pubsub.spi.SubscriptionTerms;
 import io.mpreg.engine.queue.spi.client.NodeDelivery;
 import io.mpreg.engine.route.UnifiedMessage;
+import io.mpreg.wire.topic.Rejection;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
 import java.util.function.BiPredicate;
 import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The deliveries of one call of a persistent name's listener, and those that it must not get.
@@ -34,6 +36,9 @@ final class NameBatch {
     private final List<NodeDelivery> done = new ArrayList<>();
     private final List<UnifiedMessage> expired = new ArrayList<>(0);
     private int delivered;
+
+    /** The rejection of the last delivered message, which has ended the batch. */
+    private @Nullable Rejection rejection;
 
     NameBatch(ExchangeContext shared, ListenerAdapter to, SubscriptionTerms terms) {
         this.shared = shared;
@@ -95,13 +100,33 @@ final class NameBatch {
                 to.deliver(
                         messages,
                         deliveries,
-                        () -> to.acknowledges() || current.getAsBoolean(),
-                        (error, index) -> kept.set(index, keeps.test(items.get(index), error)));
+                        () -> to.acknowledges() || (rejection == null && current.getAsBoolean()),
+                        (error, index) -> kept.set(index, keeps.test(items.get(index), error)),
+                        (failure, index) -> kept.set(index, rejects(items.get(index), failure)));
         deliveries.end();
         for (int i = 0; i < delivered; i++) {
             if (messages.mark(i) == MessageBatch.NO_MARK && !kept.get(i)) {
                 done.add(items.get(i).delivery());
             }
+        }
+    }
+
+    private boolean rejects(NameWindow.Item item, Throwable failure) {
+        if (to.retries() && item.message().guarantee() != Guarantee.FIRE_AND_FORGET) {
+            rejection = to.rejection(failure);
+        }
+        return rejection != null;
+    }
+
+    /**
+     * Rejects the message for which the listener has failed. Its queue takes the later ones back.
+     */
+    void rejectFailed() {
+        if (rejection != null) {
+            var unused =
+                    items.get(delivered - 1)
+                            .delivery()
+                            .reject(rejection.refusal(), rejection.exception());
         }
     }
 

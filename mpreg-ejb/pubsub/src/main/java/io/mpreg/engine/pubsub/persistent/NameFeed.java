@@ -17,6 +17,7 @@ import io.mpreg.engine.queue.spi.client.NodeDelivery;
 import io.mpreg.engine.queue.spi.client.SubscriptionQueues;
 import io.mpreg.engine.route.UnifiedMessage;
 import io.mpreg.wire.queue.UnreadablePayload;
+import io.mpreg.wire.topic.Rejection;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -93,7 +94,12 @@ final class NameFeed implements CooperativeTask {
         this.terms = request.terms();
         this.lock = new SubscriberLock(shared.platform.clock());
         this.consumer =
-                queues.attach(queue, request.listener().id(), tenancy, false, this::received);
+                queues.attach(
+                        queue,
+                        request.listener().id(),
+                        tenancy,
+                        request.listener().retries(),
+                        this::received);
         directory.add(this);
         consumer.ended().whenComplete((none, failure) -> consumerEnded(failure));
     }
@@ -112,7 +118,7 @@ final class NameFeed implements CooperativeTask {
         if (to == null) {
             return;
         }
-        NodeConsumer next = queues.attach(other, to.id(), tenancy, false, this::received);
+        NodeConsumer next = queues.attach(other, to.id(), tenancy, to.retries(), this::received);
         boolean moves;
         synchronized (lock) {
             moves = !released;
@@ -235,6 +241,31 @@ final class NameFeed implements CooperativeTask {
         releaseIfIdle();
     }
 
+    /**
+     * Rejects the message with a mark, and ends those before it.
+     *
+     * @return the last mark whose message the queue has taken back; 0 for an unknown mark
+     */
+    long reject(long mark, Rejection rejection) {
+        List<NodeDelivery> through;
+        synchronized (lock) {
+            through = window.removeThrough(mark);
+        }
+        if (through.isEmpty()) {
+            return 0;
+        }
+        settle(through.subList(0, through.size() - 1));
+        var unused =
+                through.get(through.size() - 1).reject(rejection.refusal(), rejection.exception());
+        long last;
+        synchronized (lock) {
+            last = window.dropVoidMarks();
+        }
+        wake();
+        releaseIfIdle();
+        return last;
+    }
+
     /** Gives the message with a mark back to the queue, because the client cannot decode it. */
     void unreadable(long mark, String error) {
         Optional<NameWindow.Item> item;
@@ -344,6 +375,7 @@ final class NameFeed implements CooperativeTask {
             try {
                 batch.deliver(deliveries, () -> listener == batch.to, this::keepUnreadable);
                 settle(batch.done());
+                batch.rejectFailed();
                 directory.find(queue).ifPresent(batch::reportExpired);
             } finally {
                 finish(batch);

@@ -40,6 +40,8 @@ final class NameWindow {
     /** The credit that the queue has. */
     private int asked;
 
+    private long lastVoidMark;
+
     private NameStart start = NameStart.EMPTY;
 
     /** The deliveries since the start. */
@@ -111,10 +113,16 @@ final class NameWindow {
     /** Keeps a delivery until a mark, which is higher than all before it, is acknowledged. */
     void mark(long mark, Item item) {
         // Those of a former owner come again, and their client may never acknowledge.
-        while (!marked.isEmpty() && marked.element().item.delivery.isSettled()) {
-            marked.remove();
-        }
+        dropVoidMarks();
         marked.add(new Marked(mark, item));
+    }
+
+    /** Forgets the first marks whose deliveries have ended, and returns the last such mark ever. */
+    long dropVoidMarks() {
+        while (!marked.isEmpty() && marked.element().item.delivery.isSettled()) {
+            lastVoidMark = marked.remove().mark;
+        }
+        return lastVoidMark;
     }
 
     Optional<Item> withMark(long mark) {

@@ -19,6 +19,7 @@ import io.mpreg.engine.queue.spi.client.SubscriptionQueues;
 import io.mpreg.engine.queue.spi.client.SubscriptionQueues.WhenFull;
 import io.mpreg.engine.route.UnifiedMessage;
 import io.mpreg.engine.time.HybridClock;
+import io.mpreg.wire.topic.Rejection;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.Iterator;
@@ -330,6 +331,15 @@ public final class PersistentNames implements AutoCloseable {
         for (NameReceiver receiver : directory.of(new PersistentName(caller.owner(), durable))) {
             directory.feeds(receiver.queue()).forEach(feed -> feed.acknowledge(mark));
         }
+    }
+
+    /** Rejects the message with a mark, and returns the last mark that is void now; 0 for none. */
+    public long reject(Caller caller, String durable, long mark, Rejection rejection) {
+        return directory.of(new PersistentName(caller.owner(), durable)).stream()
+                .flatMap(receiver -> directory.feeds(receiver.queue()).stream())
+                .mapToLong(feed -> feed.reject(mark, rejection))
+                .max()
+                .orElse(0);
     }
 
     /** Keeps the message with a mark for a subscriber that can decode it. */

@@ -40,6 +40,11 @@ public interface BatchedListener extends MessageListener<Payload> {
         return false;
     }
 
+    /** Returns whether a message that the client rejects gets the long retries. */
+    default boolean retries() {
+        return false;
+    }
+
     /** Returns whether the client can still be heard. */
     default boolean isConnected() {
         return true;
