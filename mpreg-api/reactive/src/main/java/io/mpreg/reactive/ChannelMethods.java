@@ -39,8 +39,8 @@ final class ChannelMethods {
         producers.put(channel, method);
     }
 
-    boolean hasConsumer(String channel) {
-        return consumers.containsKey(channel);
+    @Nullable Method consumer(String channel) {
+        return consumers.get(channel);
     }
 
     String describeIncoming(String channel) {

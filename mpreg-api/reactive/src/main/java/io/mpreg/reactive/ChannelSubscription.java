@@ -1,10 +1,14 @@
 package io.mpreg.reactive;
 
+import io.mpreg.api.spi.CleanCall;
+import io.mpreg.client.FailureRule;
 import io.mpreg.client.Receiver;
 import io.mpreg.reactive.IncomingSettings.FromQueue;
 import io.mpreg.reactive.IncomingSettings.FromTopics;
+import java.lang.reflect.Method;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
 import org.eclipse.microprofile.reactive.messaging.Message;
 import org.jspecify.annotations.Nullable;
 import org.reactivestreams.Subscriber;
@@ -24,6 +28,7 @@ final class ChannelSubscription implements Subscription {
     private final IncomingSettings settings;
     private final Receiver receiver;
     private final boolean hasMethod;
+
     private final SignalLoop loop;
     private final MessageSource source;
     private final AtomicLong demand = new AtomicLong();
@@ -38,21 +43,27 @@ final class ChannelSubscription implements Subscription {
     private boolean thrown;
 
     ChannelSubscription(
-            Channels channels, IncomingSettings settings, Receiver receiver, boolean hasMethod) {
-        this.hasMethod = hasMethod;
+            Channels channels,
+            IncomingSettings settings,
+            Receiver receiver,
+            @Nullable Method method) {
+        Supplier<FailureRule> rule = channels.failureRule(receiver, method);
+        this.hasMethod = method != null;
+
         this.receiver = receiver;
         this.channels = channels;
         this.settings = settings;
         loop = new SignalLoop(channels.threads(), Duration.ZERO, this::step);
         source =
                 settings.origin() instanceof FromQueue queue
-                        ? new QueueSource(channels, settings, queue, loop, receiver)
+                        ? new QueueSource(channels, settings, queue, loop, receiver, rule)
                         : new TopicSource(
                                 channels,
                                 settings,
                                 ((FromTopics) settings.origin()).subscription(),
                                 loop,
-                                receiver);
+                                receiver,
+                                rule);
     }
 
     void open(Subscriber<? super Message<?>> target) {
@@ -143,8 +154,12 @@ final class ChannelSubscription implements Subscription {
                 break;
             }
             demand.decrementAndGet();
+            CleanCall clean = CleanCall.begin();
             receiver.callBegins();
             try {
+                if (hasMethod) {
+                    channels.awaitStartup(this);
+                }
                 target.onNext(message);
             } catch (RuntimeException | Error e) {
                 LOG.log(
@@ -156,6 +171,7 @@ final class ChannelSubscription implements Subscription {
                 thrown = true;
                 message.reject(e);
             } finally {
+                clean.end();
                 receiver.callReturned();
             }
         }

@@ -5,8 +5,10 @@ import io.mpreg.api.MpregClient;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.spi.EjbLifecycle;
 import io.mpreg.client.ApplicationRuntime;
+import io.mpreg.client.FailureRule;
 import io.mpreg.client.Receiver;
 import io.mpreg.client.Receivers;
+import java.lang.reflect.Method;
 import java.lang.reflect.Type;
 import java.time.Duration;
 import java.util.List;
@@ -15,9 +17,13 @@ import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.eclipse.microprofile.config.Config;
 import org.eclipse.microprofile.reactive.messaging.Message;
+import org.jspecify.annotations.Nullable;
 import org.reactivestreams.Publisher;
 import org.reactivestreams.Subscriber;
 
@@ -40,6 +46,7 @@ final class Channels {
     private volatile boolean stopping;
     private volatile boolean draining;
     private volatile boolean held;
+    private volatile Consumer<Object> startup = channel -> {};
 
     /**
      * Creates the channels.
@@ -69,7 +76,7 @@ final class Channels {
                     receivers.add(
                             Receiver.Kind.INCOMING_CHANNEL, methods.describeIncoming(channel));
             ChannelSubscription subscription =
-                    new ChannelSubscription(this, settings, receiver, methods.hasConsumer(channel));
+                    new ChannelSubscription(this, settings, receiver, methods.consumer(channel));
             incoming.add(subscription);
             if (stopping) {
                 subscription.fail(stopped(settings.description()));
@@ -99,6 +106,23 @@ final class Channels {
                 ErrorCode.UNAVAILABLE, channel + " has ended with its application");
     }
 
+    /** Returns the rule for a channel's failures. It is made on first use, after the start. */
+    Supplier<FailureRule> failureRule(Receiver receiver, @Nullable Method method) {
+        AtomicReference<@Nullable FailureRule> made = new AtomicReference<>();
+        return () ->
+                Objects.requireNonNull(
+                        made.updateAndGet(
+                                known ->
+                                        known != null
+                                                ? known
+                                                : new FailureRule(
+                                                        receiver,
+                                                        client.edition(),
+                                                        threads::millis,
+                                                        method,
+                                                        "its messages")));
+    }
+
     MpregClient client() {
         return client;
     }
@@ -121,6 +145,7 @@ final class Channels {
      * {@link #start}.
      */
     void follow(EjbLifecycle ejbs, Duration grace) {
+        startup = ejbs::awaitStartup;
         if (methods.beanClasses().stream().anyMatch(ejbs::limits)) {
             held = true;
             ejbs.started().thenRun(this::release);
@@ -130,6 +155,10 @@ final class Channels {
                         stopIncoming(grace);
                     });
         }
+    }
+
+    void awaitStartup(ChannelSubscription channel) {
+        startup.accept(channel);
     }
 
     private void release() {

@@ -7,11 +7,13 @@ import io.mpreg.api.MpregException;
 import io.mpreg.api.Payload;
 import io.mpreg.api.Value;
 import io.mpreg.api.queue.Delivery;
+import io.mpreg.api.queue.ExceptionText;
 import io.mpreg.api.queue.QueueClient;
 import io.mpreg.api.queue.QueueSpec;
 import io.mpreg.api.queue.Refusal;
 import io.mpreg.api.queue.pull.PullConsumer;
 import io.mpreg.client.DeliveryLeases;
+import io.mpreg.client.FailureRule;
 import io.mpreg.client.Receiver;
 import io.mpreg.reactive.IncomingSettings.FailureStrategy;
 import io.mpreg.reactive.IncomingSettings.FromQueue;
@@ -24,6 +26,7 @@ import java.util.Set;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -46,6 +49,7 @@ final class QueueSource implements MessageSource {
     private final ChannelWarning unconverted;
     private final RetryPause pause;
     private final Receiver receiver;
+    private final Supplier<FailureRule> rule;
 
     // Guarded by this. The first two together have at most the prefetch.
     private final Deque<Held> waiting = new ArrayDeque<>();
@@ -80,7 +84,9 @@ final class QueueSource implements MessageSource {
             IncomingSettings settings,
             FromQueue origin,
             SignalLoop loop,
-            Receiver receiver) {
+            Receiver receiver,
+            Supplier<FailureRule> rule) {
+        this.rule = rule;
         this.receiver = receiver;
         this.channels = channels;
         this.settings = settings;
@@ -286,11 +292,13 @@ final class QueueSource implements MessageSource {
 
     /** Acknowledges a delivery, or rejects it with a refusal. Only the first settlement counts. */
     private void settle(Held held, @Nullable Refusal refusal) {
+        settleBy(held, () -> refusal == null ? held.delivery.ack() : held.delivery.nack(refusal));
+    }
+
+    private void settleBy(Held held, Supplier<CompletionStage<Boolean>> how) {
         held.lease.end();
         try {
-            CompletionStage<Boolean> settled =
-                    refusal == null ? held.delivery.ack() : held.delivery.nack(refusal);
-            settled.exceptionally(QueueSource::lost);
+            how.get().exceptionally(QueueSource::lost);
         } catch (RuntimeException e) {
             lost(e);
         }
@@ -302,16 +310,12 @@ final class QueueSource implements MessageSource {
      * Gives a message back after a pause, with those behind it. That costs no attempt, and keeps
      * their order.
      */
-    private void postpone(Held held, String cause) {
+    private void postpone(Held held, Duration wait) {
         synchronized (this) {
             postponed++;
         }
         releaseWaiting();
-        channels.threads()
-                .after(
-                        receiver.pause(
-                                "the messages of queue '" + origin.consumer().queue() + "'", cause),
-                        () -> channels.threads().execute(() -> resume(held)));
+        channels.threads().after(wait, () -> channels.threads().execute(() -> resume(held)));
     }
 
     private void resume(Held held) {
@@ -416,15 +420,19 @@ final class QueueSource implements MessageSource {
             if (channels.isStopping()) {
                 // The stop may be the cause, so the failure costs no attempt.
                 settle(held, Refusal.release());
-            } else if (receiver.excuses(held.delivery.messageId(), reason)) {
-                postpone(held, describe(reason));
-            } else {
-                receiver.worked();
-                settle(
-                        held,
+                return;
+            }
+            FailureRule.Wait wait = rule.get().judge(held.delivery, reason).orElse(null);
+            if (wait == null) {
+                Refusal refusal =
                         origin.onFailure() == FailureStrategy.DEAD_LETTER
                                 ? Refusal.deadLetter(describe(reason))
-                                : Refusal.requeue(describe(reason)));
+                                : Refusal.requeue(describe(reason));
+                settleBy(held, () -> held.delivery.nack(refusal, ExceptionText.of(reason)));
+            } else if (wait.wholeReceiver()) {
+                postpone(held, wait.time());
+            } else {
+                settle(held, Refusal.postpone(wait.time(), describe(reason)));
             }
         }
     }

@@ -6,11 +6,12 @@ import io.mpreg.api.ErrorCode;
 import io.mpreg.api.Message;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.Value;
-import io.mpreg.api.spi.Outage;
 import io.mpreg.api.topic.Subscription;
 import io.mpreg.api.topic.SubscriptionSpec;
 import io.mpreg.api.topic.TopicClient;
+import io.mpreg.client.FailureRule;
 import io.mpreg.client.Receiver;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
@@ -19,6 +20,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -40,6 +42,7 @@ final class TopicSource implements MessageSource {
     private final ChannelWarning unprocessed;
     private final RetryPause pause;
     private final Receiver receiver;
+    private final Supplier<FailureRule> rule;
     private final AtomicLong reportedDrops = new AtomicLong();
     private final List<Subscription> subscriptions = new CopyOnWriteArrayList<>();
 
@@ -48,8 +51,8 @@ final class TopicSource implements MessageSource {
     private int credit;
 
     /**
-     * The messages that Fault Tolerance has refused. They come again after a pause, before all
-     * others.
+     * The messages that were refused before their method began. They come again after a pause,
+     * before all others.
      */
     private final Deque<Message<Value>> refused = new ArrayDeque<>();
 
@@ -63,7 +66,9 @@ final class TopicSource implements MessageSource {
             IncomingSettings settings,
             SubscriptionSpec spec,
             SignalLoop loop,
-            Receiver receiver) {
+            Receiver receiver,
+            Supplier<FailureRule> rule) {
+        this.rule = rule;
         this.receiver = receiver;
         this.channels = channels;
         this.settings = settings;
@@ -218,10 +223,10 @@ final class TopicSource implements MessageSource {
         return refused.isEmpty() ? waiting.poll() : null;
     }
 
-    private synchronized void repeatLater(Message<Value> message, String cause) {
+    private synchronized void repeatLater(Message<Value> message, Duration wait) {
         refused.add(message);
         if (refused.size() == 1) {
-            channels.threads().after(receiver.pause("its messages", cause), this::resume);
+            channels.threads().after(wait, this::resume);
         }
     }
 
@@ -308,12 +313,12 @@ final class TopicSource implements MessageSource {
 
         @Override
         void reject(Throwable reason) {
-            if (!closed && Outage.of(reason) == Outage.CALL_REFUSED) {
-                repeatLater(message, describe(reason));
-            } else {
-                receiver.failed(reason);
-                skipped(message, reason);
-            }
+            rule.get()
+                    .judgeAtMostOnce(message.id(), reason)
+                    .filter(any -> !closed)
+                    .ifPresentOrElse(
+                            wait -> repeatLater(message, wait.time()),
+                            () -> skipped(message, reason));
         }
     }
 }

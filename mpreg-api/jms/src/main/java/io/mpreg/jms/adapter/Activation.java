@@ -86,6 +86,8 @@ final class Activation {
         this.scope =
                 clients.open(login, settings.options().keepGroups(false), SharedClients.User.BEAN)
                         .inEdition(edition);
+        Receiver receiver =
+                receivers.add(Receiver.Kind.MESSAGE_DRIVEN_BEAN, name + ".onMessage(Message)");
         this.bean =
                 new BeanEndpoint.Bean(
                         endpoints,
@@ -95,8 +97,9 @@ final class Activation {
                         login,
                         scope,
                         transaction,
-                        receivers.add(
-                                Receiver.Kind.MESSAGE_DRIVEN_BEAN, name + ".onMessage(Message)"));
+                        receiver,
+                        BeanFailures.of(
+                                type, receiver, edition, scope.threads().forClient()::millis));
         receivers.start(
                 place.application().isEmpty() ? login.application() : place.application(),
                 scope.threads().forClient(),

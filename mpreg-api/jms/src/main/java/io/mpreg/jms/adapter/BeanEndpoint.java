@@ -1,6 +1,8 @@
 package io.mpreg.jms.adapter;
 
+import io.mpreg.api.queue.Refusal;
 import io.mpreg.api.spi.RootCause;
+import io.mpreg.client.FailureRule;
 import io.mpreg.client.Receiver;
 import io.mpreg.jms.error.JmsErrors;
 import io.mpreg.jms.feed.PooledListener;
@@ -54,7 +56,8 @@ final class BeanEndpoint implements PooledListener {
             Login login,
             ConnectionScope scope,
             CurrentTransaction transaction,
-            Receiver receiver) {}
+            Receiver receiver,
+            BeanFailures failures) {}
 
     BeanEndpoint(Bean bean) {
         this.bean = bean;
@@ -138,9 +141,10 @@ final class BeanEndpoint implements PooledListener {
     public void handed(Received received, boolean failed) {
         Throwable cause = failure;
         failure = null;
-        if (cause != null && bean.receiver.excuses(received.messageId(), cause)) {
-            received.excuse();
-            pause = bean.receiver.pause("its messages", RootCause.describe(cause));
+        if (cause != null) {
+            bean.failures
+                    .judge(received.delivery(), cause)
+                    .ifPresent(wait -> excuse(received, wait, cause));
         } else {
             bean.receiver.worked();
         }
@@ -151,6 +155,15 @@ final class BeanEndpoint implements PooledListener {
         boolean ended = end(failed);
         if (!bean.transacted) {
             automatic.handed(received, failed || !ended);
+        }
+    }
+
+    private void excuse(Received received, FailureRule.Wait wait, Throwable cause) {
+        if (wait.wholeReceiver()) {
+            received.excuse(Refusal.release());
+            pause = wait.time();
+        } else {
+            received.excuse(Refusal.postpone(wait.time(), RootCause.describe(cause)));
         }
     }
 

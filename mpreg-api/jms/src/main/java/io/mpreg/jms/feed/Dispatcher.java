@@ -72,8 +72,7 @@ final class Dispatcher {
                 ended();
             }
             call.feed.fill();
-            // An interrupt that a listener has left behind would fail the next one.
-            Thread.interrupted();
+
             handover.acknowledger().awaitTurn();
         }
     }

@@ -1,6 +1,7 @@
 package io.mpreg.jms.feed;
 
 import io.mpreg.api.queue.Refusal;
+import io.mpreg.api.spi.CleanCall;
 import io.mpreg.jms.error.JmsErrors;
 import io.mpreg.jms.message.IncomingMessages;
 import io.mpreg.jms.message.MpregMessage;
@@ -41,15 +42,19 @@ record Handover(IncomingMessages messages, Acknowledger acknowledger) {
     }
 
     private static boolean fails(MessageListener listener, Message message, Received received) {
+        CleanCall clean = CleanCall.begin();
         try {
             listener.onMessage(message);
             return false;
         } catch (Throwable e) {
+            received.failed(e);
             LOG.log(
                     System.Logger.Level.WARNING,
                     "a listener failed for message " + received.delivery().messageId(),
                     e);
             return true;
+        } finally {
+            clean.end();
         }
     }
 

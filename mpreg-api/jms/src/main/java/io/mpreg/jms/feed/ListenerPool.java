@@ -127,8 +127,7 @@ public final class ListenerPool {
                 pause(e);
             }
             feed.fill();
-            // An interrupt that a listener has left behind would fail the next one.
-            Thread.interrupted();
+
             listener.awaitTurn();
         }
     }

@@ -2,8 +2,8 @@ package io.mpreg.jms.feed;
 
 import io.mpreg.api.MpregException;
 import io.mpreg.api.Payload;
-import io.mpreg.api.Ulid;
 import io.mpreg.api.queue.Delivery;
+import io.mpreg.api.queue.ExceptionText;
 import io.mpreg.api.queue.Refusal;
 import io.mpreg.api.transaction.Acknowledgement;
 import io.mpreg.jms.link.Waits;
@@ -11,10 +11,12 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A delivery in the hands of a session, which keeps it alive until one of its methods ends it.
@@ -28,7 +30,8 @@ public final class Received {
     private final Feed feed;
     private final Delivery<Payload> delivery;
     private final DeliveryKeeper.Lease lease;
-    private volatile boolean excused;
+    private volatile @Nullable Refusal excuse;
+    private volatile @Nullable ExceptionText exception;
 
     Received(Feed feed, Delivery<Payload> delivery, DeliveryKeeper keeper) {
         this.feed = feed;
@@ -36,7 +39,7 @@ public final class Received {
         this.lease = keeper.keep(delivery);
     }
 
-    Delivery<Payload> delivery() {
+    public Delivery<Payload> delivery() {
         return delivery;
     }
 
@@ -76,18 +79,20 @@ public final class Received {
         reject(Refusal.release());
     }
 
-    /** Returns the id of its message. */
-    public Ulid messageId() {
-        return delivery.messageId();
+    /** Makes its next rejection cost no attempt, because the failure is not the message's. */
+    public void excuse(Refusal free) {
+        excuse = free;
     }
 
-    /** Makes its next rejection cost no attempt, because the failure is not the message's. */
-    public void excuse() {
-        excused = true;
+    /** Notes the exception of its listener, which a dead letter keeps. */
+    void failed(Throwable failure) {
+        exception = ExceptionText.of(failure);
     }
 
     CompletableFuture<Boolean> reject(Refusal refusal) {
-        return settle(() -> delivery.nack(excused ? Refusal.release() : refusal));
+        Refusal chosen = Objects.requireNonNullElse(excuse, refusal);
+        ExceptionText thrown = exception;
+        return settle(() -> thrown == null ? delivery.nack(chosen) : delivery.nack(chosen, thrown));
     }
 
     private CompletableFuture<Boolean> settle(Supplier<CompletionStage<Boolean>> how) {

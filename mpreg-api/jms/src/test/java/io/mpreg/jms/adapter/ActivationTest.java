@@ -18,6 +18,8 @@ import io.mpreg.jms.destination.MpregQueue;
 import io.mpreg.jms.destination.MpregTopic;
 import jakarta.jms.Destination;
 import jakarta.jms.JMSContext;
+import jakarta.jms.Message;
+import jakarta.jms.MessageListener;
 import jakarta.resource.spi.ActivationSpec;
 import jakarta.resource.spi.BootstrapContext;
 import jakarta.resource.spi.InvalidPropertyException;
@@ -31,11 +33,13 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import javax.transaction.xa.XAException;
 import javax.transaction.xa.XAResource;
 import javax.transaction.xa.Xid;
+import org.eclipse.microprofile.faulttolerance.exceptions.BulkheadException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -221,6 +225,46 @@ class ActivationTest {
         await().until(() -> bean.refusals.get() > 0);
         bean.unavailable = false;
         assertThat(got(1)).containsExactly("a");
+    }
+
+    @Test
+    void aMessageThatWaitsForAnotherBeanLetsOthersPass() throws Exception {
+        AtomicBoolean passed = new AtomicBoolean();
+        bean.body =
+                text -> {
+                    if (text.equals("b")) {
+                        passed.set(true);
+                    } else if (!passed.get()) {
+                        throw new BulkheadException();
+                    }
+                };
+        spec.setMaxConcurrency("1");
+        send("a");
+        send("b");
+        adapter.endpointActivation(bean, spec);
+        await().untilTrue(passed);
+        awaitEmpty();
+    }
+
+    @Test
+    void aBeanPausesForItsOwnBulkhead() throws Exception {
+        class NeverReached implements MessageListener {
+            @Override
+            public void onMessage(Message message) {}
+        }
+        AtomicInteger calls = new AtomicInteger();
+        bean.type = NeverReached.class;
+        bean.body =
+                text -> {
+                    if (calls.incrementAndGet() <= 2) {
+                        throw new BulkheadException();
+                    }
+                };
+        spec.setMaxConcurrency("1");
+        send("a");
+        send("b");
+        adapter.endpointActivation(bean, spec);
+        assertThat(got(4)).containsExactly("a", "a", "a", "b");
     }
 
     @Test

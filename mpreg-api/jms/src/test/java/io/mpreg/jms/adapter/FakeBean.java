@@ -31,6 +31,7 @@ final class FakeBean implements MessageEndpointFactory {
 
     volatile String name = "shop#shop.war#Billing";
     volatile boolean unavailable;
+    volatile Class<?> type = Endpoint.class;
     volatile int maxEndpoints = Integer.MAX_VALUE;
     volatile Consumer<String> body = text -> {};
     volatile Ending ending = (resource, xid) -> resource.commit(xid, true);
@@ -69,7 +70,7 @@ final class FakeBean implements MessageEndpointFactory {
 
     @Override
     public Class<?> getEndpointClass() {
-        return Endpoint.class;
+        return type;
     }
 
     private final class Endpoint implements MessageEndpoint, MessageListener {

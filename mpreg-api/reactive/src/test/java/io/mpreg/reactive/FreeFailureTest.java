@@ -1,0 +1,32 @@
+package io.mpreg.reactive;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.sql.SQLException;
+import java.util.List;
+import org.eclipse.microprofile.reactive.messaging.Message;
+import org.junit.jupiter.api.Test;
+
+/** A channel whose method fails for a cause outside the message. */
+class FreeFailureTest {
+
+    @Test
+    void aMessageThatWaitsForItsDatabaseLetsOthersPass() throws Exception {
+        try (ApplicationRig rig = new ApplicationRig().startNode()) {
+            List.of(1, 2).forEach(order -> rig.other().queues().send("orders", order));
+            Downstream method =
+                    Downstream.of(
+                            rig.channels(int.class)
+                                    .incoming(ChannelConfig.of("in", "queue=orders", "prefetch=1")),
+                            99);
+            Message<?> next = method.arrived.take();
+            for (int i = 0; i < 6 && next.getPayload().equals(1); i++) {
+                var unused = next.nack(new SQLException("refused", "08001"));
+                next = method.arrived.take();
+            }
+            assertThat(next.getPayload()).isEqualTo(2);
+            var unused = next.ack();
+            assertThat(method.acknowledge(1)).containsExactly(1);
+        }
+    }
+}
