@@ -24,7 +24,6 @@ import io.mpreg.api.topic.MpregSubscribe;
 import io.mpreg.api.workflow.WorkflowState;
 import io.mpreg.test.ClusterNode;
 import io.mpreg.test.MpregClusterTest;
-import io.mpreg.test.MpregTest;
 import io.mpreg.test.TestCluster;
 import io.mpreg.test.TestNode;
 import jakarta.annotation.PreDestroy;
@@ -262,8 +261,8 @@ class ClusterKitTest {
     }
 
     @Test
-    @MpregTest(beans = Desk.class)
-    void aStoppingApplicationWaitsForAPausedDeliveryInVirtualTime(TestNode node) {
+    void aStoppingApplicationWaitsForAPausedDeliveryInVirtualTime() {
+        TestNode node = TestNode.start(Map.of("mpreg.client.free-failures", "PAUSE"), Desk.class);
         node.client().queues().send("jobs", "outage");
         assertThat(node.takeFailures()).hasSize(1);
         Instant before = node.now();

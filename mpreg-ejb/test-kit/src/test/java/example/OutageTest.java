@@ -62,16 +62,19 @@ class OutageTest {
         }
 
         @MpregSubscribe("failed-stage")
+        @SubscriptionOptions(durable = "failed-stage", persistent = true)
         public CompletionStage<Void> failedStage(int order) {
             return CompletableFuture.runAsync(() -> work(order), Runnable::run);
         }
 
         @MpregSubscribe("stage")
+        @SubscriptionOptions(durable = "stage", persistent = true)
         public CompletionStage<Void> stage(int order) {
             return CompletableFuture.runAsync(() -> work(order), background::add);
         }
 
         @MpregSubscribe("future")
+        @SubscriptionOptions(durable = "future", persistent = true)
         public Future<?> future(int order) {
             FutureTask<?> task = new FutureTask<>(() -> work(order), null);
             background.add(task);
@@ -111,15 +114,19 @@ class OutageTest {
 
     private void recover() {
         shop.outage = null;
+
         pass(10);
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"plain", "persistent", "failed-stage", "stage", "future", "listener"})
-    void aSubscriberLosesNothingToAnOpenBreaker(String topic) {
+    @ValueSource(strings = {"persistent", "failed-stage", "stage", "future", "listener"})
+    void aPersistentSubscriberLosesNothingToAnOpenBreaker(String topic) {
         shop.mpreg
                 .topics()
-                .subscribe("listener", Integer.class, message -> shop.work(message.body()));
+                .<Integer>subscribe(
+                        SubscriptionSpec.of("listener").durable("own").persistent(true),
+                        Integer.class,
+                        message -> shop.work(message.body()));
         publish(topic, 1, 2, 3);
         pass(1);
         publish(topic, 4);

@@ -1,6 +1,7 @@
 package io.mpreg.test;
 
 import io.mpreg.api.ErrorCode;
+import io.mpreg.api.Message;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.Payload;
 import io.mpreg.api.cdi.definition.DefinitionErrors;
@@ -22,6 +23,7 @@ import io.mpreg.api.topic.SubscriptionSpec;
 import io.mpreg.concurrent.Futures;
 import io.mpreg.engine.node.LocalNode;
 import io.mpreg.wire.rpc.CallDenial;
+import io.mpreg.wire.topic.KeptListener;
 import io.mpreg.wire.topic.ListenerStop;
 import java.lang.reflect.Method;
 import java.lang.reflect.Type;
@@ -178,11 +180,15 @@ final class HandlerWatch implements ApplicationHost {
                 && handler instanceof MessageListener<?> listener) {
             String name = name("the subscriber to " + String.join(", ", spec.patterns()));
             // Only a persistent subscription gets a message again, and a shared one on any node.
-            Object subscriber =
-                    spec.persistent()
-                            ? List.of(spec.durable(), spec.shared() ? "" : id)
-                            : new Object();
-            Function<Object, Object> work = message -> List.of(subscriber, message);
+            Object subscriber = new Object();
+            Function<Object, Object> work =
+                    message ->
+                            spec.persistent()
+                                    ? new OpenFailures.Named(
+                                            spec.durable().orElse(""),
+                                            spec.shared() ? "" : id,
+                                            message)
+                                    : List.of(subscriber, message);
             arguments[1] = decoding(arguments[1], name, work);
             arguments[last] = subscriber(listener, name, work);
         } else if (arguments[0] instanceof FunctionSpec spec
@@ -224,14 +230,32 @@ final class HandlerWatch implements ApplicationHost {
 
     private <T> MessageListener<T> subscriber(
             MessageListener<T> listener, String name, Function<Object, Object> work) {
-        return message ->
+        return new KeptListener<>() {
+            @Override
+            public void onMessage(Message<T> message) throws Exception {
+                call(message, false);
+            }
+
+            @Override
+            public void onKept(Message<T> message) throws Exception {
+                call(message, true);
+            }
+
+            @Override
+            public boolean isFinal(Throwable failure) {
+                return listener instanceof KeptListener<T> kept && kept.isFinal(failure);
+            }
+
+            private void call(Message<T> message, boolean guaranteed) throws Exception {
                 attempt(
                         work.apply(message.id()),
                         name,
                         () -> {
                             failures.retried(work.apply(message.payload()));
-                            listener.onMessage(message);
+                            KeptListener.call(listener, message, guaranteed);
                         });
+            }
+        };
     }
 
     /* Any other exception is the function's answer to its caller. */

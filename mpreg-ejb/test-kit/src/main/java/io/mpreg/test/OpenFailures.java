@@ -35,6 +35,9 @@ final class OpenFailures {
         }
     }
 
+    /** The work of a persistent name on one message, on a node unless the name is shared. */
+    record Named(String durable, String node, Object message) {}
+
     private record Assertion(Object work) {}
 
     // Guarded by this.
@@ -76,6 +79,12 @@ final class OpenFailures {
 
     /** Excuses the failures of a message that the test has seen among the dead letters. */
     synchronized void inspected(String queue, DeadLetter letter) {
+        byWork.keySet()
+                .removeIf(
+                        work ->
+                                work instanceof Named failed
+                                        && queue.contains("." + failed.durable())
+                                        && failed.message().equals(letter.messageId()));
         byWork.keySet()
                 .removeIf(
                         work ->

@@ -86,7 +86,7 @@ record WatchedClient(Object target, HandlerWatch watch) implements InvocationHan
             watch.watch(arguments);
         }
         Object result = call(proxy, target, method, arguments);
-        if (arguments != null && method.getName().startsWith("deadLetter")) {
+        if (arguments != null && method.getName().matches("deadLetters?")) {
             noteDeadLetters((String) arguments[0], result);
         }
         return returnsClient && result != null ? proxy(returned, result, watch) : result;

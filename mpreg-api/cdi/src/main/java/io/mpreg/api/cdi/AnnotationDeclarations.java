@@ -12,6 +12,7 @@ import io.mpreg.api.queue.MpregConsumer;
 import io.mpreg.api.queue.MpregQueue;
 import io.mpreg.api.rpc.MpregService;
 import io.mpreg.api.schedule.MpregSchedule;
+import io.mpreg.api.topic.MpregSubscribe;
 import io.mpreg.api.topic.MpregTopic;
 import io.mpreg.api.topic.OnTopic;
 import io.mpreg.api.topic.SubscriptionOptions;
@@ -141,13 +142,20 @@ final class AnnotationDeclarations {
                 .anyMatch(any -> any.annotationType().getName().equals(RETRY));
     }
 
-    /** Binds an interceptor to the consumer methods whose return hides the end of their work. */
+    /**
+     * Binds an interceptor to the consumers and persistent subscribers whose return hides the end
+     * of their work.
+     */
     static <T> void observeConsumers(ProcessAnnotatedType<T> discovered) {
         AnnotatedType<T> type = discovered.getAnnotatedType();
         Predicate<AnnotatedMethod<? super T>> hidden =
                 method ->
                         (method.isAnnotationPresent(MpregConsumer.class)
-                                        || method.isAnnotationPresent(MpregSchedule.class))
+                                        || method.isAnnotationPresent(MpregSchedule.class)
+                                        || (method.isAnnotationPresent(SubscriptionOptions.class)
+                                                && method.getAnnotation(SubscriptionOptions.class)
+                                                        .persistent()
+                                                && !Demarcation.isAdmittedLater(type, method)))
                                 && Demarcation.hidesItsEnd(type, method);
         if (type.getMethods().stream().anyMatch(hidden)) {
             discovered
@@ -157,16 +165,12 @@ final class AnnotationDeclarations {
         }
     }
 
-    /**
-     * Binds an interceptor to the persistent subscribers whose return does not show that they have
-     * run.
-     */
+    /** Binds an interceptor to the subscribers whose return does not show that they have run. */
     static <T> void observeSubscribers(ProcessAnnotatedType<T> discovered) {
         AnnotatedType<T> type = discovered.getAnnotatedType();
         Predicate<AnnotatedMethod<? super T>> late =
                 method ->
-                        method.isAnnotationPresent(SubscriptionOptions.class)
-                                && method.getAnnotation(SubscriptionOptions.class).persistent()
+                        method.isAnnotationPresent(MpregSubscribe.class)
                                 && Demarcation.isAdmittedLater(type, method);
         if (type.getMethods().stream().anyMatch(late)) {
             discovered

@@ -5,8 +5,8 @@ import io.mpreg.api.MpregConfigException;
 import io.mpreg.api.cache.MpregCached;
 import io.mpreg.api.cache.MpregInvalidate;
 import io.mpreg.api.cache.MpregRegion;
-import io.mpreg.api.cdi.bean.EjbGate;
 import io.mpreg.api.cdi.bean.EjbUsers;
+import io.mpreg.api.cdi.bean.StartGate;
 import io.mpreg.api.cdi.cache.CacheCalls;
 import io.mpreg.api.cdi.cache.CacheMethods;
 import io.mpreg.api.cdi.cache.DeclaredRegions;
@@ -45,6 +45,7 @@ import io.mpreg.api.spi.EjbLifecycle;
 import io.mpreg.api.spi.ServerRuntime;
 import io.mpreg.api.topic.MpregSubscribe;
 import io.mpreg.api.topic.OnTopic;
+import io.mpreg.api.topic.SubscriptionOptions;
 import io.mpreg.client.ApplicationRuntime;
 import io.mpreg.client.ClientThreads;
 import io.mpreg.client.Receivers;
@@ -112,7 +113,7 @@ public class MpregExtension implements Extension {
     private final DeclaredPayloads payloads = new DeclaredPayloads();
     private final UnseenAnnotations unseen = new UnseenAnnotations();
     private final EjbUsers ejbUsers = new EjbUsers();
-    private final EjbGate ejbs;
+    private final StartGate gate;
     private final CacheCalls cacheCalls;
     private final ServiceInjectionPoints services;
     private final RegionInjectionPoints regions;
@@ -148,8 +149,9 @@ public class MpregExtension implements Extension {
             IntFunction<Application> capture) {
         this.configuration = configuration;
         this.node = new NodeTracker(() -> captured(capture), host);
-        this.ejbs = new EjbGate(ejbUsers, node);
+
         this.transactions = new ApplicationTransactions(node, host.clock());
+        this.gate = new StartGate(ejbUsers, node, transactions::callClean);
         this.client = new InjectedClient(node, transactions);
         this.observed = new ObservedCalls(transactions);
         this.methods = new ServedMethods(transactions, observed);
@@ -163,7 +165,7 @@ public class MpregExtension implements Extension {
 
     private Application captured(IntFunction<Application> capture) {
         Application application = capture.apply(methods.concurrency()).withCodec(codec::replacing);
-        ejbs.watchStart(application.threads());
+        gate.watchStart(application.threads());
         return application;
     }
 
@@ -198,7 +200,12 @@ public class MpregExtension implements Extension {
     }
 
     void consumers(
-            @Observes @WithAnnotations({MpregConsumer.class, MpregSchedule.class})
+            @Observes
+                    @WithAnnotations({
+                        MpregConsumer.class,
+                        MpregSchedule.class,
+                        SubscriptionOptions.class
+                    })
                     ProcessAnnotatedType<?> type) {
         AnnotationDeclarations.observeConsumers(type);
     }
@@ -274,9 +281,16 @@ public class MpregExtension implements Extension {
                         : DefinitionErrors.name(observer.getAnnotatedMethod().getJavaMember());
         payloads.inspect(method, name);
         ejbUsers.inspect(method);
+        if (method.getObservedType() == Startup.class
+                && !Extension.class.isAssignableFrom(method.getBeanClass())) {
+            gate.expectObserver();
+        }
         methods.inspect(
                 method,
                 name,
+                observer instanceof ProcessSyntheticObserverMethod<?, ?>
+                        ? null
+                        : observer.getAnnotatedMethod().getJavaMember(),
                 observer instanceof ProcessSyntheticObserverMethod<?, ?>
                         ? MethodGuard.NONE
                         : MethodGuard.of(
@@ -312,7 +326,7 @@ public class MpregExtension implements Extension {
         share(discovery, InjectedClient.class, () -> client);
         share(discovery, ApplicationRuntime.class, this::runtime);
         share(discovery, Receivers.class, node::receivers);
-        share(discovery, EjbLifecycle.class, () -> ejbs);
+        share(discovery, EjbLifecycle.class, () -> gate);
         // For the test kit, whose own client converts values as the application does.
         share(discovery, SuppliedCodec.class, () -> codec);
         observeStop(discovery);
@@ -432,8 +446,9 @@ public class MpregExtension implements Extension {
             logMissingEdition();
             transactions.start(methods.consumerTransactions());
             node.regions().start();
-            methods.start(manager, node, ejbs);
-            monitors.start(manager, node, ejbs);
+            gate.limitHold(node.application().threads());
+            methods.start(manager, node, gate);
+            monitors.start(manager, node, gate);
             serving = true;
             if (node.host().listsReceivers()) {
                 node.receivers()
@@ -469,12 +484,20 @@ public class MpregExtension implements Extension {
                 || !locked.isEmpty();
     }
 
+    void initializing(@Observes @Priority(0) @Initialized(ApplicationScoped.class) Object event) {
+        gate.enterStartup();
+    }
+
+    void starting(@Observes @Priority(0) Startup event) {
+        gate.enterStartup();
+    }
+
     /* Open Liberty serves calls of EJBs from just after Startup until just after Shutdown. */
     void startup(@Observes @Priority(Integer.MAX_VALUE) Startup event) {
         if (serving) {
-            ejbs.open();
+            gate.open();
         } else {
-            ejbs.openNow();
+            gate.openNow();
         }
     }
 
@@ -487,7 +510,7 @@ public class MpregExtension implements Extension {
                 .addObserverMethod()
                 .observedType(Shutdown.class)
                 .priority(Integer.MAX_VALUE)
-                .notifyWith(event -> ejbs.close());
+                .notifyWith(event -> gate.close());
         discovery
                 .addObserverMethod()
                 .observedType(Object.class)
@@ -504,7 +527,7 @@ public class MpregExtension implements Extension {
     private void stop() {
         if (stopped.compareAndSet(false, true)) {
             client.locks().resign();
-            ejbs.close();
+            gate.close();
             monitors.stop();
             node.receivers().close();
             node.early().close();

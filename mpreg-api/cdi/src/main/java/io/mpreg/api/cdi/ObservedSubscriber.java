@@ -7,7 +7,7 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * The binding that {@link MpregExtension} adds to a persistent subscriber with Fault Tolerance's
+ * The binding that {@link MpregExtension} adds to a subscriber with Fault Tolerance's
  * {@code @Asynchronous}.
  */
 @Retention(RetentionPolicy.RUNTIME)

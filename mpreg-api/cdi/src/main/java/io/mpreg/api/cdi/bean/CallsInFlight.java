@@ -17,6 +17,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -42,6 +43,16 @@ public final class CallsInFlight {
     private volatile boolean waitsEnded;
     private volatile boolean stopping;
     private volatile boolean abandoned;
+    private volatile BooleanSupplier starting = () -> false;
+
+    public void startsWith(BooleanSupplier application) {
+        starting = application;
+    }
+
+    /** Returns whether the application's startup code still runs. */
+    public boolean isStarting() {
+        return starting.getAsBoolean();
+    }
 
     /** Counts a new call; returns false if the application is stopping. */
     public boolean enter() {

@@ -5,9 +5,7 @@ import jakarta.enterprise.inject.spi.Bean;
 import jakarta.enterprise.inject.spi.BeanManager;
 import java.util.Queue;
 import java.util.concurrent.Callable;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.Future;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,21 +24,28 @@ public final class RequestScope {
      */
     private final Queue<RequestContextController> free = new ConcurrentLinkedQueue<>();
 
-    private final Future<?> gate;
+    private final Around around;
 
-    public RequestScope(BeanManager manager) {
-        this(manager, CompletableFuture.completedFuture(null));
+    /** The steps before and after each call. */
+    public interface Around {
+        @Nullable Object call(Callable<?> call) throws Exception;
     }
 
-    /** Creates a scope whose calls wait for a gate to open. */
-    RequestScope(BeanManager manager, Future<?> gate) {
-        this.gate = gate;
+    public RequestScope(BeanManager manager) {
+        this(manager, Callable::call);
+    }
+
+    RequestScope(BeanManager manager, Around around) {
+        this.around = around;
         this.manager = manager;
         this.controllers = manager.resolve(manager.getBeans(RequestContextController.class));
     }
 
     public @Nullable Object call(Callable<?> call) throws Exception {
-        gate.get();
+        return around.call(() -> inRequest(call));
+    }
+
+    private @Nullable Object inRequest(Callable<?> call) throws Exception {
         RequestContextController request = free.poll();
         if (request == null) {
             request = create();

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Ends a deadlock in the start of an application on Open Liberty. The server parks an early call of
  * an EJB until the start is over, but the caller may hold a lock that the start needs, such as
- * Weld's for a bean that it is creating. {@link EjbGate} cannot foresee that for a listener or a
+ * Weld's for a bean that it is creating. {@link StartGate} cannot foresee that for a listener or a
  * lookup.
  *
  * <p>The parked call ignores interrupts. So the server is told to serve the application's EJBs now.

@@ -46,7 +46,7 @@ public final class InjectedClient implements MpregClient, Serializable {
     private final transient @Nullable BeanManager beans;
 
     public InjectedClient(NodeTracker node, ApplicationTransactions transactions) {
-        this(node, new Listeners(node), transactions);
+        this(node, new Listeners(node, transactions), transactions);
     }
 
     private InjectedClient(

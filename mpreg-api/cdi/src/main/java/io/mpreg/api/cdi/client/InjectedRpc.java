@@ -173,7 +173,8 @@ final class InjectedRpc implements RpcClient {
                 node.register(
                         listeners.other(
                                 "function " + spec.name(),
-                                (client, id) -> client.rpc().register(spec, handler))));
+                                (client, id) ->
+                                        client.rpc().register(spec, listeners.clean(handler)))));
     }
 
     @Override

@@ -3,7 +3,7 @@ package io.mpreg.api.cdi.lock;
 import io.mpreg.api.Registration;
 import io.mpreg.api.cdi.bean.BeanInvoker;
 import io.mpreg.api.cdi.bean.BeanMethod;
-import io.mpreg.api.cdi.bean.EjbGate;
+import io.mpreg.api.cdi.bean.StartGate;
 import io.mpreg.api.cdi.definition.DefinitionErrors;
 import io.mpreg.api.cdi.node.ApplicationHost;
 import io.mpreg.api.cdi.node.TrackedRegistration;
@@ -109,7 +109,7 @@ public final class LeaderMethods {
 
     /** Creates the campaigns, for the caller to register. */
     public List<TrackedRegistration<?>> start(
-            BeanManager manager, EjbGate ejbs, ApplicationHost host, Receivers receivers) {
+            BeanManager manager, StartGate ejbs, ApplicationHost host, Receivers receivers) {
         for (LeaderDefinition definition : byLock.values()) {
             BeanMethod begin = definition.begin();
             Receiver shown =
@@ -120,7 +120,10 @@ public final class LeaderMethods {
                                             manager,
                                             begin.bean(),
                                             begin.method(),
-                                            ejbs.scopeFor(begin.bean().getBeanClass(), manager))
+                                            ejbs.scopeFor(
+                                                    Receiver.Kind.LEADER,
+                                                    begin.bean().getBeanClass(),
+                                                    manager))
                                     .orElseThrow(),
                             definition,
                             host,

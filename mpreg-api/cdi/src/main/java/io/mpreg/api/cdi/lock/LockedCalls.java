@@ -124,7 +124,7 @@ public final class LockedCalls {
 
     private FencedLock hold(LockSpec spec, Method method) {
         try {
-            return locks.hold(spec);
+            return BusyLocks.hold(locks, spec, method);
         } catch (MpregTimeoutException | MpregUnavailableException e) {
             BeforeBody.LOCK.note(e, method);
             throw e;

@@ -1,9 +1,8 @@
 package io.mpreg.api.cdi.method;
 
-import io.mpreg.api.ErrorCode;
-import io.mpreg.api.MpregException;
 import io.mpreg.api.cdi.bean.BeanInvoker;
 import io.mpreg.api.cdi.bean.CallsInFlight;
+import io.mpreg.api.cdi.lock.BusyLocks;
 import io.mpreg.api.cdi.node.NodeTracker;
 import io.mpreg.api.cdi.receiver.FailedDeliveries;
 import io.mpreg.api.cdi.security.Callers;
@@ -13,10 +12,8 @@ import io.mpreg.api.queue.Refusal;
 import io.mpreg.api.spi.Identity;
 import io.mpreg.client.Receiver;
 import io.mpreg.concurrent.Futures;
-import io.mpreg.wire.Millis;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Future;
 import org.jspecify.annotations.Nullable;
@@ -34,7 +31,8 @@ record ConsumerCalls(
         NodeTracker node,
         Receiver receiver,
         FailedDeliveries failed,
-        Duration maxRunTime)
+        Duration maxRunTime,
+        BusyLocks locks)
         implements ConsumerDispatch.Method {
 
     @Override
@@ -82,7 +80,7 @@ record ConsumerCalls(
     private @Nullable Object callInTransaction(Delivery<Object> delivery) throws Exception {
         return invoker.inContext(
                 () -> {
-                    Optional<Refusal> refusal =
+                    Optional<CompletionStage<Boolean>> refusal =
                             method.transaction()
                                     .run(
                                             delivery,
@@ -90,7 +88,7 @@ record ConsumerCalls(
                                             maxRunTime,
                                             this::callAndWait);
                     if (refusal.isPresent()) {
-                        FailedDeliveries.logFailure(delivery.nack(refusal.get()));
+                        FailedDeliveries.logFailure(refusal.get());
                     } else {
                         acknowledge(delivery);
                     }
@@ -108,7 +106,7 @@ record ConsumerCalls(
     private @Nullable Object call(@Nullable Object[] arguments) throws Exception {
         receiver.callBegins();
         try {
-            Object result = invoker.call(arguments);
+            Object result = locks.during(() -> invoker.call(arguments));
             if (result instanceof Future<?> future && !(result instanceof CompletionStage)) {
                 running.valueOf(future);
                 return null;
@@ -124,50 +122,13 @@ record ConsumerCalls(
         if (!method.transaction().needsObserver()) {
             return call(arguments);
         }
-        ObservedCalls.Call call = method.observed().expect(method.signature().method(), arguments);
-        Object result;
-        try {
-            result = call(arguments);
-        } catch (Exception | Error e) {
-            call.withdraw();
-            throw e;
-        }
-        if (method.transaction().leavesThread()
-                && method.signature().method().getReturnType() == void.class) {
-            return untilEnded(call);
-        }
-        CompletionStage<?> returned =
-                result instanceof CompletionStage<?> stage
-                        ? stage
-                        : CompletableFuture.completedFuture(null);
-        // Another interceptor may have answered in the method's place.
-        return returned.whenComplete((value, failure) -> withdrawIfFailed(call, failure))
-                .thenCompose(
-                        value ->
-                                call.withdraw()
-                                        ? CompletableFuture.completedFuture(null)
-                                        : call.ended());
-    }
-
-    private static void withdrawIfFailed(ObservedCalls.Call call, @Nullable Throwable failure) {
-        if (failure != null) {
-            call.withdraw();
-        }
-    }
-
-    /** Returns the end of a call that the container may never begin. */
-    private CompletionStage<?> untilEnded(ObservedCalls.Call call) {
-        Runnable cancelTimer =
-                node.application()
-                        .threads()
-                        .after(Millis.bounded(maxRunTime), () -> call.failUnlessBegun(notBegun()));
-        return call.ended().whenComplete((value, failure) -> cancelTimer.run());
-    }
-
-    private MpregException notBegun() {
-        return MpregException.of(
-                ErrorCode.TIMED_OUT,
-                "the container has not begun the asynchronous method within " + maxRunTime);
+        return new ObservedEnd(
+                        method.observed(),
+                        method.signature().method(),
+                        method.transaction().leavesThread(),
+                        node.application().threads(),
+                        maxRunTime)
+                .of(arguments, () -> call(arguments));
     }
 
     private @Nullable Object[] arguments(Delivery<Object> delivery) {

@@ -187,10 +187,6 @@ final class ConsumerDispatch implements DeliveryListener<Object> {
         Call call = first;
         for (int i = 0; call != null && i < CALLS_PER_TASK; i++) {
             call = run(call);
-            if (call != null) {
-                // An interrupt was meant for the call before.
-                Thread.interrupted();
-            }
         }
         start(call);
     }

@@ -6,6 +6,7 @@ import io.mpreg.api.cdi.bean.CallsInFlight;
 import io.mpreg.api.cdi.config.ApplicationSettings;
 import io.mpreg.api.cdi.definition.DefinitionErrors;
 import io.mpreg.api.cdi.definition.MethodSignature;
+import io.mpreg.api.cdi.lock.BusyLocks;
 import io.mpreg.api.cdi.node.Application;
 import io.mpreg.api.cdi.node.NodeTracker;
 import io.mpreg.api.cdi.node.TrackedRegistration;
@@ -24,6 +25,8 @@ import io.mpreg.api.queue.MpregThrottle;
 import io.mpreg.api.queue.QueueClient;
 import io.mpreg.api.schedule.MpregSchedule;
 import io.mpreg.api.stream.MpregStream;
+import io.mpreg.api.topic.SharedSubscription;
+import io.mpreg.api.topic.SubscriptionOptions;
 import io.mpreg.client.DeliveryLeases;
 import io.mpreg.client.Receiver;
 import io.mpreg.wire.name.NameGrammar;
@@ -95,11 +98,14 @@ record ConsumerMethod(
                         method,
                         "the method is no @MpregConsumer; add that annotation, which names the queue");
             }
-            if (found.has(MpregAbortOn.class) && !scheduled) {
+            SubscriptionOptions options = found.read(SubscriptionOptions.class);
+            if (found.has(MpregAbortOn.class)
+                    && (options == null || !options.persistent())
+                    && !scheduled) {
                 problems.add(
                         MpregAbortOn.class,
                         method,
-                        "only a @MpregConsumer or @MpregSchedule has dead letters; remove it");
+                        "only a @MpregConsumer, a @MpregSchedule or a persistent subscriber has dead letters; remove it");
             }
             if (found.has(MpregStream.class)) {
                 problems.add(
@@ -107,7 +113,10 @@ record ConsumerMethod(
                         method,
                         "the method is no @MpregConsumer; add that annotation, which names the stream");
             }
-            if (found.has(MpregTransactions.class) && !found.has(Produces.class) && !scheduled) {
+            if (found.has(MpregTransactions.class)
+                    && !found.has(SharedSubscription.class)
+                    && !found.has(Produces.class)
+                    && !scheduled) {
                 problems.add(
                         MpregTransactions.class,
                         method,
@@ -253,13 +262,25 @@ record ConsumerMethod(
         FailedDeliveries failed =
                 new FailedDeliveries(
                         receiver,
+                        application.failureRule(
+                                receiver,
+                                signature.method(),
+                                "the messages of queue '" + annotation.queue() + "'"),
                         running,
                         application.threads(),
                         failure ->
                                 finalFailures.includes(failure, application.settings().edition()));
         receiver.maxRunTime(maxRunTime);
         ConsumerCalls calls =
-                new ConsumerCalls(this, invoker, running, node, receiver, failed, maxRunTime);
+                new ConsumerCalls(
+                        this,
+                        invoker,
+                        running,
+                        node,
+                        receiver,
+                        failed,
+                        maxRunTime,
+                        new BusyLocks(signature.method(), application.threads()::millis));
         return new ConsumerDispatch(annotation.concurrency(), node, leases, calls);
     }
 }

@@ -2,7 +2,7 @@ package io.mpreg.api.cdi.method;
 
 import io.mpreg.api.cdi.bean.BeanInvoker;
 import io.mpreg.api.cdi.bean.BeanMethod;
-import io.mpreg.api.cdi.bean.EjbGate;
+import io.mpreg.api.cdi.bean.StartGate;
 import io.mpreg.api.cdi.definition.DefinitionErrors;
 import io.mpreg.api.cdi.lock.LeaderMethods;
 import io.mpreg.api.cdi.node.NodeTracker;
@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The annotated methods of an application. They are collected while the container starts,
@@ -68,7 +69,7 @@ public final class ServedMethods {
         for (BeanMethod one : methods) {
             FunctionMethod.of(one, problems).ifPresent(found::add);
             DeclaredSelector.check(one, problems);
-            SubscriberMethod.of(one, observed, problems).ifPresent(found::add);
+            SubscriberMethod.of(one, transactions, observed, problems).ifPresent(found::add);
             ConsumerMethod.of(one, queues, transactions, observed, problems).ifPresent(found::add);
             schedules.inspect(one, problems);
         }
@@ -79,8 +80,9 @@ public final class ServedMethods {
      *
      * @param name the readable name of the method
      */
-    public void inspect(ObserverMethod<?> observer, String name, MethodGuard guard) {
-        TopicObserver.of(observer, name, guard)
+    public void inspect(
+            ObserverMethod<?> observer, String name, @Nullable Method method, MethodGuard guard) {
+        TopicObserver.of(observer, name, method, guard)
                 .ifPresent(
                         found -> {
                             observers.add(found);
@@ -145,11 +147,12 @@ public final class ServedMethods {
     }
 
     /** Registers the methods as soon as there is a node. */
-    public void start(BeanManager manager, NodeTracker node, EjbGate ejbs) {
+    public void start(BeanManager manager, NodeTracker node, StartGate ejbs) {
         if (!isEmpty()) {
             logStart(node.application().name());
         }
         RunningMethods early = stoppedBeforeEjbs(node, ejbs);
+        early.calls.startsWith(ejbs::isStarting);
         List<TrackedRegistration<?>> all = new ArrayList<>();
         if (node.application().settings().edition().has(EditionOption.DECLARED_RECEIVERS)) {
             // It ends with the client, so the node never sees these methods without it.
@@ -160,7 +163,11 @@ public final class ServedMethods {
             RunningMethods running = ejbs.limits(type) ? early : untilStop;
             Receiver shown = node.receivers().add(Receiver.Kind.OBSERVER, observer.name());
             TrackedRegistration<?> tracked =
-                    observer.tracked(ejbs.scopeFor(type, manager), running.calls, node, shown)
+                    observer.tracked(
+                                    ejbs.scopeFor(Receiver.Kind.OBSERVER, type, manager),
+                                    running.calls,
+                                    node,
+                                    shown)
                             .shownAs(shown);
             running.receivers.add(tracked);
             all.add(tracked);
@@ -173,7 +180,11 @@ public final class ServedMethods {
             RunningMethods running =
                     served instanceof ConsumerMethod || ejbs.limits(type) ? early : untilStop;
             BeanInvoker invoker =
-                    BeanInvoker.of(manager, served.bean(), method, ejbs.scopeFor(type, manager))
+                    BeanInvoker.of(
+                                    manager,
+                                    served.bean(),
+                                    method,
+                                    ejbs.scopeFor(served.role().kind(), type, manager))
                             .orElseThrow();
             running.invokers.add(invoker);
             Receiver shown =
@@ -206,7 +217,7 @@ public final class ServedMethods {
      * Returns the place of the methods that stop before the EJBs. If no method needs an EJB, all
      * stop with the application.
      */
-    private RunningMethods stoppedBeforeEjbs(NodeTracker node, EjbGate ejbs) {
+    private RunningMethods stoppedBeforeEjbs(NodeTracker node, StartGate ejbs) {
         if (observers.stream().noneMatch(one -> ejbs.limits(one.observer().getBeanClass()))
                 && found.stream().noneMatch(one -> ejbs.limits(one.bean().getBeanClass()))
                 && leaders.beginnings().stream()

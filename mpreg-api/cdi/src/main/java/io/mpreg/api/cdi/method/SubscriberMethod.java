@@ -9,10 +9,10 @@ import io.mpreg.api.cdi.definition.MethodSignature;
 import io.mpreg.api.cdi.node.NodeTracker;
 import io.mpreg.api.cdi.node.TrackedRegistration;
 import io.mpreg.api.cdi.receiver.SubscriberCalls;
-import io.mpreg.api.cdi.security.Callers;
 import io.mpreg.api.cdi.security.MethodGuard;
+import io.mpreg.api.cdi.transaction.ApplicationTransactions;
+import io.mpreg.api.cdi.transaction.ConsumerTransaction;
 import io.mpreg.api.cdi.transaction.Demarcation;
-import io.mpreg.api.spi.Identity;
 import io.mpreg.api.topic.GroupChoice;
 import io.mpreg.api.topic.MpregSubscribe;
 import io.mpreg.api.topic.SharedSubscription;
@@ -25,13 +25,15 @@ import io.mpreg.wire.name.TopicGrammar;
 import jakarta.enterprise.inject.spi.Bean;
 import java.lang.reflect.Method;
 import java.util.Optional;
-import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
 /** A method with {@link MpregSubscribe}. */
 record SubscriberMethod(
         Bean<?> bean,
-        Optional<ObservedCalls> observed,
+        ObservedCalls observed,
+        boolean admittedLater,
+        ConsumerTransaction transaction,
+        FinalFailures finalFailures,
         MethodGuard guard,
         MethodSignature signature,
         MpregSubscribe annotation,
@@ -42,7 +44,10 @@ record SubscriberMethod(
 
     /** Validates a method and returns its subscriber, if it is one. */
     static Optional<ServedMethod> of(
-            BeanMethod found, ObservedCalls observed, DefinitionErrors problems) {
+            BeanMethod found,
+            ApplicationTransactions transactions,
+            ObservedCalls observed,
+            DefinitionErrors problems) {
         Method method = found.method();
         MpregSubscribe subscribe = found.read(MpregSubscribe.class);
         SubscriptionOptions options = found.read(SubscriptionOptions.class);
@@ -93,17 +98,15 @@ record SubscriberMethod(
                         signature ->
                                 new SubscriberMethod(
                                         found.bean(),
-                                        Optional.of(observed)
-                                                .filter(
-                                                        any ->
-                                                                options != null
-                                                                        && options.persistent()
-                                                                        && Demarcation
-                                                                                .isAdmittedLater(
-                                                                                        found
-                                                                                                .type(),
-                                                                                        found
-                                                                                                .annotated())),
+                                        observed,
+                                        Demarcation.isAdmittedLater(
+                                                found.type(), found.annotated()),
+                                        ConsumerTransaction.byEdition(
+                                                transactions,
+                                                found.bean(),
+                                                found.type(),
+                                                found.annotated()),
+                                        FinalFailures.of(found),
                                         found.guard(),
                                         signature,
                                         subscribe,
@@ -121,6 +124,11 @@ record SubscriberMethod(
     }
 
     @Override
+    public Optional<ConsumerTransaction> around() {
+        return shared ? Optional.of(transaction) : Optional.empty();
+    }
+
+    @Override
     public MethodRole role() {
         if (shared) {
             return MethodRole.SHARED_SUBSCRIBER;
@@ -133,7 +141,14 @@ record SubscriberMethod(
             BeanInvoker invoker, CallsInFlight running, NodeTracker node, Receiver receiver) {
         SubscriptionSpec spec =
                 DeclaredSubscription.of(annotation, options).shared(shared).selector(selector);
-        SubscriberCalls calls = new SubscriberCalls(spec, receiver, running, node);
+        SubscriberListener listener =
+                new SubscriberListener(
+                        this,
+                        spec,
+                        invoker,
+                        running,
+                        node,
+                        new SubscriberCalls(spec, signature.method(), receiver, running, node));
         MethodSignature.PayloadParameter payload = signature.payloads().get(0);
         return new TrackedRegistration<>(
                 "subscriber "
@@ -143,55 +158,10 @@ record SubscriberMethod(
                 (client, id) ->
                         client.topics()
                                 .<Object>subscribe(
-                                        id.map(spec::id).orElse(spec),
-                                        payload.type(),
-                                        message ->
-                                                calls.deliver(
-                                                        message.id(),
-                                                        () ->
-                                                                call(
-                                                                        message, payload, invoker,
-                                                                        calls, node))));
+                                        id.map(spec::id).orElse(spec), payload.type(), listener));
     }
 
     boolean isPersistent() {
         return DeclaredSubscription.of(annotation, options).persistent();
-    }
-
-    private @Nullable Object call(
-            Message<Object> message,
-            MethodSignature.PayloadParameter payload,
-            BeanInvoker invoker,
-            SubscriberCalls calls,
-            NodeTracker node)
-            throws Exception {
-        Callers callers = node.callers();
-        Identity sender = guard.admit(message.headers(), callers);
-        Object result =
-                guard.call(
-                        sender,
-                        callers,
-                        () -> invoke(invoker, calls, payload.whole() ? message : message.body()));
-        if (result instanceof CompletionStage<?> stage) {
-            node.host().subscriberReturned(signature.method(), stage);
-        }
-        return result;
-    }
-
-    private @Nullable Object invoke(
-            BeanInvoker invoker, SubscriberCalls calls, @Nullable Object argument)
-            throws Exception {
-        if (observed.isEmpty()) {
-            return invoker.call(argument);
-        }
-        ObservedCalls.Call call =
-                observed.get().expect(signature.method(), new Object[] {argument});
-        try {
-            Object result = invoker.call(argument);
-            calls.awaitAdmission(call.ended(), result);
-            return result;
-        } finally {
-            call.withdraw();
-        }
     }
 }

@@ -20,6 +20,7 @@ import jakarta.enterprise.inject.spi.EventMetadata;
 import jakarta.enterprise.inject.spi.InjectionPoint;
 import jakarta.enterprise.inject.spi.ObserverMethod;
 import java.lang.annotation.Annotation;
+import java.lang.reflect.Method;
 import java.lang.reflect.Type;
 import java.util.Optional;
 import java.util.Set;
@@ -31,6 +32,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param observer the method
  * @param name its class and method
+ * @param method null for a synthetic observer
  * @param guard its security annotations
  * @param annotation the annotation with the pattern
  * @param type the type that payloads are converted to
@@ -39,6 +41,7 @@ import org.jspecify.annotations.Nullable;
 record TopicObserver(
         ObserverMethod<Object> observer,
         String name,
+        @Nullable Method method,
         MethodGuard guard,
         OnTopic annotation,
         Type type,
@@ -46,7 +49,8 @@ record TopicObserver(
 
     /** Wraps an observer if its event parameter has the annotation. */
     @SuppressWarnings("unchecked") // events are converted to the observed type
-    static Optional<TopicObserver> of(ObserverMethod<?> observer, String name, MethodGuard guard) {
+    static Optional<TopicObserver> of(
+            ObserverMethod<?> observer, String name, @Nullable Method method, MethodGuard guard) {
         return observer.getObservedQualifiers().stream()
                 .filter(OnTopic.class::isInstance)
                 .map(OnTopic.class::cast)
@@ -58,6 +62,7 @@ record TopicObserver(
                             return new TopicObserver(
                                     (ObserverMethod<Object>) observer,
                                     name,
+                                    method,
                                     guard,
                                     annotation,
                                     whole ? MethodSignature.argument(observed) : observed,
@@ -68,7 +73,7 @@ record TopicObserver(
     TrackedRegistration<Subscription> tracked(
             RequestScope requests, CallsInFlight running, NodeTracker node, Receiver receiver) {
         SubscriptionSpec spec = SubscriptionSpec.of(annotation.value());
-        SubscriberCalls calls = new SubscriberCalls(spec, receiver, running, node);
+        SubscriberCalls calls = new SubscriberCalls(spec, method, receiver, running, node);
         MessageListener<Object> listener =
                 message ->
                         calls.deliver(message.id(), () -> call(message, requests, node.callers()));

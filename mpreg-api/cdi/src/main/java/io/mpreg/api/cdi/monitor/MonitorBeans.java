@@ -1,7 +1,7 @@
 package io.mpreg.api.cdi.monitor;
 
 import io.mpreg.api.cdi.bean.BeanInvoker;
-import io.mpreg.api.cdi.bean.EjbGate;
+import io.mpreg.api.cdi.bean.StartGate;
 import io.mpreg.api.cdi.node.NodeTracker;
 import io.mpreg.api.monitor.ApplicationMonitor;
 import io.mpreg.api.monitor.MonitorReading;
@@ -37,7 +37,7 @@ public final class MonitorBeans {
     }
 
     /** Begins to read the monitors. */
-    public void start(BeanManager manager, NodeTracker node, EjbGate ejbs) {
+    public void start(BeanManager manager, NodeTracker node, StartGate ejbs) {
         for (Bean<?> bean : beans) {
             BeanInvoker invoker =
                     BeanInvoker.of(manager, bean, READ, ejbs.scopeFor(bean.getBeanClass(), manager))

@@ -6,9 +6,12 @@ import io.mpreg.api.codec.ApplicationCodec;
 import io.mpreg.api.codec.Codecs;
 import io.mpreg.api.config.Configuration;
 import io.mpreg.client.ClientThreads;
+import io.mpreg.client.FailureRule;
 import io.mpreg.client.MpregClients;
+import io.mpreg.client.Receiver;
 import io.mpreg.client.RemoteMpregClient;
 import io.mpreg.client.RemoteOptions;
+import java.lang.reflect.Method;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
@@ -17,6 +20,7 @@ import java.util.concurrent.Executor;
 import java.util.function.UnaryOperator;
 import javax.naming.InitialContext;
 import javax.naming.NamingException;
+import org.jspecify.annotations.Nullable;
 
 /**
  * An application that uses MPREG, as its injected client sees it.
@@ -83,6 +87,11 @@ public record Application(
                 new ApplicationThreads(own, context),
                 context,
                 Codecs.standard(loader));
+    }
+
+    /** Creates the rule for the failures of a receiver, in the application's edition. */
+    public FailureRule failureRule(Receiver receiver, @Nullable Method method, String messages) {
+        return new FailureRule(receiver, settings.edition(), threads::millis, method, messages);
     }
 
     /** Returns this application with a replacement for its codec. */

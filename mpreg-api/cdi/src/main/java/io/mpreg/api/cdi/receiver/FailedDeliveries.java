@@ -1,23 +1,25 @@
 package io.mpreg.api.cdi.receiver;
 
 import io.mpreg.api.cdi.bean.CallsInFlight;
-import io.mpreg.api.cdi.transaction.MethodNotCalledException;
 import io.mpreg.api.queue.Delivery;
+import io.mpreg.api.queue.ExceptionText;
 import io.mpreg.api.queue.Refusal;
 import io.mpreg.api.spi.RootCause;
 import io.mpreg.client.ClientThreads;
+import io.mpreg.client.FailureRule;
 import io.mpreg.client.Receiver;
 import io.mpreg.wire.rpc.CallDenial;
 import io.mpreg.wire.text.LogText;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Predicate;
 
 /**
- * The settlement of the failed deliveries of one consumer. A failure that is not the message's
- * fault costs no attempt: the delivery returns to its place in the queue after a pause, during
- * which it keeps the consumer from getting another.
+ * The settlement of the failed deliveries of one consumer. A {@link FailureRule} says which cost no
+ * attempt. Such a message waits at its queue, or here if the whole consumer pauses: it then keeps
+ * the consumer from getting another.
  *
  * <p><b>Threads.</b> Thread-safe.
  */
@@ -32,15 +34,16 @@ public final class FailedDeliveries {
     private final ClientThreads threads;
     private final Predicate<Throwable> isFinal;
 
-    public FailedDeliveries(Receiver receiver, CallsInFlight running, ClientThreads threads) {
-        this(receiver, running, threads, any -> false);
-    }
+    private final FailureRule rule;
+    private volatile boolean postponing;
 
     public FailedDeliveries(
             Receiver receiver,
+            FailureRule rule,
             CallsInFlight running,
             ClientThreads threads,
             Predicate<Throwable> isFinal) {
+        this.rule = rule;
         this.isFinal = isFinal;
         this.receiver = receiver;
         this.running = running;
@@ -49,12 +52,15 @@ public final class FailedDeliveries {
 
     /** Notes a delivery that the method has processed. */
     public void succeeded() {
+        if (postponing) {
+            postponing = false;
+        }
         receiver.worked();
     }
 
     /** Returns whether deliveries are being given back, because the method cannot work. */
     public boolean isPostponing() {
-        return receiver.hasFailed();
+        return postponing;
     }
 
     /** Settles a delivery for which the method has failed. */
@@ -65,11 +71,10 @@ public final class FailedDeliveries {
         } else if (running.isStopping()) {
             LOG.log(System.Logger.Level.DEBUG, "a call has failed in a stop", LogText.of(failure));
             refuse(delivery, Refusal.release());
-        } else if (failure instanceof MethodNotCalledException
-                || receiver.excuses(delivery.messageId(), failure)) {
-            postpone(delivery, RootCause.describe(failure));
-        } else {
-            receiver.worked();
+        } else if (running.isStarting() && !isFinal.test(failure)) {
+            // The gate has let it pass early, and startup code may not have prepared its work yet.
+            hold(delivery, rule.pass(delivery.messageId(), failure), RootCause.describe(failure));
+        } else if (!excuse(delivery, failure)) {
             LOG.log(
                     System.Logger.Level.WARNING,
                     receiver.name()
@@ -82,15 +87,35 @@ public final class FailedDeliveries {
                     LogText.of(failure));
             String reason = RootCause.describe(failure);
             logFailure(
-                    isFinal.test(failure)
-                            ? delivery.nack(Refusal.deadLetter(reason))
-                            : delivery.nack(reason));
+                    delivery.nack(
+                            isFinal.test(failure)
+                                    ? Refusal.deadLetter(reason)
+                                    : Refusal.requeue(reason),
+                            ExceptionText.of(failure)));
         }
+    }
+
+    /** Makes a delivery wait if its failure costs no attempt, and returns whether it does. */
+    boolean excuse(Delivery<?> delivery, Throwable failure) {
+        Optional<FailureRule.Wait> wait = rule.judge(delivery, failure);
+        wait.ifPresentOrElse(
+                free -> hold(delivery, free, RootCause.describe(failure)),
+                () -> postponing = false);
+        return wait.isPresent();
     }
 
     /** Gives a delivery back after a pause that grows until the method works again. */
     public void postpone(Delivery<?> delivery, String cause) {
-        Duration pause = receiver.pause("the messages of queue '" + delivery.queue() + "'", cause);
+        hold(delivery, rule.pause(cause), cause);
+    }
+
+    private void hold(Delivery<?> delivery, FailureRule.Wait wait, String cause) {
+        Duration pause = wait.time();
+        postponing = wait.wholeReceiver();
+        if (!wait.wholeReceiver()) {
+            refuse(delivery, Refusal.postpone(pause, cause));
+            return;
+        }
         if (!running.enter()) {
             refuse(delivery, Refusal.release());
             return;

@@ -6,11 +6,12 @@ import io.mpreg.api.cdi.definition.CallSite;
 import io.mpreg.api.cdi.node.NodeTracker;
 import io.mpreg.api.cdi.node.TrackedRegistration;
 import io.mpreg.api.cdi.node.TrackedRegistration.Registrar;
+import io.mpreg.api.cdi.transaction.ApplicationTransactions;
 import io.mpreg.api.queue.Consumer;
 import io.mpreg.api.queue.ConsumerSpec;
 import io.mpreg.api.queue.DeliveryListener;
 import io.mpreg.api.queue.temporary.TemporaryQueue;
-import io.mpreg.api.spi.RootCause;
+import io.mpreg.api.rpc.FunctionHandler;
 import io.mpreg.api.topic.MessageListener;
 import io.mpreg.api.topic.Subscription;
 import io.mpreg.api.topic.SubscriptionSpec;
@@ -38,9 +39,11 @@ public final class Listeners {
     private static final String CONNECTOR = "io.mpreg.reactive.";
 
     private final NodeTracker node;
+    private final ApplicationTransactions transactions;
     private final Map<String, Receiver> ended = new ConcurrentHashMap<>();
 
-    public Listeners(NodeTracker node) {
+    public Listeners(NodeTracker node, ApplicationTransactions transactions) {
+        this.transactions = transactions;
         this.node = node;
     }
 
@@ -67,19 +70,34 @@ public final class Listeners {
             Receiver receiver,
             CallsInFlight running) {
         FailedDeliveries failed =
-                new FailedDeliveries(receiver, running, node.application().threads());
+                new FailedDeliveries(
+                        receiver,
+                        node.application()
+                                .failureRule(
+                                        receiver,
+                                        null,
+                                        "the messages of queue '" + spec.queue() + "'"),
+                        running,
+                        node.application().threads(),
+                        any -> false);
         receiver.maxRunTime(node.application().settings().maxRunTime());
         return delivery -> {
             receiver.callBegins();
             try {
-                listener.onDelivery(delivery);
+                transactions.callClean(
+                        () -> {
+                            listener.onDelivery(delivery);
+                            return null;
+                        });
                 receiver.worked();
             } catch (Exception e) {
-                if (spec.autoAck() || !receiver.excuses(delivery.messageId(), e)) {
+                if (spec.autoAck()) {
                     receiver.failed(e);
                     throw e;
                 }
-                failed.postpone(delivery, RootCause.describe(e));
+                if (!failed.excuse(delivery, e)) {
+                    throw e;
+                }
             } finally {
                 receiver.callReturned();
             }
@@ -94,21 +112,30 @@ public final class Listeners {
                 "the subscription to " + String.join(", ", spec.patterns()),
                 (receiver, running) -> {
                     MessageListener<T> watched =
-                            watched(listener, new SubscriberCalls(spec, receiver, running, node));
+                            watched(
+                                    listener,
+                                    new SubscriberCalls(spec, null, receiver, running, node));
                     return (client, id) ->
                             client.topics().subscribe(id.map(spec::id).orElse(spec), type, watched);
                 });
     }
 
-    private static <T> MessageListener<T> watched(
-            MessageListener<T> listener, SubscriberCalls calls) {
+    private <T> MessageListener<T> watched(MessageListener<T> listener, SubscriberCalls calls) {
         return message ->
                 calls.deliver(
                         message.id(),
-                        () -> {
-                            listener.onMessage(message);
-                            return null;
-                        });
+                        () ->
+                                transactions.callClean(
+                                        () -> {
+                                            listener.onMessage(message);
+                                            return null;
+                                        }));
+    }
+
+    /** Returns a function's handler whose calls leave their thread clean. */
+    public FunctionHandler clean(FunctionHandler handler) {
+        Objects.requireNonNull(handler, "handler");
+        return call -> transactions.callClean(() -> handler.invoke(call));
     }
 
     /**

@@ -6,18 +6,17 @@ import io.mpreg.api.cdi.bean.CallsInFlight;
 import io.mpreg.api.cdi.node.NodeTracker;
 import io.mpreg.api.spi.Backoff;
 import io.mpreg.api.spi.Outage;
-import io.mpreg.api.spi.RootCause;
 import io.mpreg.api.topic.SubscriptionSpec;
+import io.mpreg.client.FailureRule;
 import io.mpreg.client.Receiver;
 import io.mpreg.concurrent.Futures;
 import io.mpreg.concurrent.RateLimit;
+import io.mpreg.wire.rpc.CallDenial;
 import io.mpreg.wire.text.LogText;
 import io.mpreg.wire.topic.ListenerStop;
+import java.lang.reflect.Method;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.HashSet;
-import java.util.List;
-import java.util.Set;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -27,10 +26,10 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The calls of one subscriber, observer or topic listener. A topic does not repeat a message, so
- * this class repeats a call that Fault Tolerance has refused, while later messages wait in the
- * subscription's buffer. A persistent name promises each message at least once, so its calls are
- * also repeated in any other {@link Outage}.
+ * The calls of one subscriber, observer or topic listener. A call whose failure is free by the
+ * {@link FailureRule} is repeated, while later messages wait in the subscription. Without a
+ * persistent name, that is only a call whose body has not begun. Other failures go to the
+ * subscription.
  *
  * <p><b>Threads.</b> Thread-safe. A call is repeated on the listener's thread, unless it was
  * asynchronous and has failed after its return.
@@ -40,34 +39,34 @@ public final class SubscriberCalls {
 
     private static final System.Logger LOG = System.getLogger(SubscriberCalls.class.getName());
 
-    /** The repeated asynchronous calls without an outcome at which further messages wait. */
-    private static final int MAX_REPEATING = 256;
-
     private final Receiver receiver;
     private final CallsInFlight running;
     private final NodeTracker node;
     private final boolean persistent;
-    private final String messages;
+    private final FailureRule rule;
     private final RateLimit warnings;
 
-    // Guarded by this.
-    private final List<Call> refused = new ArrayList<>();
-    private final Set<Call> repeating = new HashSet<>();
-    private String lastRefusal = "";
-    private boolean inRound;
-
-    /** The event for which further messages wait; null if they need not. */
-    private volatile @Nullable CountDownLatch room;
+    /** The end of the calls that are repeated after their return. Further messages wait for it. */
+    private volatile CompletableFuture<?> late = CompletableFuture.completedFuture(null);
 
     private record Call(Ulid message, Callable<?> method, @Nullable Object correlation) {}
 
     public SubscriberCalls(
-            SubscriptionSpec spec, Receiver receiver, CallsInFlight running, NodeTracker node) {
+            SubscriptionSpec spec,
+            @Nullable Method method,
+            Receiver receiver,
+            CallsInFlight running,
+            NodeTracker node) {
         this.receiver = receiver;
         this.running = running;
         this.node = node;
         this.persistent = spec.persistent();
-        this.messages = "the messages on " + String.join(", ", spec.patterns());
+        this.rule =
+                node.application()
+                        .failureRule(
+                                receiver,
+                                method,
+                                "the messages on " + String.join(", ", spec.patterns()));
         this.warnings = new RateLimit(Duration.ofSeconds(1), node.application().threads()::nanos);
         receiver.maxRunTime(node.application().settings().maxRunTime());
     }
@@ -78,18 +77,35 @@ public final class SubscriberCalls {
      * @throws ListenerStop if a persistent name is to keep the message for its next subscriber
      */
     public void deliver(Ulid message, Callable<?> method) throws Exception {
-        CountDownLatch event = room;
         boolean called =
-                (event == null || running.awaitEvent(event))
+                (late.isDone() || awaitLate())
                         && call(new Call(message, method, Correlation.capture()));
         if (!called && persistent) {
             throw new ListenerStop();
         }
     }
 
+    private boolean awaitLate() throws InterruptedException {
+        CountDownLatch event = new CountDownLatch(1);
+        var unused = late.thenRun(event::countDown);
+        return running.awaitEvent(event);
+    }
+
+    /**
+     * Waits for the stage or future that a call has returned, throws its failure, and returns null.
+     */
+    public @Nullable Object awaitEnd(@Nullable Object result) throws Exception {
+        if (result instanceof CompletionStage<?> stage) {
+            running.valueOf(running.untilAbandoned(stage));
+        } else if (result instanceof Future<?> future) {
+            running.valueOf(future);
+        }
+        return null;
+    }
+
     /**
      * Waits until an asynchronous method has begun, and throws the refusal that comes instead.
-     * Until then the persistent name must keep the message.
+     * Until then the subscription must keep the message.
      *
      * @param result the stage or future that the call has returned
      */
@@ -114,7 +130,7 @@ public final class SubscriberCalls {
     /** Repeats a call until nothing hinders it; returns false if the stop comes first. */
     private boolean call(Call call) throws Exception {
         while (running.enter()) {
-            Exception hindrance;
+            Duration pause;
             receiver.callBegins();
             try {
                 watch(call, call.method().call());
@@ -122,31 +138,32 @@ public final class SubscriberCalls {
             } catch (ListenerStop stop) {
                 return false;
             } catch (Exception e) {
-                if (!isRepeated(call, e)) {
-                    receiver.failed(e);
-                    throw e;
+                if (persistent && running.isStopping() && !CallDenial.is(e)) {
+                    return false;
                 }
-                hindrance = e;
+                pause = judge(call, e).orElseThrow(() -> e);
             } finally {
                 receiver.callReturned();
                 running.leave();
             }
-            CountDownLatch pause = new CountDownLatch(1);
-            node.executeLater(
-                    receiver.pause(messages, RootCause.describe(hindrance)), pause::countDown);
-            if (!running.awaitEvent(pause)) {
+            if (!await(pause)) {
                 break;
             }
         }
         return false;
     }
 
-    private boolean isRepeated(Call call, Throwable failure) {
-        return persistent ? receiver.excuses(call.message(), failure) : isRefusal(failure);
+    private boolean await(Duration pause) throws InterruptedException {
+        CountDownLatch over = new CountDownLatch(1);
+        node.executeLater(pause, over::countDown);
+        return running.awaitEvent(over);
     }
 
-    private static boolean isRefusal(Throwable failure) {
-        return Outage.of(failure) == Outage.CALL_REFUSED;
+    private Optional<Duration> judge(Call call, Throwable failure) {
+        return (persistent
+                        ? rule.judge(call.message(), failure)
+                        : rule.judgeAtMostOnce(call.message(), failure))
+                .map(FailureRule.Wait::time);
     }
 
     /**
@@ -159,7 +176,9 @@ public final class SubscriberCalls {
             stage.whenComplete(
                     (value, failure) ->
                             outcome.complete(failure == null ? null : Futures.unwrap(failure)));
-            if (outcome.getNow(null) instanceof Exception known && isRefusal(known)) {
+            if (outcome.getNow(null) instanceof Exception known
+                    && persistent
+                    && Outage.of(known) == Outage.CALL_REFUSED) {
                 throw known;
             }
             outcome.thenAccept(failure -> ended(call, failure));
@@ -187,86 +206,43 @@ public final class SubscriberCalls {
     private void ended(Call call, @Nullable Throwable failure) {
         if (failure == null) {
             receiver.worked();
-        } else if (isRepeated(call, failure)) {
-            repeatLater(call, failure);
-            return;
+        } else if (judge(call, failure).isPresent()) {
+            repeatLater(call);
         } else {
-            receiver.failed(failure);
             warn(call, failure);
         }
-        forget(call);
     }
 
-    private synchronized void repeatLater(Call call, Throwable failure) {
-        if (repeating.add(call)) {
-
-            warn(call, "it is repeated until the application stops", failure);
-        }
-        refused.add(call);
-        lastRefusal = RootCause.describe(failure);
-        schedule();
-    }
-
-    private synchronized void forget(Call call) {
-        if (!repeating.isEmpty() && repeating.remove(call)) {
-            schedule();
-        }
-    }
-
-    /** Plans the next round of repetitions, or lets further messages come if none is needed. */
-    private synchronized void schedule() {
-        if (inRound) {
-            return;
-        }
-        CountDownLatch event = room;
-        if (!refused.isEmpty()) {
-            inRound = true;
-            room = event == null ? new CountDownLatch(1) : event;
-            node.executeLater(receiver.pause(messages, lastRefusal), this::runRound);
-        } else if (event != null && repeating.size() < MAX_REPEATING) {
-            room = null;
-            event.countDown();
-        }
-    }
-
-    private void runRound() {
-        List<Call> due;
-        synchronized (this) {
-            due = List.copyOf(refused);
-            refused.clear();
-        }
-        due.forEach(this::repeat);
-        synchronized (this) {
-            inRound = false;
-            schedule();
-        }
+    /* The subscription has let go of the message, so its queue cannot repeat it. */
+    private synchronized void repeatLater(Call call) {
+        late = late.thenRunAsync(() -> repeat(call), node::executeSoon);
     }
 
     private void repeat(Call call) {
         Object before = Correlation.enter(call.correlation());
         try {
-            call(call);
+            call(
+                    new Call(
+                            call.message(),
+                            () -> awaitEnd(call.method().call()),
+                            call.correlation()));
         } catch (Exception | Error e) {
             warn(call, e);
-            forget(call);
+
         } finally {
             Correlation.leave(before);
         }
     }
 
     private void warn(Call call, Throwable failure) {
-        warn(call, "a topic does not repeat it", failure);
-    }
 
-    private void warn(Call call, String consequence, Throwable failure) {
         if (warnings.allows()) {
             LOG.log(
                     System.Logger.Level.WARNING,
                     receiver.name()
                             + " has failed for message "
                             + call.message()
-                            + " after its return, and "
-                            + consequence,
+                            + " after its return, and a topic does not repeat it",
                     LogText.of(failure));
         }
     }

@@ -10,6 +10,7 @@ import io.mpreg.api.cdi.node.NodeTracker;
 import io.mpreg.api.cdi.outbox.JdbcOutbox;
 import io.mpreg.api.edition.EditionOption;
 import io.mpreg.api.jta.TransactionMode;
+import io.mpreg.api.spi.CleanCall;
 import io.mpreg.api.spi.Identity;
 import io.mpreg.api.transaction.DeferredOperation;
 import io.mpreg.api.transaction.DeferredOperations;
@@ -188,6 +189,22 @@ public final class ApplicationTransactions {
         parts();
         Jta service = jta;
         return service != null && service.inTransaction();
+    }
+
+    /**
+     * Makes a {@link CleanCall} of a receiver. A transaction that it leaves open is rolled back and
+     * fails the call, because the next calls on this thread would join it.
+     */
+    public @Nullable Object callClean(Callable<?> receiver) throws Exception {
+        Jta service = jta;
+        CleanCall clean = CleanCall.begin();
+        try {
+            return service == null || service.inTransaction()
+                    ? receiver.call()
+                    : service.leavingNone(receiver);
+        } finally {
+            clean.end();
+        }
     }
 
     /** Works like {@link #joins}, but never warns. */

@@ -20,6 +20,7 @@ import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 
@@ -158,13 +159,13 @@ public final class ConsumerTransaction {
     /**
      * Calls the method in a new transaction, unless the inbox has the message.
      *
-     * @return the method's own rejection, for which the transaction was rolled back; empty if the
-     *     work has committed, now or earlier
+     * @return the settlement of the method's own rejection, for which the transaction was rolled
+     *     back; empty if the work has committed, now or earlier
      * @throws MethodNotCalledException if the transaction or the inbox fails first
      * @throws Exception if the method or the commit fails, or the transaction is marked for
      *     rollback
      */
-    public Optional<Refusal> run(
+    public Optional<CompletionStage<Boolean>> run(
             Delivery<Object> delivery,
             String group,
             Duration timeout,
@@ -181,7 +182,7 @@ public final class ConsumerTransaction {
                     });
         } catch (Exception e) {
             if (Jta.isNesting(e) && apart.isPresent()) {
-                return Optional.of(Refusal.release());
+                return Optional.of(delivery.nack(Refusal.release()));
             }
             if (transacted.finish().isEmpty()) {
                 throw e;
@@ -191,7 +192,7 @@ public final class ConsumerTransaction {
                     name + " has failed after rejecting message " + delivery.messageId(),
                     LogText.of(e));
         }
-        return transacted.finish();
+        return transacted.reject();
     }
 
     /**

@@ -159,14 +159,34 @@ final class Jta {
                 transaction.commit();
             }
         } catch (Exception | Error e) {
-            try {
-                if (transaction.getStatus() != Status.STATUS_NO_TRANSACTION) {
-                    transaction.rollback();
-                }
-            } catch (SystemException | RuntimeException second) {
-                e.addSuppressed(second);
-            }
+            rollBackAfter(e);
             throw e;
+        }
+    }
+
+    /** Runs work that must end each transaction which it begins. */
+    @Nullable Object leavingNone(Callable<?> work) throws Exception {
+        try {
+            Object result = work.call();
+            if (inTransaction()) {
+                throw MpregException.of(
+                        ErrorCode.CONFLICT,
+                        "the method has left its transaction open, so that is rolled back; commit it before the method returns");
+            }
+            return result;
+        } catch (Exception | Error e) {
+            rollBackAfter(e);
+            throw e;
+        }
+    }
+
+    private void rollBackAfter(Throwable failure) {
+        try {
+            if (registry.getTransactionStatus() != Status.STATUS_NO_TRANSACTION) {
+                userTransaction().rollback();
+            }
+        } catch (NamingException | SystemException | RuntimeException second) {
+            failure.addSuppressed(second);
         }
     }
 

@@ -4,6 +4,7 @@ import io.mpreg.api.Headers;
 import io.mpreg.api.Payload;
 import io.mpreg.api.Ulid;
 import io.mpreg.api.queue.Delivery;
+import io.mpreg.api.queue.ExceptionText;
 import io.mpreg.api.queue.Refusal;
 import java.time.Duration;
 import java.time.Instant;
@@ -23,6 +24,7 @@ final class TransactedDelivery implements Delivery<Object> {
     private final Delivery<Object> delivery;
     private final AtomicBoolean open = new AtomicBoolean(true);
     private volatile @Nullable Refusal refusal;
+    private volatile @Nullable ExceptionText exception;
 
     TransactedDelivery(Delivery<Object> delivery) {
         this.delivery = delivery;
@@ -46,6 +48,21 @@ final class TransactedDelivery implements Delivery<Object> {
             refusal = given;
         }
         return CompletableFuture.completedFuture(first);
+    }
+
+    @Override
+    public CompletionStage<Boolean> nack(Refusal given, ExceptionText thrown) {
+        if (open.get()) {
+            exception = thrown;
+        }
+        return nack(given);
+    }
+
+    /** Carries out the method's rejection, if any. */
+    Optional<CompletionStage<Boolean>> reject() {
+        ExceptionText thrown = exception;
+        return finish().map(
+                        own -> thrown == null ? delivery.nack(own) : delivery.nack(own, thrown));
     }
 
     @Override

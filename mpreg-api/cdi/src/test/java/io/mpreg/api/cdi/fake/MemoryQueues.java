@@ -174,7 +174,7 @@ public final class MemoryQueues {
 
         @Override
         public CompletionStage<Boolean> nack(Refusal refusal) {
-            return refusal.equals(Refusal.release())
+            return refusal.equals(Refusal.release()) || refusal.action() == Refusal.Action.POSTPONE
                     ? settle("release " + payload.text())
                     : settle("nack " + payload.text() + " " + refusal.reason());
         }

@@ -10,6 +10,7 @@ import io.mpreg.api.topic.Publication;
 import io.mpreg.api.topic.PublishReceipt;
 import io.mpreg.api.topic.Subscription;
 import io.mpreg.api.topic.SubscriptionSpec;
+import io.mpreg.wire.topic.KeptListener;
 import java.lang.reflect.Type;
 import java.time.Instant;
 import java.util.List;
@@ -75,10 +76,10 @@ public final class MemoryTopics {
     private void deliver(Registered entry, String topic, Payload payload) {
         try {
             Object body = entry.codec().decode(payload, entry.type());
-            entry.listener()
-                    .onMessage(
-                            new Message<>(
-                                    ID, topic, body, payload, Headers.NONE, Instant.EPOCH, false));
+            KeptListener.call(
+                    entry.listener(),
+                    new Message<>(ID, topic, body, payload, Headers.NONE, Instant.EPOCH, false),
+                    entry.spec().persistent());
         } catch (Exception e) {
             failures.add(e);
         }

@@ -9,9 +9,13 @@ import io.mpreg.api.Payload;
 import io.mpreg.api.codec.Codecs;
 import io.mpreg.api.queue.MpregConsumer;
 import io.mpreg.api.rpc.MpregFunction;
+import io.mpreg.api.topic.MpregSubscribe;
+import io.mpreg.api.topic.SharedSubscription;
+import io.mpreg.api.topic.SubscriptionOptions;
 import jakarta.inject.Singleton;
 import jakarta.transaction.RollbackException;
 import java.sql.SQLException;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.BlockingQueue;
@@ -20,8 +24,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Trouble that is not the message's fault costs no attempt, and is no function's result. */
 class OutsideTroubleTest extends TransactionFixture {
@@ -39,6 +46,34 @@ class OutsideTroubleTest extends TransactionFixture {
         public Object charge() throws Exception {
             return work.call();
         }
+    }
+
+    @Singleton
+    static class Audit {
+        final AtomicInteger calls = new AtomicInteger();
+
+        @MpregSubscribe("orders")
+        @SubscriptionOptions(durable = "audit", persistent = true)
+        @SharedSubscription
+        public void note(int order) {
+            if (calls.incrementAndGet() == 1) {
+                throw new IllegalStateException("not yet");
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0.4, 3", "0.5, 2"})
+    void theInboxOfASharedSubscriberSkipsAMessageThatHasCommitted(String edition, int calls)
+            throws Exception {
+        Map<String, String> settings = new HashMap<>(OUTBOX);
+        settings.put("mpreg.client.compatibility", edition);
+        start(settings, Audit.class);
+        node.awaitRegistration();
+        for (int i = 0; i < 3; i++) {
+            node.topics.publish("orders", Payload.json("1"));
+        }
+        assertThat(container.select(Audit.class).get().calls).hasValue(calls);
     }
 
     private Billing billing(Map<String, String> settings) throws Exception {

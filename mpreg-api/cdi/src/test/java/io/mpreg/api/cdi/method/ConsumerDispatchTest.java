@@ -13,12 +13,14 @@ import io.mpreg.api.cdi.node.NodeTracker;
 import io.mpreg.api.cdi.receiver.FailedDeliveries;
 import io.mpreg.api.cdi.transaction.InboxShare;
 import io.mpreg.api.codec.Codecs;
+import io.mpreg.api.edition.Edition;
 import io.mpreg.api.queue.Consumer;
 import io.mpreg.api.queue.Delivery;
 import io.mpreg.api.queue.Refusal;
 import io.mpreg.api.spi.DistantConsumer;
 import io.mpreg.client.ClientThreads;
 import io.mpreg.client.DeliveryLeases;
+import io.mpreg.client.FailureRule;
 import io.mpreg.client.Receiver;
 import io.mpreg.client.Receivers;
 import java.time.Duration;
@@ -84,9 +86,14 @@ class ConsumerDispatchTest {
                                     Runnable::run,
                                     Codecs.standard(getClass().getClassLoader())));
     private final CallsInFlight running = new CallsInFlight();
+    private final Receiver receiver = new Receivers().add(Receiver.Kind.CONSUMER, "bill");
     private final FailedDeliveries failed =
             new FailedDeliveries(
-                    new Receivers().add(Receiver.Kind.CONSUMER, "bill"), running, threads);
+                    receiver,
+                    new FailureRule(receiver, Edition.DEFAULT, () -> 0, null, "its messages"),
+                    running,
+                    threads,
+                    any -> false);
     private final ConsumerDispatch dispatch =
             new ConsumerDispatch(
                     1,

@@ -8,10 +8,13 @@ import io.mpreg.api.MpregException;
 import io.mpreg.api.Ulid;
 import io.mpreg.api.cdi.bean.CallsInFlight;
 import io.mpreg.api.cdi.fake.Partial;
+import io.mpreg.api.edition.Edition;
 import io.mpreg.api.queue.Delivery;
+import io.mpreg.api.queue.ExceptionText;
 import io.mpreg.api.queue.Refusal;
 import io.mpreg.api.spi.Outage;
 import io.mpreg.client.ClientThreads;
+import io.mpreg.client.FailureRule;
 import io.mpreg.client.Receiver;
 import io.mpreg.client.Receivers;
 import jakarta.ejb.NoSuchEJBException;
@@ -39,11 +42,17 @@ class FailedDeliveriesTest {
     private final List<Duration> pauses = new ArrayList<>();
     private final List<String> settled = new ArrayList<>();
     private final CallsInFlight running = new CallsInFlight();
-    private final FailedDeliveries failed =
-            new FailedDeliveries(
-                    new Receivers().add(Receiver.Kind.CONSUMER, "bill"),
-                    running,
-                    Partial.of(ClientThreads.class, this));
+    private FailedDeliveries failed = inEdition("0.4");
+
+    private FailedDeliveries inEdition(String edition) {
+        Receiver receiver = new Receivers().add(Receiver.Kind.CONSUMER, "bill");
+        return new FailedDeliveries(
+                receiver,
+                new FailureRule(receiver, Edition.of(edition), this::millis, null, "its messages"),
+                running,
+                Partial.of(ClientThreads.class, this),
+                any -> false);
+    }
 
     long millis() {
         return 0;
@@ -79,8 +88,8 @@ class FailedDeliveriesTest {
                                 settled.add(refusal.action().name()));
                     }
 
-                    CompletionStage<Boolean> nack(String reason) {
-                        return nack(Refusal.requeue(reason));
+                    CompletionStage<Boolean> nack(Refusal refusal, ExceptionText unusedException) {
+                        return nack(refusal);
                     }
                 };
         for (int i = 0; i < times; i++) {
@@ -89,7 +98,16 @@ class FailedDeliveriesTest {
     }
 
     @Test
+    void aFailureDuringTheStartCostsNoAttempt() {
+        running.startsWith(settled::isEmpty);
+        fail(2, new IllegalStateException("no such table"));
+
+        assertThat(settled).containsExactly("POSTPONE", "REQUEUE");
+    }
+
+    @Test
     void aDatabaseThatIsAwayNeverCostsAnAttemptAndIsAskedLessOften() {
+        failed = inEdition("0.3");
         fail(100, new SQLException("link failure", "08S01", new ConnectException("refused")));
 
         assertThat(settled).hasSize(100).containsOnly("RELEASE");
@@ -108,7 +126,7 @@ class FailedDeliveriesTest {
     void aMessageThatBreaksTheConnectionEachTimeUsesUpItsAttempts() {
         fail(Receiver.MAX_EXCUSES + 2, new SQLException("packet too large", "08S01"));
 
-        assertThat(settled).startsWith("RELEASE").endsWith("RELEASE", "REQUEUE", "REQUEUE");
+        assertThat(settled).startsWith("POSTPONE").endsWith("POSTPONE", "REQUEUE", "REQUEUE");
     }
 
     @Test
@@ -116,7 +134,7 @@ class FailedDeliveriesTest {
         fail(1, new SQLException(new ResourceException("IJ000461: could not enlist")));
         fail(1, new ResourceException(new SQLException("duplicate", "23505")));
 
-        assertThat(settled).containsExactly("RELEASE", "REQUEUE");
+        assertThat(settled).containsExactly("POSTPONE", "REQUEUE");
     }
 
     @Test
@@ -124,7 +142,7 @@ class FailedDeliveriesTest {
         fail(50, new CircuitBreakerOpenException());
         fail(50, new IllegalStateException(new BulkheadException()));
 
-        assertThat(settled).hasSize(100).containsOnly("RELEASE");
+        assertThat(settled).hasSize(100).containsOnly("POSTPONE");
     }
 
     @Test
@@ -142,7 +160,7 @@ class FailedDeliveriesTest {
         fail(1, new NoSuchEJBException("gone", new EJBStoppedException()));
         fail(1, new NoSuchEJBException("removed"));
 
-        assertThat(settled).containsExactly("RELEASE", "REQUEUE");
+        assertThat(settled).containsExactly("POSTPONE", "REQUEUE");
     }
 
     @Test

@@ -33,7 +33,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
 
 /** An application in a server that starts its EJBs last and stops them first. */
-class EjbGateTest {
+class StartGateTest {
 
     private static final ApplicationHost LIBERTY =
             new ApplicationHost() {
