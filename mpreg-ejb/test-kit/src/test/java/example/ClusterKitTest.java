@@ -24,6 +24,7 @@ import io.mpreg.api.topic.MpregSubscribe;
 import io.mpreg.api.workflow.WorkflowState;
 import io.mpreg.test.ClusterNode;
 import io.mpreg.test.MpregClusterTest;
+import io.mpreg.test.MpregTest;
 import io.mpreg.test.TestCluster;
 import io.mpreg.test.TestNode;
 import jakarta.annotation.PreDestroy;
@@ -261,8 +262,8 @@ class ClusterKitTest {
     }
 
     @Test
-    void aStoppingApplicationWaitsForAPausedDeliveryInVirtualTime() {
-        TestNode node = TestNode.start(Map.of("mpreg.client.free-failures", "PAUSE"), Desk.class);
+    @MpregTest(beans = Desk.class)
+    void aStoppingApplicationWaitsForAPausedDeliveryInVirtualTime(TestNode node) {
         node.client().queues().send("jobs", "outage");
         assertThat(node.takeFailures()).hasSize(1);
         Instant before = node.now();

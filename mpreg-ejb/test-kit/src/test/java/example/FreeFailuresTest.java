@@ -19,7 +19,6 @@ import jakarta.inject.Singleton;
 import jakarta.interceptor.AroundInvoke;
 import jakarta.interceptor.Interceptor;
 import jakarta.interceptor.InvocationContext;
-import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -104,12 +103,6 @@ class FreeFailuresTest {
         @MpregConsumer(queue = "upstream")
         public void forward(String queue) {
             mpreg.queues().send(queue, queue);
-        }
-
-        @MpregConsumer(queue = "broken")
-        public void broken(int order) throws SQLException {
-            partners.refused.add(order);
-            throw new SQLException("connection lost", "08S01");
         }
     }
 
@@ -231,11 +224,10 @@ class FreeFailuresTest {
     }
 
     @Test
-    void aLongOutageMakesNeitherAStormOfCallsNorAQueueOfDeadLetters() {
+    void manyWaitingMessagesMakeNoStormOfCalls() {
         start("0.4");
-        send("broken", 160);
-        node.advance(Duration.ofSeconds(240));
-        assertThat(partners.refused).hasSizeLessThanOrEqualTo(170 + 240 * 20);
-        assertThat(dead("broken")).hasSizeBetween(1, 3);
+        IntStream.range(0, 100).forEach(any -> node.client().queues().send("mixed", 0));
+        node.advance(Duration.ofSeconds(10));
+        assertThat(partners.refused).hasSizeBetween(101, 110 + 10 * 20);
     }
 }

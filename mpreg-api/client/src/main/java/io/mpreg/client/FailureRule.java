@@ -48,11 +48,6 @@ public final class FailureRule {
      */
     public record Wait(boolean wholeReceiver, Duration time) {}
 
-    private static final class History {
-        long waits;
-        boolean outOfExcuses;
-    }
-
     private final Receiver receiver;
     private final String free;
     private final LongSupplier millis;
@@ -60,10 +55,8 @@ public final class FailureRule {
     private final String messages;
 
     // Guarded by this.
-    private final Map<Ulid, History> histories = new LinkedHashMap<>();
+    private final Map<Ulid, Long> waits = new LinkedHashMap<>();
     private long nextTurn;
-    private @Nullable Ulid suspect;
-    private long suspectUntil;
 
     /**
      * Creates the rule of a receiver.
@@ -86,30 +79,23 @@ public final class FailureRule {
 
     /** Judges a failure, and notes it in the receiver's state; empty if it costs an attempt. */
     public Optional<Wait> judge(Ulid message, Throwable failure) {
-        return judge(message, failure, "");
-    }
-
-    /** Judges the failure for a delivery. Waiting would make no room in its own queue. */
-    public Optional<Wait> judge(Delivery<?> delivery, Throwable failure) {
-        return judge(delivery.messageId(), failure, delivery.queue());
-    }
-
-    private Optional<Wait> judge(Ulid message, Throwable failure, String queue) {
-        if (beforeBody(failure).isEmpty()) {
-            Outage outage = Outage.of(failure);
-            if (free.equals("PAUSE")
-                    && outage != Outage.CALL_REFUSED
-                    && receiver.excuses(message, failure)) {
-                return Optional.of(pause(RootCause.describe(failure)));
-            }
-            if (free.equals("PASS")
-                    && (outage.isCertain()
-                            || lacksRoom(failure, queue)
-                            || (outage != Outage.NONE && excuses(message, failure)))) {
+        if (!free.equals("NONE") && beforeBody(failure).isEmpty()) {
+            boolean refused = Outage.of(failure) == Outage.CALL_REFUSED;
+            if (refused && free.equals("ALL")) {
                 return Optional.of(pass(message, failure));
+            }
+            if (!refused && receiver.excuses(message, failure)) {
+                return Optional.of(pause(RootCause.describe(failure)));
             }
         }
         return judgeAtMostOnce(message, failure);
+    }
+
+    /** Judges the failure for a delivery, which may also wait for room in another queue. */
+    public Optional<Wait> judge(Delivery<?> delivery, Throwable failure) {
+        return free.equals("ALL") && lacksRoom(failure, delivery.queue())
+                ? Optional.of(pass(delivery.messageId(), failure))
+                : judge(delivery.messageId(), failure);
     }
 
     /** Judges a failure of a receiver whose body must not run twice; empty if it may have begun. */
@@ -129,7 +115,7 @@ public final class FailureRule {
         return method == null ? Optional.empty() : BeforeBody.of(failure, method);
     }
 
-    /* A limit that only this request exceeds advises no retry. */
+    /* A limit that only this request exceeds advises no retry, and waiting makes no room in the own queue. */
     private static boolean lacksRoom(Throwable failure, String ownQueue) {
         return RootCause.chain(failure).stream()
                 .anyMatch(
@@ -137,20 +123,7 @@ public final class FailureRule {
                                 cause instanceof MpregException refusal
                                         && refusal.code() == ErrorCode.LIMIT_REACHED
                                         && refusal.details().containsKey("retryAfterMs")
-                                        && !String.valueOf(refusal.getMessage())
-                                                .startsWith("queue '" + ownQueue + "'"));
-    }
-
-    /* One message at a time uses up its excuses. If all did, a long outage would turn the whole queue into dead letters. */
-    private synchronized boolean excuses(Ulid message, Throwable failure) {
-        long now = millis.getAsLong();
-        History history = history(message);
-        if (!history.outOfExcuses && (message.equals(suspect) || now >= suspectUntil)) {
-            history.outOfExcuses = !receiver.excuses(message, failure);
-            suspect = message;
-            suspectUntil = history.outOfExcuses ? now : now + 2 * LONGEST_WAIT_MS;
-        }
-        return !history.outOfExcuses;
+                                        && !ownQueue.equals(refusal.details().get("queue")));
     }
 
     /** Returns the wait of the whole receiver, which grows until it works again. */
@@ -163,17 +136,10 @@ public final class FailureRule {
         var unused = receiver.pause(messages, RootCause.describe(failure));
         long now = millis.getAsLong();
         nextTurn = Math.min(Math.max(nextTurn, now) + SPACING_MS, now + LONGEST_WAIT_MS);
-        return new Wait(
-                false,
-                Duration.ofMillis(
-                        Math.max(nextTurn - now, PAUSES.millis(history(message).waits++))));
-    }
-
-    private History history(Ulid message) {
-        History history = histories.computeIfAbsent(message, any -> new History());
-        if (histories.size() > MAX_MESSAGES) {
-            histories.remove(histories.keySet().iterator().next());
+        long earlier = waits.merge(message, 1L, Long::sum) - 1;
+        if (waits.size() > MAX_MESSAGES) {
+            waits.remove(waits.keySet().iterator().next());
         }
-        return history;
+        return new Wait(false, Duration.ofMillis(Math.max(nextTurn - now, PAUSES.millis(earlier))));
     }
 }

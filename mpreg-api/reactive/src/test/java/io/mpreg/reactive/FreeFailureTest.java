@@ -2,7 +2,7 @@ package io.mpreg.reactive;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.sql.SQLException;
+import io.mpreg.api.MpregLimitException;
 import java.util.List;
 import org.eclipse.microprofile.reactive.messaging.Message;
 import org.junit.jupiter.api.Test;
@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 class FreeFailureTest {
 
     @Test
-    void aMessageThatWaitsForItsDatabaseLetsOthersPass() throws Exception {
+    void aMessageThatWaitsForRoomLetsOthersPass() throws Exception {
         try (ApplicationRig rig = new ApplicationRig().startNode()) {
             List.of(1, 2).forEach(order -> rig.other().queues().send("orders", order));
             Downstream method =
@@ -21,7 +21,7 @@ class FreeFailureTest {
                             99);
             Message<?> next = method.arrived.take();
             for (int i = 0; i < 6 && next.getPayload().equals(1); i++) {
-                var unused = next.nack(new SQLException("refused", "08001"));
+                var unused = next.nack(MpregLimitException.refusal("full", 1, 1000));
                 next = method.arrived.take();
             }
             assertThat(next.getPayload()).isEqualTo(2);

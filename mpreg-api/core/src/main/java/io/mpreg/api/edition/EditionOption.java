@@ -30,12 +30,12 @@ public enum EditionOption {
      */
     DURABLE_TRANSACTIONS(false, false, false, true),
     /**
-     * The failures within a receiver's method that cost no attempt. With {@code PAUSE}, the whole
-     * receiver waits for an absent database or node. With {@code PASS}, only the message waits,
-     * also for the breaker of another bean or a full queue. With {@code NONE}, each failure costs
+     * The failures within a receiver's method that cost no attempt. With {@code OUTAGES}, the
+     * receiver waits for an absent database, EJB or node. With {@code ALL}, a single message also
+     * waits for the breaker of another bean or a full queue. With {@code NONE}, each failure costs
      * an attempt.
      */
-    FREE_FAILURES(List.of("PAUSE", "PASS", "NONE"), "PAUSE", "PAUSE", "PASS", "NONE"),
+    FREE_FAILURES(List.of("OUTAGES", "ALL", "NONE"), "OUTAGES", "OUTAGES", "ALL", "NONE"),
 
     /**
      * The sends of a failed try of {@code @Retry} are taken out of the caller's transaction. If

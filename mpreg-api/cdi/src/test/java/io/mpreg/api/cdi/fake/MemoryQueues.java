@@ -174,7 +174,7 @@ public final class MemoryQueues {
 
         @Override
         public CompletionStage<Boolean> nack(Refusal refusal) {
-            return refusal.equals(Refusal.release()) || refusal.action() == Refusal.Action.POSTPONE
+            return refusal.equals(Refusal.release())
                     ? settle("release " + payload.text())
                     : settle("nack " + payload.text() + " " + refusal.reason());
         }

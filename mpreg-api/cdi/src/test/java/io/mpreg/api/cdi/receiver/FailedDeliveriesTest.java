@@ -42,17 +42,14 @@ class FailedDeliveriesTest {
     private final List<Duration> pauses = new ArrayList<>();
     private final List<String> settled = new ArrayList<>();
     private final CallsInFlight running = new CallsInFlight();
-    private FailedDeliveries failed = inEdition("0.4");
-
-    private FailedDeliveries inEdition(String edition) {
-        Receiver receiver = new Receivers().add(Receiver.Kind.CONSUMER, "bill");
-        return new FailedDeliveries(
-                receiver,
-                new FailureRule(receiver, Edition.of(edition), this::millis, null, "its messages"),
-                running,
-                Partial.of(ClientThreads.class, this),
-                any -> false);
-    }
+    private final Receiver receiver = new Receivers().add(Receiver.Kind.CONSUMER, "bill");
+    private final FailedDeliveries failed =
+            new FailedDeliveries(
+                    receiver,
+                    new FailureRule(receiver, Edition.DEFAULT, this::millis, null, "its messages"),
+                    running,
+                    Partial.of(ClientThreads.class, this),
+                    any -> false);
 
     long millis() {
         return 0;
@@ -107,7 +104,7 @@ class FailedDeliveriesTest {
 
     @Test
     void aDatabaseThatIsAwayNeverCostsAnAttemptAndIsAskedLessOften() {
-        failed = inEdition("0.3");
+
         fail(100, new SQLException("link failure", "08S01", new ConnectException("refused")));
 
         assertThat(settled).hasSize(100).containsOnly("RELEASE");
@@ -126,7 +123,7 @@ class FailedDeliveriesTest {
     void aMessageThatBreaksTheConnectionEachTimeUsesUpItsAttempts() {
         fail(Receiver.MAX_EXCUSES + 2, new SQLException("packet too large", "08S01"));
 
-        assertThat(settled).startsWith("POSTPONE").endsWith("POSTPONE", "REQUEUE", "REQUEUE");
+        assertThat(settled).startsWith("RELEASE").endsWith("RELEASE", "REQUEUE", "REQUEUE");
     }
 
     @Test
@@ -134,7 +131,7 @@ class FailedDeliveriesTest {
         fail(1, new SQLException(new ResourceException("IJ000461: could not enlist")));
         fail(1, new ResourceException(new SQLException("duplicate", "23505")));
 
-        assertThat(settled).containsExactly("POSTPONE", "REQUEUE");
+        assertThat(settled).containsExactly("RELEASE", "REQUEUE");
     }
 
     @Test
@@ -160,7 +157,7 @@ class FailedDeliveriesTest {
         fail(1, new NoSuchEJBException("gone", new EJBStoppedException()));
         fail(1, new NoSuchEJBException("removed"));
 
-        assertThat(settled).containsExactly("POSTPONE", "REQUEUE");
+        assertThat(settled).containsExactly("RELEASE", "REQUEUE");
     }
 
     @Test
