@@ -13,6 +13,7 @@ import io.mpreg.api.transaction.DeferredOperation;
 import io.mpreg.api.transaction.TransactionClient;
 import io.mpreg.client.ClientThreads;
 import io.mpreg.client.MonitorLoop;
+import io.mpreg.wire.transaction.DeliveryOrder;
 import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.List;
@@ -28,7 +29,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 public final class JdbcOutbox {
 
     private static final System.Logger LOG = System.getLogger(JdbcOutbox.class.getName());
-    private static final long HOLD_MS = 1000;
+
     private static final long HOUSEKEEPING_MS = 60_000;
 
     private final NodeTracker node;
@@ -48,7 +49,7 @@ public final class JdbcOutbox {
     private volatile boolean silent;
 
     // Only the relay's thread uses these.
-    private long nextRelease;
+
     private long nextPurge;
     private long nextCount;
     private long stuck;
@@ -74,12 +75,15 @@ public final class JdbcOutbox {
                         new EnlistmentCheck(inbox, application.context(), trial)::isOutsideJta);
         this.relay =
                 new OutboxRelay(
-                        database, table, threads::millis, node.application().settings().edition());
+                        database,
+                        table,
+                        () -> node.clientOf(Identity.NONE),
+                        threads::millis,
+                        node.application().settings().edition());
         this.loop = new RelayLoop(application.context(), this::step);
         this.monitor = node.monitor("outbox", new OutboxMonitor(database, table));
-        this.nextRelease = threads.millis();
-        this.nextPurge = nextRelease;
-        this.nextCount = nextRelease + HOUSEKEEPING_MS;
+        this.nextPurge = threads.millis();
+        this.nextCount = nextPurge + HOUSEKEEPING_MS;
     }
 
     private void runApart(Runnable work) {
@@ -124,7 +128,7 @@ public final class JdbcOutbox {
         try {
             reachable(caller).ifPresent(client -> client.check(operation));
         } catch (MpregException e) {
-            if (OutboxRelay.isFinal(e)) {
+            if (DeliveryOrder.isFinal(e)) {
                 throw e;
             }
             leaveToRelay(e);
@@ -196,10 +200,7 @@ public final class JdbcOutbox {
 
     private long step() {
         long now = threads.millis();
-        if (now >= nextRelease) {
-            nextRelease = now + HOLD_MS;
-            relay.releaseHeld();
-        }
+
         boolean connected = node.connectedClient().isPresent();
         boolean more = connected && relay.relay(this::deliver);
         if (more) {

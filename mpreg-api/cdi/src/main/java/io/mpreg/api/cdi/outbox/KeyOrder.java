@@ -1,23 +1,23 @@
 package io.mpreg.api.cdi.outbox;
 
 import io.mpreg.api.cdi.outbox.OutboxRow.Head;
-import io.mpreg.api.spi.Backoff;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.LongSupplier;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /**
  * The rule that a row with an ordering key waits while the table has an earlier row with that key
- * which may reach the same queue. A row leaves the table only when its queue has the message, so
+ * which may reach the same receiver. A row leaves the table only when its queue has the message, so
  * the queue gets a key's messages in the order of {@code SEQ}, whichever servers send them.
  *
  * <p>The relay does not send the earlier row itself: only the node of the row's own server can tell
@@ -27,53 +27,39 @@ import java.util.stream.Collectors;
  * <p><b>Threads.</b> Not thread-safe.
  */
 final class KeyOrder {
-    private static final Backoff PAUSES = new Backoff(2, 500);
 
     /** The most earlier rows that are examined. A row behind more of them waits. */
     private static final int MAX_EARLIER = 1000;
 
+    private static final long BACKLOG_MS = 30_000;
+
+    private static final int MAX_BACKLOGS = 500;
+
     private final Database database;
     private final OutboxTable table;
-    private final LongSupplier millis;
+    private final SharedReceivers receivers;
 
     /** The keys of earlier rows, which only their bodies have. The oldest entry goes first. */
     private final Map<Head, Optional<String>> keys = new LinkedHashMap<>();
 
-    private final Map<String, Wait> waits = new HashMap<>();
+    /** The destinations that have lately filled a search for earlier rows. */
+    private final Set<String> backlogs = new LinkedHashSet<>();
 
-    /** The pause of a destination, which doubles while the same row is the first to wait. */
-    private record Wait(long sequence, long pauseMs, long until) {}
+    private long backlogsUntil;
 
-    KeyOrder(Database database, OutboxTable table, LongSupplier millis) {
+    KeyOrder(Database database, OutboxTable table, SharedReceivers receivers) {
         this.database = database;
         this.table = table;
-        this.millis = millis;
-    }
-
-    /** Returns the destinations whose rows are not to be read yet. */
-    Set<String> paused(long now) {
-        waits.values().removeIf(wait -> now - wait.until > PAUSES.longestMs());
-        return waits.entrySet().stream()
-                .filter(wait -> wait.getValue().until > now)
-                .map(Map.Entry::getKey)
-                .collect(Collectors.toSet());
-    }
-
-    /** Returns the milliseconds until the next pause ends. */
-    long nextMs(long now) {
-        return waits.values().stream()
-                .mapToLong(wait -> wait.until - now)
-                .filter(left -> left > 0)
-                .min()
-                .orElse(Long.MAX_VALUE);
+        this.receivers = receivers;
     }
 
     /**
-     * Returns the rows of a batch that may go, and pauses the destinations of the others.
+     * Returns the rows of a batch that may go.
      *
-     * @param held the destinations that the node has refused, whose rows delay no others
+     * @param pause receives the first row of each destination that must wait
      */
-    List<OutboxRow> ready(Connection connection, List<OutboxRow> batch, Set<String> held)
+    List<OutboxRow> ready(
+            Connection connection, List<OutboxRow> batch, long now, Consumer<Head> pause)
             throws SQLException {
         List<Head> keyed =
                 batch.stream()
@@ -83,24 +69,47 @@ final class KeyOrder {
         if (keyed.isEmpty()) {
             return batch;
         }
-        List<Head> earlier =
-                table.sendsBefore(connection, database.dialect(), keyed, held, MAX_EARLIER);
-        long examined =
-                earlier.size() < MAX_EARLIER
-                        ? Long.MAX_VALUE
-                        : earlier.get(MAX_EARLIER - 1).sequence();
+        if (now > backlogsUntil) {
+            backlogs.clear();
+        }
+        Set<Head> earlier = new LinkedHashSet<>();
+        Set<Head> unexamined = new HashSet<>();
+        for (Map.Entry<Set<String>, List<Head>> group : byUnrelatedBacklogs(keyed).entrySet()) {
+            List<Head> found =
+                    table.sendsBefore(
+                            connection,
+                            database.dialect(),
+                            group.getValue(),
+                            group.getKey(),
+                            MAX_EARLIER);
+            earlier.addAll(found);
+            if (found.size() == MAX_EARLIER) {
+                long last = found.get(MAX_EARLIER - 1).sequence();
+                group.getValue().stream()
+                        .filter(row -> row.sequence() > last)
+                        .forEach(unexamined::add);
+            }
+        }
         Set<Long> inBatch =
                 batch.stream().map(row -> row.head.sequence()).collect(Collectors.toSet());
         List<Head> ahead = new ArrayList<>(earlier);
         ahead.removeIf(head -> inBatch.contains(head.sequence()));
+        if (!unexamined.isEmpty()) {
+            backlogsUntil = backlogs.isEmpty() ? now + BACKLOG_MS : backlogsUntil;
+            ahead.stream()
+                    .takeWhile(any -> backlogs.size() < MAX_BACKLOGS)
+                    .forEach(row -> backlogs.add(row.destination()));
+        }
         readKeys(connection, ahead);
 
         List<OutboxRow> ready = new ArrayList<>();
         Set<String> waiting = new HashSet<>();
         for (OutboxRow row : batch) {
-            if (waiting.contains(row.head.destination()) || mustWait(row, ahead, examined)) {
+            if (waiting.contains(row.head.destination())
+                    || unexamined.contains(row.head)
+                    || mustWait(row, ahead)) {
                 if (waiting.add(row.head.destination())) {
-                    pause(row.head);
+                    pause.accept(row.head);
                 }
                 ahead.add(row.head);
                 remember(row);
@@ -109,6 +118,23 @@ final class KeyOrder {
             }
         }
         return ready;
+    }
+
+    /** Groups rows by the backlogs that they need not follow, so that those cannot hold them up. */
+    private Map<Set<String>, List<Head>> byUnrelatedBacklogs(List<Head> rows) {
+        Map<String, Set<String>> unrelated = new HashMap<>();
+        return rows.stream()
+                .collect(
+                        Collectors.groupingBy(
+                                row ->
+                                        unrelated.computeIfAbsent(
+                                                row.destination(), this::unrelatedBacklogs)));
+    }
+
+    private Set<String> unrelatedBacklogs(String destination) {
+        return backlogs.stream()
+                .filter(other -> !receivers.mayShare(other, destination))
+                .collect(Collectors.toSet());
     }
 
     /** Reads one batch of the unknown keys. */
@@ -124,7 +150,7 @@ final class KeyOrder {
         }
     }
 
-    private boolean mustWait(OutboxRow row, List<Head> ahead, long examined) {
+    private boolean mustWait(OutboxRow row, List<Head> ahead) {
         Optional<String> key = row.orderingKey();
         if (key.isEmpty()) {
             return false;
@@ -132,21 +158,11 @@ final class KeyOrder {
         for (Head other : ahead) {
             // An unknown key may be the same.
             if (other.sequence() < row.head.sequence()
-                    && OutboxTable.mayShareQueue(other, row.head)
-                    && keys.getOrDefault(other, key).equals(key)) {
+                    && keys.getOrDefault(other, key).equals(key)
+                    && receivers.mayShare(other.destination(), row.head.destination())) {
                 return true;
             }
         }
-        return row.head.sequence() > examined;
-    }
-
-    private void pause(Head row) {
-        Wait last = waits.get(row.destination());
-        long pauseMs =
-                last != null && last.sequence == row.sequence()
-                        ? PAUSES.after(last.pauseMs)
-                        : PAUSES.firstMs();
-        waits.put(
-                row.destination(), new Wait(row.sequence(), pauseMs, millis.getAsLong() + pauseMs));
+        return false;
     }
 }

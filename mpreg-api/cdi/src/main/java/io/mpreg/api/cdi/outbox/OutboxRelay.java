@@ -1,6 +1,6 @@
 package io.mpreg.api.cdi.outbox;
 
-import io.mpreg.api.ErrorCode;
+import io.mpreg.api.MpregClient;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.MpregStorageException;
 import io.mpreg.api.Ulid;
@@ -9,18 +9,21 @@ import io.mpreg.api.edition.Edition;
 import io.mpreg.api.edition.EditionOption;
 import io.mpreg.api.spi.Identity;
 import io.mpreg.api.transaction.DeferredOperation;
-import io.mpreg.wire.transaction.RefusalKind;
+import io.mpreg.wire.Millis;
+import io.mpreg.wire.text.LogText;
+import io.mpreg.wire.transaction.DeliveryOrder;
 import io.mpreg.wire.transaction.TimeLeft;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 
 /**
  * The transfer of committed rows to the node. One local transaction locks a batch, delivers it and
@@ -33,8 +36,8 @@ final class OutboxRelay {
 
     private static final System.Logger LOG = System.getLogger(OutboxRelay.class.getName());
 
-    /** The most destinations that are held back singly. Beyond that, all rows wait. */
-    private static final int MAX_HELD = 500;
+    /** The pause between the tries of a refused row. */
+    private static final long HOLD_MS = 1000;
 
     /** The rows that a search returns while they are large. InnoDB reads a body to measure it. */
     private static final int LARGE_ROWS = 16;
@@ -47,13 +50,17 @@ final class OutboxRelay {
     private final LongSupplier millis;
     private final KeyOrder order;
     private final Edition edition;
-    private final Set<String> held = new HashSet<>();
-    private Set<String> heldBefore = Set.of();
+    private final DueRows due;
 
     /** The rows whose messages the node has, but their queues not yet, in the order of locking. */
     private final Set<Long> parked = new TreeSet<>();
 
-    private boolean renewalDue;
+    private long nextRelease = Long.MIN_VALUE;
+    private long nextRenewal = Long.MIN_VALUE;
+
+    /** Whether the last batch had a row that was refused again. */
+    private boolean refusedAgain;
+
     private int limit = OutboxTable.BATCH_ROWS;
     private long takeoverFrom = Long.MIN_VALUE;
     private long pauseMs = Long.MAX_VALUE;
@@ -61,14 +68,21 @@ final class OutboxRelay {
     /**
      * Creates the relay.
      *
+     * @param routes the client that explains topics
      * @param millis a monotonic clock
      */
-    OutboxRelay(Database database, OutboxTable table, LongSupplier millis, Edition edition) {
+    OutboxRelay(
+            Database database,
+            OutboxTable table,
+            Supplier<MpregClient> routes,
+            LongSupplier millis,
+            Edition edition) {
         this.edition = edition;
         this.database = database;
         this.table = table;
         this.millis = millis;
-        this.order = new KeyOrder(database, table, millis);
+        this.order = new KeyOrder(database, table, new SharedReceivers(routes, millis));
+        this.due = new DueRows(database, table, millis);
     }
 
     /** The node, as the relay sees it. */
@@ -80,18 +94,6 @@ final class OutboxRelay {
         Map<Ulid, MpregException> deliver(Identity caller, List<DeferredOperation> operations);
     }
 
-    /** Returns whether the node would refuse the operation again. */
-    static boolean isFinal(MpregException refusal) {
-        return RefusalKind.isFinal(refusal, ErrorCode.PROTOCOL);
-    }
-
-    /** Tries the destinations again that had no room. */
-    void releaseHeld() {
-        heldBefore = Set.copyOf(held);
-        held.clear();
-        renewalDue = true;
-    }
-
     /** Returns the most milliseconds to wait after the last search has found nothing. */
     long pauseMs() {
         return pauseMs;
@@ -100,17 +102,27 @@ final class OutboxRelay {
     /** Relays one batch, and returns whether there may be more. */
     boolean relay(Receiver node) {
         long now = millis.getAsLong();
-        Set<String> except = new HashSet<>(order.paused(now));
-        except.addAll(held);
-        pauseMs = order.nextMs(now);
+        if (now >= nextRelease) {
+            nextRelease = now + HOLD_MS;
+            due.release();
+        }
+        pauseMs = due.nextMs(now);
         try {
-            if (renewalDue && !parked.isEmpty()) {
-                database.local(connection -> table.renew(connection, List.copyOf(parked)))
-                        .forEach(parked::remove);
+            if (now >= nextRenewal) {
+                if (!parked.isEmpty()) {
+                    database.local(connection -> table.renew(connection, List.copyOf(parked)))
+                            .forEach(parked::remove);
+                }
+
+                nextRenewal = now + Millis.of(table.takeover()) / 4;
             }
-            renewalDue = false;
-            return except.size() < MAX_HELD
-                    && database.local(connection -> relayBatch(connection, node, except, now));
+            refusedAgain = false;
+            boolean more = database.local(connection -> relayBatch(connection, node, now));
+            if (refusedAgain) {
+                // Refused rows are the oldest, so slow refusals would leave no time for the others.
+                nextRelease += 2 * (millis.getAsLong() - now);
+            }
+            return more;
         } catch (MpregStorageException e) {
             // Rows that have aged while the database was away do not prove their server dead.
             takeoverFrom = millis.getAsLong() + RECOVERY_MS;
@@ -118,42 +130,51 @@ final class OutboxRelay {
         }
     }
 
-    private boolean relayBatch(Connection connection, Receiver node, Set<String> except, long now)
-            throws SQLException {
-        List<Head> due =
-                table.due(connection, database.dialect(), now >= takeoverFrom, except, limit);
-        List<OutboxRow> batch = table.read(connection, due);
+    private boolean relayBatch(Connection connection, Receiver node, long now) throws SQLException {
+        Optional<List<Head>> found = due.next(connection, now >= takeoverFrom, limit, now);
+        List<Head> heads = found.orElse(List.of());
+        List<OutboxRow> batch = table.read(connection, heads);
+        if (table.nameWorkflows(connection, batch)) {
+            return true;
+        }
         limit =
-                batch.size() < Math.min(due.size(), LARGE_ROWS)
+                batch.size() < Math.min(heads.size(), LARGE_ROWS)
                         ? LARGE_ROWS
                         : OutboxTable.BATCH_ROWS;
-        List<OutboxRow> locked = table.lock(connection, order.ready(connection, batch, held));
+        List<OutboxRow> ready = order.ready(connection, batch, now, due::pause);
+        List<OutboxRow> locked =
+                ready.subList(
+                        0, table.lock(connection, ready.stream().map(row -> row.head).toList()));
+        DeliveryOrder refused = new DeliveryOrder();
         List<OutboxRow> finished = new ArrayList<>();
         int start = 0;
         for (int end = 1; end <= locked.size(); end++) {
             if (end == locked.size() || !locked.get(end).caller.equals(locked.get(start).caller)) {
-                finished.addAll(deliver(connection, node, locked.subList(start, end)));
+                finished.addAll(deliver(connection, node, locked.subList(start, end), refused));
                 start = end;
             }
         }
         table.delete(connection, finished);
-        return !due.isEmpty();
+        finished.forEach(row -> due.finished(row.head));
+        return found.isPresent();
     }
 
     /**
      * Delivers rows of one caller, and returns those that the node has taken or that have expired.
      */
-    private List<OutboxRow> deliver(Connection connection, Receiver node, List<OutboxRow> rows)
+    private List<OutboxRow> deliver(
+            Connection connection, Receiver node, List<OutboxRow> rows, DeliveryOrder refused)
             throws SQLException {
         long now = table.clock().millis();
         Map<OutboxRow, DeferredOperation> operations = new LinkedHashMap<>();
         List<OutboxRow> finished = new ArrayList<>();
         for (OutboxRow row : rows) {
-            if (held.contains(row.head.destination())) {
-                continue;
-            }
+
             if (row.damage().isPresent()) {
                 setAside(connection, row.head, row.damage().get());
+                continue;
+            }
+            if (refused.holdBack(row.operation()).isPresent()) {
                 continue;
             }
             long age =
@@ -176,10 +197,15 @@ final class OutboxRelay {
             MpregException refusal = refusals.get(row.operation().id());
             if (refusal == null) {
                 finished.add(row);
-            } else if (isFinal(refusal)) {
+            } else if (DeliveryOrder.isFinal(refusal)) {
                 setAside(connection, row.head, refusal);
             } else {
-                hold(row.head.destination(), refusal);
+                // A client may have refused it only for an earlier row's key. It then stays due,
+                // and KeyOrder decides in the next batch.
+                if (refused.holdBack(row.operation()).isEmpty()) {
+                    refused.refused(row.operation(), refusal);
+                    hold(row.head, refusal);
+                }
                 if (Boolean.TRUE.equals(refusal.details().get("uncertain"))
                         && parked.add(row.head.sequence())) {
                     newlyParked.add(row.head.sequence());
@@ -196,18 +222,21 @@ final class OutboxRelay {
                     System.Logger.Level.WARNING,
                     "the outbox drops {0} rows whose time to live has ended; the first is for {1}",
                     rows.size(),
-                    rows.get(0).head.destination());
+                    LogText.of(rows.get(0).head.destination()));
         }
     }
 
-    private void hold(String destination, MpregException refusal) {
-        if (held.add(destination) && !heldBefore.contains(destination)) {
+    private void hold(Head row, MpregException refusal) {
+        if (due.hasWaited(row)) {
+            refusedAgain = true;
+        } else if (!due.isCrowded()) {
             LOG.log(
                     System.Logger.Level.WARNING,
                     "the outbox holds back its rows for {0} until the node accepts them: {1}",
-                    destination,
+                    LogText.of(row.destination()),
                     describe(refusal));
         }
+        due.hold(row);
     }
 
     private void setAside(Connection connection, Head row, MpregException refusal)
@@ -217,7 +246,7 @@ final class OutboxRelay {
                 System.Logger.Level.ERROR,
                 "the committed row with SEQ {0} for {1} is refused and stays in MPREG_OUTBOX; set its REFUSAL to NULL to send it again, or delete it: {2}",
                 String.valueOf(row.sequence()),
-                row.destination(),
+                LogText.of(row.destination()),
                 describe(refusal));
     }
 

@@ -3,6 +3,7 @@ package io.mpreg.api.cdi.outbox;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.spi.Identity;
 import io.mpreg.api.transaction.DeferredOperation;
+import io.mpreg.wire.transaction.DeliveryOrder;
 import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -44,11 +45,6 @@ final class OutboxRow {
     }
 
     Optional<String> orderingKey() {
-        if (operation instanceof DeferredOperation.Send send) {
-            return send.message().orderingKey();
-        }
-        return operation instanceof DeferredOperation.SendVia routed
-                ? routed.message().orderingKey()
-                : Optional.empty();
+        return Optional.ofNullable(operation).flatMap(DeliveryOrder::key);
     }
 }

@@ -7,6 +7,7 @@ import io.mpreg.api.cdi.outbox.OutboxRow.Head;
 import io.mpreg.api.spi.Identity;
 import io.mpreg.api.transaction.DeferredOperation;
 import io.mpreg.wire.Millis;
+import io.mpreg.wire.transaction.DeliveryOrder;
 import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
 import java.nio.charset.StandardCharsets;
@@ -45,7 +46,7 @@ record OutboxTable(RowOwner owner, InstantSource clock, Duration takeover) {
     private static final int FETCH_ROWS = 25;
     private static final int NAME_LENGTH = 255;
     private static final int REFUSAL_BYTES = 1000;
-    private static final String ROUTED = DeferredOperation.Kind.SEND_VIA + " ";
+    private static final String DUE = "(APPLICATION = ? AND ORIGIN = ? OR CREATED < ?)";
 
     static String fitName(String name) {
         return name.substring(0, Math.min(NAME_LENGTH, name.length())).replace('\0', ' ');
@@ -58,13 +59,13 @@ record OutboxTable(RowOwner owner, InstantSource clock, Duration takeover) {
         return text.substring(0, rest.position());
     }
 
-    /** Returns whether two sends may reach one queue. Only the node knows the queues of a topic. */
-    static boolean mayShareQueue(Head one, Head other) {
-        return one.destination().equals(other.destination()) || isRouted(one) || isRouted(other);
+    static boolean isQueue(String destination) {
+        return destination.startsWith("SEND ");
     }
 
-    private static boolean isRouted(Head row) {
-        return row.destination().startsWith(ROUTED);
+    /** Returns whether a destination may have lost its end to the length of the column. */
+    static boolean isCut(String destination) {
+        return destination.length() == NAME_LENGTH;
     }
 
     int insert(Connection connection, Identity caller, DeferredOperation operation)
@@ -75,13 +76,7 @@ record OutboxTable(RowOwner owner, InstantSource clock, Duration takeover) {
             insert.setString(1, operation.id().toString());
             insert.setString(2, owner.application());
             insert.setString(3, owner.origin());
-            insert.setString(
-                    4,
-                    fitName(
-                            operation.kind()
-                                    + (operation instanceof DeferredOperation.Call
-                                            ? ""
-                                            : " " + operation.target())));
+            insert.setString(4, fitName(DeliveryOrder.destination(operation)));
             insert.setLong(5, clock.millis());
             insert.setString(6, caller.isNone() ? null : writeCaller(caller));
             // Oracle takes no short value after a long one.
@@ -121,32 +116,73 @@ record OutboxTable(RowOwner owner, InstantSource clock, Duration takeover) {
             Set<String> except,
             int limit)
             throws SQLException {
+        return heads(connection, dialect, DUE, dueValues(takesOver), except, limit);
+    }
+
+    /** Returns one batch of the {@link #due} rows that follow a row. */
+    List<Head> dueAfter(
+            Connection connection,
+            Dialect dialect,
+            boolean takesOver,
+            long sequence,
+            Set<String> except)
+            throws SQLException {
+        List<Object> values = dueValues(takesOver);
+        values.add(sequence);
+        return heads(connection, dialect, DUE + " AND SEQ > ?", values, except, BATCH_ROWS);
+    }
+
+    /** Returns the {@link #due} rows that were never locked, or are for some destinations. */
+    List<Head> untriedOrFor(
+            Connection connection,
+            Dialect dialect,
+            boolean takesOver,
+            Set<String> destinations,
+            Set<String> except,
+            int limit)
+            throws SQLException {
+        List<Object> values = dueValues(takesOver);
+        String named =
+                destinations.isEmpty()
+                        ? ""
+                        : " OR DESTINATION " + in(List.copyOf(destinations), values);
         return heads(
                 connection,
                 dialect,
-                "(APPLICATION = ? AND ORIGIN = ? OR CREATED < ?)",
-                List.of(
-                        owner.application(),
-                        owner.origin(),
-                        takesOver ? clock.millis() - Millis.of(takeover) : 0L),
+                DUE + " AND (ATTEMPTS = 0" + named + ")",
+                values,
                 except,
                 limit);
     }
 
+    private List<Object> dueValues(boolean takesOver) {
+        return new ArrayList<>(
+                List.of(
+                        owner.application(),
+                        owner.origin(),
+                        takesOver ? clock.millis() - Millis.of(takeover) : 0L));
+    }
+
     /**
-     * Returns the oldest sends of any server that precede the last of some sends, and may share a
-     * queue with one of them.
+     * Returns the oldest messages of any server that precede the last of some, and may share a
+     * receiver with one of them.
      */
     List<Head> sendsBefore(
             Connection connection, Dialect dialect, List<Head> sends, Set<String> except, int limit)
             throws SQLException {
         List<Object> values = new ArrayList<>(List.of(sends.get(sends.size() - 1).sequence()));
         String related = "DESTINATION LIKE 'SEND%'";
-        if (sends.stream().noneMatch(OutboxTable::isRouted)) {
+        if (sends.stream().map(Head::destination).allMatch(OutboxTable::isQueue)) {
             List<String> queues = sends.stream().map(Head::destination).distinct().toList();
-            related = "DESTINATION LIKE '" + ROUTED + "%' OR DESTINATION " + in(queues, values);
+            related = "DESTINATION LIKE 'SEND_VIA %' OR DESTINATION " + in(queues, values);
         }
-        return heads(connection, dialect, "SEQ < ? AND (" + related + ")", values, except, limit);
+        return heads(
+                connection,
+                dialect,
+                "SEQ < ? AND (DESTINATION LIKE 'PUBLISH %' OR " + related + ")",
+                values,
+                except,
+                limit);
     }
 
     /** Searches the rows that this server sends now, or would send after a takeover. */
@@ -229,19 +265,38 @@ record OutboxTable(RowOwner owner, InstantSource clock, Duration takeover) {
     }
 
     /**
-     * Locks rows until the transaction ends, and returns those before the first that another relay
+     * Locks rows until the transaction ends, and counts those before the first that another relay
      * has finished or renewed. Waiting for locked rows keeps their order, which skipping them would
      * not.
      */
-    List<OutboxRow> lock(Connection connection, List<OutboxRow> rows) throws SQLException {
+    int lock(Connection connection, List<Head> rows) throws SQLException {
         int[] counts =
                 count(
                         connection,
                         "UPDATE MPREG_OUTBOX SET ATTEMPTS = ATTEMPTS + 1 WHERE SEQ = ? AND CREATED = ? AND REFUSAL IS NULL",
-                        rows.stream()
-                                .map(row -> List.of(row.head.sequence(), row.head.created()))
-                                .toList());
-        return rows.subList(0, (int) Arrays.stream(counts).takeWhile(count -> count > 0).count());
+                        rows.stream().map(row -> List.of(row.sequence(), row.created())).toList());
+        return (int) Arrays.stream(counts).takeWhile(count -> count > 0).count();
+    }
+
+    /**
+     * Adds the workflow to the destination of the calls that a release before 0.5 has written, and
+     * returns whether there were any.
+     */
+    boolean nameWorkflows(Connection connection, List<OutboxRow> rows) throws SQLException {
+        var unnamed =
+                rows.stream()
+                        .filter(
+                                row ->
+                                        row.head.destination().equals("CALL")
+                                                && row.damage().isEmpty())
+                        .map(
+                                row ->
+                                        List.of(
+                                                fitName(DeliveryOrder.destination(row.operation())),
+                                                row.head.sequence()))
+                        .toList();
+        batch(connection, "UPDATE MPREG_OUTBOX SET DESTINATION = ? WHERE SEQ = ?", unnamed);
+        return !unnamed.isEmpty();
     }
 
     /** Makes rows this server's own and postpones their takeover. Returns those that are gone. */

@@ -6,11 +6,13 @@ import io.mpreg.api.Payload;
 import io.mpreg.api.Ulid;
 import io.mpreg.api.transaction.DeferredOperation;
 import io.mpreg.api.transaction.TransactionClient;
+import io.mpreg.wire.transaction.DeliveryOrder;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -67,12 +69,17 @@ public final class MemoryTransactions {
         request("deliver", " " + operations.size());
 
         Map<Ulid, MpregException> refused = new HashMap<>();
+        DeliveryOrder order = new DeliveryOrder();
         for (DeferredOperation operation : operations) {
             ErrorCode code = refusals.get(operation.target());
-            if (code == null) {
+            Optional<MpregException> earlier = order.holdBack(operation);
+            if (earlier.isPresent()) {
+                refused.put(operation.id(), earlier.get());
+            } else if (code == null) {
                 apply(operation);
             } else {
                 refused.put(operation.id(), MpregException.of(code, "refused"));
+                order.refused(operation, refused.get(operation.id()));
             }
         }
         return refused;

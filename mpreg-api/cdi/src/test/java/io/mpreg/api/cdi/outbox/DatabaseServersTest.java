@@ -201,18 +201,15 @@ class DatabaseServersTest {
             server.pool = () -> DriverManager.getConnection(server.url + "&useBulkStmts=true");
             write(table, "q", 1);
             write(table, "q", 2);
-            List<OutboxRow> locked =
+            int locked =
                     database.local(
                             late -> {
-                                List<OutboxRow> rows =
-                                        table.read(
-                                                late,
-                                                table.due(late, Dialect.MYSQL, true, Set.of(), 9));
+                                var rows = table.due(late, Dialect.MYSQL, true, Set.of(), 9);
                                 assertThat(rows).hasSize(2);
                                 drain(relay);
                                 return table.lock(late, rows);
                             });
-            assertThat(locked).isEmpty();
+            assertThat(locked).isZero();
             assertThat(node.delivered).containsExactly("q 1", "q 2");
         }
 

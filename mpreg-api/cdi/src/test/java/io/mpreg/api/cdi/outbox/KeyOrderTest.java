@@ -6,6 +6,8 @@ import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.queue.QueueMessage;
 import io.mpreg.api.queue.SendStrategy;
+import io.mpreg.api.topic.CopyOptions;
+import io.mpreg.api.topic.Publication;
 import io.mpreg.api.transaction.DeferredOperation;
 import java.util.List;
 import java.util.Map;
@@ -15,6 +17,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The order of one key's rows that several servers have written. */
@@ -39,12 +42,6 @@ class KeyOrderTest extends OutboxFixture {
                 writer,
                 operations.sendVia(
                         topic, QueueMessage.of(0).orderingKey(key), SendStrategy.FANOUT_ALL));
-    }
-
-    private void drainLater(OutboxRelay one) {
-        now.addAndGet(1000);
-        one.releaseHeld();
-        drain(one);
     }
 
     @Test
@@ -116,6 +113,56 @@ class KeyOrderTest extends OutboxFixture {
     }
 
     @Test
+    void aPublicationKeepsTheOrderOfItsKey() {
+        CopyOptions keyed = CopyOptions.NONE.orderingKey("k");
+        write(there, operations.publish(Publication.on("created").copies(keyed)));
+        write(table, operations.publish(Publication.on("paid").copies(keyed)));
+
+        drain(relay);
+        drain(relayThere);
+        drainLater(relay);
+
+        assertThat(node.delivered).containsExactly("PUBLISH created", "PUBLISH paid");
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 1100})
+    void refusedRowsHoldBackTheirKeyOnlyWhereTheyGo(int rows) {
+        routes.queues.putAll(
+                Map.of(
+                        "created",
+                        List.of("mail", "audit"),
+                        "paid",
+                        List.of("audit"),
+                        "counted",
+                        List.of("stock")));
+        node.refusals.put("created", ErrorCode.LIMIT_REACHED);
+        QueueMessage keyed = QueueMessage.of(0).orderingKey("k");
+        writeAtOnce(
+                table,
+                IntStream.range(0, rows)
+                        .mapToObj(
+                                i ->
+                                        operations.sendVia(
+                                                "created", keyed, SendStrategy.FANOUT_ALL)));
+        drain(relay);
+        route(table, "paid", "k");
+        route(table, "counted", "k");
+        send(table, "mail", "k", 1);
+        send(table, "q", "k", 2);
+
+        drain(relay);
+        drainLater(relay);
+        assertThat(node.delivered).containsExactly("SEND_VIA counted", "q 2");
+
+        node.refusals.clear();
+        drainLater(relay);
+        assertThat(List.copyOf(node.delivered))
+                .hasSize(rows + 4)
+                .endsWith("SEND_VIA created", "SEND_VIA paid", "mail 1");
+    }
+
+    @Test
     void aRowThatNobodyWillSendHoldsNothingBack() throws Exception {
         send(there, "q", "k", 1);
         server.sql("UPDATE MPREG_OUTBOX SET REFUSAL = 'too large'");
@@ -145,7 +192,7 @@ class KeyOrderTest extends OutboxFixture {
         for (int i = 0; i < 3; i++) {
             now.addAndGet(40_000);
             drain(relay);
-            relayThere.releaseHeld();
+
             drain(relayThere, parks);
         }
         assertThat(node.delivered).isEmpty();

@@ -2,14 +2,20 @@ package io.mpreg.api.cdi.outbox;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.mpreg.api.ErrorCode;
+import io.mpreg.api.Guarantee;
+import io.mpreg.api.MpregClient;
 import io.mpreg.api.MpregException;
+import io.mpreg.api.MpregSystem;
 import io.mpreg.api.Ulid;
 import io.mpreg.api.cdi.fake.FakeServer;
 import io.mpreg.api.cdi.fake.MemoryTransactions;
+import io.mpreg.api.cdi.fake.Partial;
 import io.mpreg.api.cdi.node.ApplicationHost;
 import io.mpreg.api.codec.Codecs;
 import io.mpreg.api.edition.Edition;
 import io.mpreg.api.queue.QueueMessage;
+import io.mpreg.api.route.Explanation;
 import io.mpreg.api.spi.Identity;
 import io.mpreg.api.transaction.DeferredOperation;
 import io.mpreg.api.transaction.DeferredOperations;
@@ -17,11 +23,13 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.time.ZoneOffset;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 
 /** An empty database with one application's outbox, relay and inbox, in virtual time. */
@@ -30,6 +38,7 @@ abstract class OutboxFixture {
     static final long PAST_TAKEOVER_MS = 60_001;
 
     final FakeServer server;
+    final Routes routes = new Routes();
     final MemoryTransactions node = new MemoryTransactions();
     final List<Identity> callers = new CopyOnWriteArrayList<>();
     final AtomicLong now = new AtomicLong(1_000_000);
@@ -59,7 +68,36 @@ abstract class OutboxFixture {
     }
 
     final OutboxRelay relay(OutboxTable of) {
-        return new OutboxRelay(database, of, now::get, Edition.DEFAULT);
+        return new OutboxRelay(
+                database,
+                of,
+                () -> Partial.of(MpregClient.class, routes),
+                now::get,
+                Edition.DEFAULT);
+    }
+
+    /** The queues of some topics. The node refuses to explain other topics. */
+    static final class Routes {
+        final Map<String, List<String>> queues = new HashMap<>();
+
+        Explanation explain(String topic, Guarantee guarantee) {
+            if (!queues.containsKey(topic)) {
+                throw MpregException.of(ErrorCode.FORBIDDEN, "denied");
+            }
+            var receivers =
+                    queues.get(topic).stream()
+                            .map(
+                                    queue ->
+                                            new Explanation.Receiver(
+                                                    MpregSystem.QUEUE, queue, "", "", topic, ""))
+                            .toList();
+            return new Explanation(topic, receivers, List.of(), List.of(), 0, "default");
+        }
+    }
+
+    void drainLater(OutboxRelay one) {
+        now.addAndGet(1000);
+        drain(one);
     }
 
     void write(OutboxTable writer, String queue, Object value) {
@@ -71,11 +109,15 @@ abstract class OutboxFixture {
     }
 
     void writeAtOnce(OutboxTable writer, String queue, IntStream values) {
+        writeAtOnce(
+                writer, values.mapToObj(value -> operations.send(queue, QueueMessage.of(value))));
+    }
+
+    void writeAtOnce(OutboxTable writer, Stream<DeferredOperation> rows) {
         database.local(
                 connection -> {
-                    for (int value : values.toArray()) {
-                        writer.insert(
-                                connection, caller, operations.send(queue, QueueMessage.of(value)));
+                    for (DeferredOperation row : rows.toList()) {
+                        writer.insert(connection, caller, row);
                     }
                     return true;
                 });
@@ -101,7 +143,7 @@ abstract class OutboxFixture {
 
     void drain(OutboxRelay one, OutboxRelay.Receiver receiver) {
         for (int batches = 0; one.relay(receiver); batches++) {
-            assertThat(batches).isLessThan(20);
+            assertThat(batches).isLessThan(50);
         }
     }
 }

@@ -105,8 +105,7 @@ class OutboxTablesTest extends OutboxFixture {
         write(table, "full", 2);
         write(table, "q", 3);
         drain(relay);
-        relay.releaseHeld();
-        drain(relay);
+        drainLater(relay);
         assertThat(node.delivered).containsExactly("q 3", "full 1", "full 2");
     }
 
