@@ -29,6 +29,7 @@ final class Database {
 
     private static final System.Logger LOG = System.getLogger(Database.class.getName());
     private static final long SETUP_TIMEOUT_S = 30;
+    private static final String ACTIVE_TRANSACTION = "25001";
 
     private final String name;
     private final ApplicationHost host;
@@ -96,11 +97,14 @@ final class Database {
     /** Runs work in a local transaction. The calling thread must have no JTA transaction. */
     <T> T local(Work<T> work) {
         try (Connection connection = connect()) {
-            if (lowersIsolation) {
+            if (changesSession()) {
                 connection.setTransactionIsolation(Connection.TRANSACTION_READ_COMMITTED);
             }
             connection.setAutoCommit(false);
             try {
+                if (lowersIsolation && dialect == Dialect.POSTGRESQL) {
+                    lowerForTransaction(connection);
+                }
                 T result = work.run(connection);
                 connection.commit();
                 restore(connection);
@@ -111,6 +115,25 @@ final class Database {
             }
         } catch (SQLException e) {
             throw failed(e);
+        }
+    }
+
+    /* JDBC sets the level of the session, which a pooler such as PgBouncer gives to other clients. */
+    private boolean changesSession() {
+        return lowersIsolation && dialect != Dialect.POSTGRESQL;
+    }
+
+    private void lowerForTransaction(Connection connection) throws SQLException {
+        try (Statement statement = connection.createStatement()) {
+            statement.execute("SET TRANSACTION ISOLATION LEVEL READ COMMITTED");
+        } catch (SQLException e) {
+            if (!ACTIVE_TRANSACTION.equals(e.getSQLState())) {
+                throw e;
+            }
+            // The driver's autosave, or the pool, has run a statement first. The higher level only
+            // makes competing relays try again, because PostgreSQL's reads block nobody.
+            connection.rollback();
+            lowersIsolation = false;
         }
     }
 
@@ -126,7 +149,7 @@ final class Database {
 
     private void restore(Connection connection) throws SQLException {
         connection.setAutoCommit(true);
-        if (lowersIsolation) {
+        if (changesSession()) {
             connection.setTransactionIsolation(isolation);
         }
     }

@@ -155,6 +155,43 @@ class DatabaseServersTest {
         String limitToOneConnection(String name) {
             return "ALTER USER " + name + " CONNECTION LIMIT 1";
         }
+
+        @Test
+        void theRelayLowersTheIsolationOfItsTransactionAndNotOfTheSession() {
+            connectSerializable("");
+
+            assertThat(setting("transaction_isolation")).isEqualTo("read committed");
+            assertThat(setting("default_transaction_isolation")).isEqualTo("serializable");
+        }
+
+        @Test
+        void theRelayWorksWhereTheDriverBeginsWithASavepoint() {
+            connectSerializable("&autosave=always");
+
+            write(table, "q", 1);
+            drain(relay);
+
+            assertThat(node.delivered).containsExactly("q 1");
+        }
+
+        private void connectSerializable(String options) {
+            server.pool =
+                    () -> {
+                        Connection connection = DriverManager.getConnection(server.url + options);
+                        connection.setTransactionIsolation(Connection.TRANSACTION_SERIALIZABLE);
+                        return connection;
+                    };
+        }
+
+        private String setting(String name) {
+            return database.local(
+                    connection -> {
+                        try (Statement statement = connection.createStatement();
+                                ResultSet value = statement.executeQuery("SHOW " + name)) {
+                            return value.next() ? value.getString(1) : "";
+                        }
+                    });
+        }
     }
 
     @Nested
