@@ -38,8 +38,9 @@ public enum EditionOption {
     FREE_FAILURES(List.of("OUTAGES", "ALL", "NONE"), "OUTAGES", "OUTAGES", "ALL", "NONE"),
 
     /**
-     * The sends of a failed try of {@code @Retry} are taken out of the caller's transaction. If
-     * false, they commit or roll back with the try's rows.
+     * The sends of a failed try of {@code @Retry} are taken out of the caller's transaction if
+     * another try or a fallback follows, with a warning. If false, they commit or roll back with
+     * the try's rows.
      */
     RETRY_WITHDRAWS(false, false, true, false),
 

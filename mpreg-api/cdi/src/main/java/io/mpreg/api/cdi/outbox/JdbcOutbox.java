@@ -97,11 +97,6 @@ public final class JdbcOutbox {
         return database.known();
     }
 
-    /** Deletes the row of an operation that the caller's transaction has written. */
-    public void remove(Ulid operation) {
-        database.joined(connection -> table.withdraw(connection, operation));
-    }
-
     /** Starts the relay, which first sends the rows of earlier runs. */
     public void start() {
         if (running.compareAndSet(false, true)) {
@@ -125,6 +120,22 @@ public final class JdbcOutbox {
      *     accept the operation
      */
     public void add(Identity caller, DeferredOperation operation) {
+        check(caller, operation);
+        database.joined(connection -> table.insert(connection, caller, operation));
+    }
+
+    /** Works like {@link #add}, and returns the action that deletes the row in that transaction. */
+    public Runnable addRemovable(Identity caller, DeferredOperation operation) {
+        check(caller, operation);
+        long key =
+                database.joined(
+                        connection ->
+                                table.insertWithKey(
+                                        connection, database.dialect(), caller, operation));
+        return () -> database.joined(connection -> table.delete(connection, List.of(key)));
+    }
+
+    private void check(Identity caller, DeferredOperation operation) {
         try {
             reachable(caller).ifPresent(client -> client.check(operation));
         } catch (MpregException e) {
@@ -133,7 +144,6 @@ public final class JdbcOutbox {
             }
             leaveToRelay(e);
         }
-        database.joined(connection -> table.insert(connection, caller, operation));
     }
 
     /**

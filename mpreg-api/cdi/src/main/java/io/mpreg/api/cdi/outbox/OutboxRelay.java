@@ -154,7 +154,7 @@ final class OutboxRelay {
                 start = end;
             }
         }
-        table.delete(connection, finished);
+        table.delete(connection, finished.stream().map(row -> row.head.sequence()).toList());
         finished.forEach(row -> due.finished(row.head));
         return found.isPresent();
     }

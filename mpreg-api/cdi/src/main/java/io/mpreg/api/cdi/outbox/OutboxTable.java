@@ -2,7 +2,6 @@ package io.mpreg.api.cdi.outbox;
 
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
-import io.mpreg.api.Ulid;
 import io.mpreg.api.cdi.outbox.OutboxRow.Head;
 import io.mpreg.api.spi.Identity;
 import io.mpreg.api.transaction.DeferredOperation;
@@ -46,6 +45,8 @@ record OutboxTable(RowOwner owner, InstantSource clock, Duration takeover) {
     private static final int FETCH_ROWS = 25;
     private static final int NAME_LENGTH = 255;
     private static final int REFUSAL_BYTES = 1000;
+    private static final String INSERT =
+            "INSERT INTO MPREG_OUTBOX (ID, APPLICATION, ORIGIN, DESTINATION, CREATED, CALLER, BODY) VALUES (?, ?, ?, ?, ?, ?, ?)";
     private static final String DUE = "(APPLICATION = ? AND ORIGIN = ? OR CREATED < ?)";
 
     static String fitName(String name) {
@@ -70,37 +71,40 @@ record OutboxTable(RowOwner owner, InstantSource clock, Duration takeover) {
 
     int insert(Connection connection, Identity caller, DeferredOperation operation)
             throws SQLException {
-        try (PreparedStatement insert =
-                connection.prepareStatement(
-                        "INSERT INTO MPREG_OUTBOX (ID, APPLICATION, ORIGIN, DESTINATION, CREATED, CALLER, BODY) VALUES (?, ?, ?, ?, ?, ?, ?)")) {
-            insert.setString(1, operation.id().toString());
-            insert.setString(2, owner.application());
-            insert.setString(3, owner.origin());
-            insert.setString(4, fitName(DeliveryOrder.destination(operation)));
-            insert.setLong(5, clock.millis());
-            insert.setString(6, caller.isNone() ? null : writeCaller(caller));
-            // Oracle takes no short value after a long one.
-            insert.setBytes(7, operation.toBytes());
-            return counted(insert);
+        try (PreparedStatement insert = connection.prepareStatement(INSERT)) {
+            return insert(insert, caller, operation);
         }
     }
 
-    /** Deletes a row that this transaction has written; returns false if there is none. */
-    boolean withdraw(Connection connection, Ulid id) throws SQLException {
-        try (PreparedStatement query =
-                        connection.prepareStatement("SELECT SEQ FROM MPREG_OUTBOX WHERE ID = ?");
-                PreparedStatement delete =
-                        connection.prepareStatement("DELETE FROM MPREG_OUTBOX WHERE SEQ = ?")) {
-            query.setString(1, id.toString());
-            long last = -1;
-            // A sender may repeat an id, and the row of an earlier transaction must stay.
-            try (ResultSet rows = query.executeQuery()) {
-                while (rows.next()) {
-                    last = Math.max(last, rows.getLong(1));
+    private int insert(PreparedStatement insert, Identity caller, DeferredOperation operation)
+            throws SQLException {
+        insert.setString(1, operation.id().toString());
+        insert.setString(2, owner.application());
+        insert.setString(3, owner.origin());
+        insert.setString(4, fitName(DeliveryOrder.destination(operation)));
+        insert.setLong(5, clock.millis());
+        insert.setString(6, caller.isNone() ? null : writeCaller(caller));
+        // Oracle takes no short value after a long one.
+        insert.setBytes(7, operation.toBytes());
+        return counted(insert);
+    }
+
+    /** Inserts a row and returns its key. A later search for it would wait for other senders. */
+    long insertWithKey(
+            Connection connection, Dialect dialect, Identity caller, DeferredOperation operation)
+            throws SQLException {
+        // PostgreSQL's driver quotes the name.
+        String[] column = {dialect == Dialect.POSTGRESQL ? "seq" : "SEQ"};
+        try (PreparedStatement insert = connection.prepareStatement(INSERT, column)) {
+            insert(insert, caller, operation);
+            try (ResultSet key = insert.getGeneratedKeys()) {
+                if (!key.next()) {
+                    throw MpregException.of(
+                            ErrorCode.BAD_CONFIGURATION,
+                            "the outbox's driver returns no generated keys, which a send within @Retry needs; set mpreg.client.retry-withdraws=false");
                 }
+                return key.getLong(1);
             }
-            delete.setLong(1, last);
-            return counted(delete) > 0;
         }
     }
 
@@ -315,11 +319,11 @@ record OutboxTable(RowOwner owner, InstantSource clock, Duration takeover) {
                 .toList();
     }
 
-    void delete(Connection connection, List<OutboxRow> rows) throws SQLException {
-        batch(
+    int[] delete(Connection connection, List<Long> sequences) throws SQLException {
+        return batch(
                 connection,
                 "DELETE FROM MPREG_OUTBOX WHERE SEQ = ?",
-                rows.stream().map(row -> List.of(row.head.sequence())).toList());
+                sequences.stream().map(List::of).toList());
     }
 
     /** Sets a row aside until an operator clears its refusal or deletes it. */

@@ -23,6 +23,7 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
@@ -236,10 +237,11 @@ public final class ApplicationTransactions {
         JoinedWork work =
                 service.work(
                         List.of(this, caller), JoinedWork.class, () -> newWork(service, caller));
-        work.add(operation);
         // The database keeps what a failed try has written, so its invalidations stay too.
-        if (!(operation instanceof DeferredOperation.Invalidate)) {
-            onFailedTry(() -> work.withdraw(operation));
+        if (withdraws() && !(operation instanceof DeferredOperation.Invalidate)) {
+            tries.note(work.addWithdrawable(operation));
+        } else {
+            work.add(operation);
         }
         return operation;
     }
@@ -360,24 +362,33 @@ public final class ApplicationTransactions {
                     }
                 };
         if (isInTransaction()) {
+            AtomicBoolean ended = new AtomicBoolean();
             Objects.requireNonNull(jta)
                     .work(
                             quietly,
                             TransactionEnd.class,
                             () ->
                                     outcome -> {
+                                        ended.set(true);
                                         if (outcome == TransactionEnd.Outcome.ROLLED_BACK) {
                                             quietly.run();
                                         }
                                     });
-            onFailedTry(quietly);
+            if (withdraws()) {
+                tries.note(
+                        () -> {
+                            if (!ended.get()) {
+                                quietly.run();
+                            }
+                            return false;
+                        });
+            }
         }
     }
 
-    private void onFailedTry(Runnable withdrawal) {
-        if (node.application().settings().edition().has(EditionOption.RETRY_WITHDRAWS)) {
-            tries.note(withdrawal);
-        }
+    private boolean withdraws() {
+        return tries.isInTry()
+                && node.application().settings().edition().has(EditionOption.RETRY_WITHDRAWS);
     }
 
     private static void end(

@@ -1,6 +1,7 @@
 package io.mpreg.api.cdi.transaction;
 
 import io.mpreg.api.transaction.DeferredOperation;
+import java.util.function.BooleanSupplier;
 
 /** The operations of one JTA transaction, which its end releases or drops. */
 interface JoinedWork extends TransactionEnd {
@@ -9,10 +10,10 @@ interface JoinedWork extends TransactionEnd {
     void add(DeferredOperation operation);
 
     /**
-     * Takes an operation out again. If that is no longer possible, the transaction rolls back.
-     * After its end, nothing happens.
+     * Adds an operation, and returns the action that takes it out again. That action returns false
+     * after the transaction's end. If it throws, it has marked the transaction for rollback.
      */
-    void withdraw(DeferredOperation operation);
+    BooleanSupplier addWithdrawable(DeferredOperation operation);
 
     /** Makes the operations durable. An exception rolls the transaction back. */
     void beforeCommit();

@@ -7,6 +7,7 @@ import io.mpreg.api.spi.Outage;
 import io.mpreg.api.transaction.DeferredOperation;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 
 /** The operations of a transaction as rows of the outbox. */
 final class OutboxWork implements JoinedWork {
@@ -33,11 +34,7 @@ final class OutboxWork implements JoinedWork {
         try {
             outbox.add(caller, operation);
         } catch (MpregException e) {
-            // A failed statement aborts the whole transaction in some databases.
-            if (Outage.isSqlFailure(e)) {
-                markForRollback.run();
-            }
-            throw e;
+            throw failed(e);
         }
         if (operation instanceof DeferredOperation.Invalidate
                 && invalidations.size() < MAX_INVALIDATIONS) {
@@ -46,13 +43,33 @@ final class OutboxWork implements JoinedWork {
     }
 
     @Override
-    public void withdraw(DeferredOperation operation) {
+    public BooleanSupplier addWithdrawable(DeferredOperation operation) {
         try {
-            if (!ended) {
-                outbox.remove(operation.id());
-            }
+            Runnable removal = outbox.addRemovable(caller, operation);
+            return () -> withdraw(removal);
+        } catch (MpregException e) {
+            throw failed(e);
+        }
+    }
+
+    private MpregException failed(MpregException failure) {
+        // A failed statement aborts the whole transaction in some databases.
+        if (Outage.isSqlFailure(failure)) {
+            markForRollback.run();
+        }
+        return failure;
+    }
+
+    private boolean withdraw(Runnable removal) {
+        if (ended) {
+            return false;
+        }
+        try {
+            removal.run();
+            return true;
         } catch (MpregException e) {
             markForRollback.run();
+            throw e;
         }
     }
 

@@ -12,6 +12,7 @@ import io.mpreg.api.transaction.DeferredOperation;
 import io.mpreg.api.transaction.EarlyOperations;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -80,18 +81,25 @@ final class PreparedWork implements JoinedWork {
     }
 
     @Override
-    public void withdraw(DeferredOperation operation) {
+    public BooleanSupplier addWithdrawable(DeferredOperation operation) {
+        add(operation);
+        return () -> withdraw(operation);
+    }
+
+    private boolean withdraw(DeferredOperation operation) {
         if (ended) {
-            return;
+            return false;
         }
         int place =
                 collected.stream().map(DeferredOperation::id).toList().lastIndexOf(operation.id());
         if (place < 0) {
-            // The node has it already.
             markForRollback.run();
-        } else {
-            bytes -= collected.remove(place).toBytes().length;
+            throw MpregException.of(
+                    ErrorCode.CONFLICT,
+                    "the transaction is so large that the node has its messages already; use an outbox, or send outside of @Retry");
         }
+        bytes -= collected.remove(place).toBytes().length;
+        return true;
     }
 
     @Override

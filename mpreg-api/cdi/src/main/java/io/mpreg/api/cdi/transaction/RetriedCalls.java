@@ -1,23 +1,30 @@
 package io.mpreg.api.cdi.transaction;
 
+import io.mpreg.api.MpregException;
 import io.mpreg.api.spi.Outage;
 import jakarta.interceptor.InvocationContext;
+import java.lang.reflect.Method;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The calls of methods with Fault Tolerance's {@code @Retry}. All tries of a call share the
- * caller's transaction, so the sends of a failed try are taken out of it again.
+ * caller's transaction, and edition 0.4 takes the sends of a failed try out of it when another try
+ * or a fallback follows. Otherwise they commit or roll back with the try's rows.
  *
  * <p><b>Threads.</b> Thread-safe.
  */
 public final class RetriedCalls {
 
+    private static final System.Logger LOG = System.getLogger(RetriedCalls.class.getName());
     private static final String FALLBACK = "org.eclipse.microprofile.faulttolerance.Fallback";
     private static final String BREAKER = "org.eclipse.microprofile.faulttolerance.CircuitBreaker";
     private static final String KEY = RetriedCalls.class.getName();
@@ -25,10 +32,12 @@ public final class RetriedCalls {
     @SuppressWarnings("ThreadLocalUsage") // each application has its own transactions
     private final ThreadLocal<@Nullable Try> current = new ThreadLocal<>();
 
+    private final Set<Method> warned = ConcurrentHashMap.newKeySet();
+
     /** The latest try of a call. */
     private static final class Try {
         /** The actions that withdraw its sends, in the order of the sends. */
-        final Deque<Runnable> withdrawals = new ArrayDeque<>();
+        final Deque<BooleanSupplier> withdrawals = new ArrayDeque<>();
 
         final Thread thread = Thread.currentThread();
         volatile @Nullable Throwable failure;
@@ -36,17 +45,37 @@ public final class RetriedCalls {
 
         /** Whether an interrupt has come while it ran. */
         boolean interrupted;
+    }
 
-        /* The transaction of an asynchronous try is not the caller's. */
-        void withdraw() {
-            while (thread == Thread.currentThread() && !withdrawals.isEmpty()) {
-                withdrawals.removeLast().run();
+    private void withdraw(Try failed, Method method) {
+        try {
+            // The transaction of an asynchronous try is not the caller's.
+            while (failed.thread == Thread.currentThread() && !failed.withdrawals.isEmpty()) {
+                if (failed.withdrawals.removeLast().getAsBoolean() && warned.add(method)) {
+                    LOG.log(
+                            System.Logger.Level.WARNING,
+                            "the sends of a failed try of {0} are withdrawn, while its rows stay in the transaction. Send again in each try, or keep them with mpreg.client.retry-withdraws=false, as edition 0.5 does",
+                            method);
+                }
             }
+        } catch (MpregException e) {
+            // Fault Tolerance would take an exception for a failed try, and lose it.
+            LOG.log(
+                    System.Logger.Level.ERROR,
+                    "the transaction rolls back, because the sends of a failed try of "
+                            + method
+                            + " cannot be withdrawn: "
+                            + e.getMessage(),
+                    e);
         }
     }
 
-    /** Notes how to withdraw a send, if this thread runs a try. */
-    void note(Runnable withdrawal) {
+    boolean isInTry() {
+        return current.get() != null;
+    }
+
+    /** Notes an action that undoes a part of this thread's try, and tells if that was a send. */
+    void note(BooleanSupplier withdrawal) {
         Try running = current.get();
         if (running != null) {
             running.withdrawals.add(withdrawal);
@@ -60,23 +89,19 @@ public final class RetriedCalls {
         Object result;
         try {
             result = call.proceed();
-        } catch (Exception e) {
             Try last = latest.get();
-            if (last != null) {
-                last.withdraw();
+            if (last != null && hasFallenBack(call, last)) {
+                withdraw(last, call.getMethod());
             }
-            noteFailedTry(e, last);
+        } catch (Exception e) {
+            noteFailedTry(e, latest.get());
             throw e;
-        }
-        Try last = latest.get();
-        if (last != null && last.thread == Thread.currentThread()) {
-            if (last.interrupted && !last.thread.isInterrupted() && has(call, FALLBACK)) {
-                // Fault Tolerance has taken back the interrupt of its @Timeout, so the result is
-                // the fallback's.
-                last.withdraw();
+        } finally {
+            Try last = latest.get();
+            if (last != null && last.thread == Thread.currentThread()) {
+                // This call may be a part of another's try.
+                last.withdrawals.forEach(this::note);
             }
-            // This call may be a part of another's try.
-            last.withdrawals.forEach(this::note);
         }
         return result instanceof Future && has(call, BREAKER)
                 ? LateFailures.observed(
@@ -84,6 +109,12 @@ public final class RetriedCalls {
                         result,
                         failure -> noteFailedTry(failure, latest.get()))
                 : result;
+    }
+
+    /* Fault Tolerance takes back the interrupt of its @Timeout before it calls the fallback. */
+    private static boolean hasFallenBack(InvocationContext returned, Try last) {
+        return last.failure != null
+                || (last.interrupted && !last.thread.isInterrupted() && has(returned, FALLBACK));
     }
 
     /* A call that fails after a try has run shows that the try has failed, even if it threw nothing. */
@@ -116,8 +147,7 @@ public final class RetriedCalls {
         var latest = (AtomicReference<@Nullable Try>) call.getContextData().get(KEY);
         Try earlier = latest == null ? null : latest.getAndSet(own);
         if (earlier != null) {
-            // A try that has returned can still have failed, by its @Timeout.
-            earlier.withdraw();
+            withdraw(earlier, call.getMethod());
         }
         Try outer = current.get();
         current.set(own);
@@ -128,7 +158,7 @@ public final class RetriedCalls {
             return result;
         } catch (Exception | Error e) {
             own.failure = e;
-            own.withdraw();
+
             throw e;
         } finally {
             own.interrupted = !wasInterrupted && own.thread.isInterrupted();

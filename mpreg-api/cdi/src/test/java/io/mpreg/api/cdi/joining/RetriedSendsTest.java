@@ -4,17 +4,22 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.mpreg.api.MpregClient;
+import io.mpreg.api.cdi.fake.FakeServer;
 import jakarta.annotation.Priority;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.interceptor.AroundInvoke;
 import jakarta.interceptor.Interceptor;
 import jakarta.interceptor.InvocationContext;
+import jakarta.transaction.Transactional;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.Callable;
 import org.eclipse.microprofile.faulttolerance.Fallback;
 import org.eclipse.microprofile.faulttolerance.Retry;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The sends of a method with {@code @Retry}, all of whose tries share one transaction. */
@@ -35,6 +40,9 @@ class RetriedSendsTest extends TransactionFixture {
                     Object result = call.proceed();
                     return Thread.interrupted() ? "fallback" : result;
                 } catch (IllegalStateException e) {
+                    if (call.getMethod().isAnnotationPresent(Fallback.class)) {
+                        return "fallback";
+                    }
                     if (tries == 3) {
                         throw e;
                     }
@@ -54,6 +62,24 @@ class RetriedSendsTest extends TransactionFixture {
             mpreg.queues().send("labels", "late");
             Thread.currentThread().interrupt();
             return "shipped";
+        }
+
+        @Transactional
+        public void once(Callable<?> work) throws Exception {
+            work.call();
+        }
+
+        @Retry
+        @Transactional
+        public void retried(Callable<?> work) throws Exception {
+            work.call();
+        }
+
+        @Retry
+        @Fallback
+        public String shipInVain() {
+            mpreg.queues().send("labels", "in vain");
+            throw new IllegalStateException("the carrier is busy");
         }
 
         @Retry
@@ -102,7 +128,7 @@ class RetriedSendsTest extends TransactionFixture {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void aCallerThatCommitsAfterTheLastTryHasFailedSendsNoneOfThem(boolean outbox)
+    void aCallerThatCommitsAfterTheLastTryHasFailedSendsOnlyThatOne(boolean outbox)
             throws Exception {
         Shipping shipping = shipping(outbox);
 
@@ -112,7 +138,100 @@ class RetriedSendsTest extends TransactionFixture {
                     mpreg.queues().send("labels", "by hand");
                 });
 
-        assertThat(atNode.awaitDelivery()).isEqualTo("labels \"by hand\"");
+        assertThat(List.of(atNode.awaitDelivery(), atNode.awaitDelivery()))
+                .containsExactly("labels 3", "labels \"by hand\"");
+        assertThat(log)
+                .filteredOn(line -> line.contains("are withdrawn"))
+                .singleElement()
+                .asString()
+                .contains("Shipping.ship(int)");
+    }
+
+    private Shipping withOrders(String edition) throws Exception {
+        server.sql("CREATE TABLE ORDERS (ID INT)");
+        start(
+                Map.of(
+                        "mpreg.client.compatibility",
+                        edition,
+                        "mpreg.client.transactions",
+                        "JOIN",
+                        "mpreg.client.outbox",
+                        FakeServer.DATA_SOURCE),
+                Shipping.class,
+                ThreeTries.class);
+        return container.select(Shipping.class).get();
+    }
+
+    /** Inserts the order, sends and throws, unless the order exists. */
+    private Callable<?> order(Exception failure) {
+        return () -> {
+            if (!server.sql("SELECT ID FROM ORDERS").isEmpty()) {
+                return true;
+            }
+            server.sql("INSERT INTO ORDERS VALUES (1)");
+            mpreg.queues().send("labels", 1);
+            throw failure;
+        };
+    }
+
+    private void assertOrderAndLabel() throws Exception {
+        committed(() -> mpreg.queues().send("labels", 2));
+        assertThat(server.sql("SELECT ID FROM ORDERS")).containsExactly("1");
+        assertThat(List.of(atNode.awaitDelivery(), atNode.awaitDelivery()))
+                .containsExactly("labels 1", "labels 2");
+        assertThat(log).noneMatch(line -> line.contains("withdrawn"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0.4,false", "0.4,true", "0.5,false", "0.5,true"})
+    void anExceptionThatIsNotRetriedCommitsRowAndMessage(String edition, boolean retried)
+            throws Exception {
+        Shipping shipping = withOrders(edition);
+        Callable<?> work = order(new Exception("declined"));
+
+        assertThatThrownBy(retried ? () -> shipping.retried(work) : () -> shipping.once(work))
+                .hasMessage("declined");
+
+        assertOrderAndLabel();
+    }
+
+    @Test
+    void anIdempotentMethodKeepsTheMessageOfItsRow() throws Exception {
+        withOrders("0.5").retried(order(new IllegalStateException("busy")));
+
+        assertOrderAndLabel();
+    }
+
+    @Test
+    void aWithdrawalThatFailsRollsBackAndLogsItsCause() throws Exception {
+        Shipping shipping = withOrders("0.4");
+        committed(() -> mpreg.queues().send("labels", 0));
+        atNode.awaitDelivery();
+        server.sql(
+                "CREATE TABLE PINS (SEQ BIGINT, CONSTRAINT PINNED FOREIGN KEY (SEQ) REFERENCES MPREG_OUTBOX)");
+
+        shipping.retried(
+                () -> {
+                    try {
+                        return order(new IllegalStateException("busy")).call();
+                    } finally {
+                        server.sql("INSERT INTO PINS SELECT MAX(SEQ) FROM MPREG_OUTBOX");
+                    }
+                });
+
+        assertThat(server.sql("SELECT ID FROM ORDERS")).isEmpty();
+        assertThat(log)
+                .anyMatch(line -> line.contains("cannot be withdrawn") && line.contains("PINNED"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aTryThatHasThrownSendsNothingBesideItsFallback(boolean outbox) throws Exception {
+        Shipping shipping = shipping(outbox);
+
+        committed(() -> mpreg.queues().send("labels", shipping.shipInVain()));
+
+        assertThat(atNode.awaitDelivery()).isEqualTo("labels \"fallback\"");
     }
 
     @ParameterizedTest

@@ -11,6 +11,7 @@ import io.mpreg.api.queue.QueueMessage;
 import io.mpreg.api.spi.Identity;
 import io.mpreg.api.topic.Publication;
 import io.mpreg.api.transaction.DeferredOperation;
+import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -55,6 +56,30 @@ class OutboxTablesTest extends OutboxFixture {
         } catch (MpregStorageException e) {
             assertThat(e.getMessage()).containsIgnoringCase("lock");
         }
+    }
+
+    @Test
+    void twoOpenTransactionsWithdrawTheirRowsWithoutWaitingForEachOther() throws Exception {
+        write(table, "q", 1);
+        try (Connection one = server.connect();
+                Connection other = server.connect()) {
+            long first = sendIn(one);
+            long second = sendIn(other);
+            table.delete(one, List.of(first));
+            table.delete(other, List.of(second));
+            one.commit();
+            other.commit();
+        }
+
+        drain(relay);
+        assertThat(node.delivered).containsExactly("q 1");
+    }
+
+    private long sendIn(Connection sender) throws SQLException {
+        sender.setTransactionIsolation(Connection.TRANSACTION_REPEATABLE_READ);
+        sender.setAutoCommit(false);
+        return table.insertWithKey(
+                sender, database.dialect(), caller, operations.send("q", QueueMessage.of(2)));
     }
 
     @Test
