@@ -200,7 +200,7 @@ export function inOrder(...commands) {
  * @property {boolean} [strictIds] whether a workflow is refused while an absent node may have its id
  * @property {boolean} [stepTimeouts] whether a workflow's `timeoutMs` limits each step, and not all together
  * @property {boolean} [typedReferences] whether the arguments of `invoke` are always data
- * @property {boolean} [longRetries] whether a message that a consumer or persistent subscriber rejects gets 20 tries over a day
+ * @property {boolean} [longRetries] whether a message that a consumer, persistent subscriber or function by topic rejects gets 20 tries over a day
  * @property {number} [timeoutMs] the request timeout; 30 000 unless set
  * @property {number} [patienceMs] the time that a request waits for a connection; 10 000 unless set
  * @property {number} [heartbeatMs] the time between two pings; 20 000 unless set
@@ -532,7 +532,7 @@ function typed(headers) {
 
 /* Returns the option of a request that needs a feature of the node, if there is one. */
 function demandOf(op, fields) {
-  if ((op === "subscribe" || CHOOSING.test(op)) && fields.longRetries) {
+  if ((op === "subscribe" || op === "rpc.register" || CHOOSING.test(op)) && fields.longRetries) {
     return { field: "longRetries", feature: "retries", what: "the long retries of edition 0.5" };
   }
   if (op === "subscribe" && fields.selector) {
@@ -2435,7 +2435,7 @@ export class Mpreg {
       if (startsWorkflow(op, fields)) {
         fields = withEdition(fields, this.#options);
       }
-      if (this.#options.longRetries && (op === "queue.consume" || op === "queue.pull")) {
+      if (this.#options.longRetries && (op === "queue.consume" || op === "queue.pull" || (op === "rpc.register" && fields.topics?.length))) {
         fields = { ...fields, longRetries: fields.longRetries ?? true };
       }
       if (callHeaders && CORRELATED.test(op)) {

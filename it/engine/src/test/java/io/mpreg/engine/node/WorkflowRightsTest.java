@@ -15,7 +15,7 @@ import io.mpreg.engine.access.AccessRules;
 import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.gate.Permissions;
 import io.mpreg.engine.registry.RegistrySteps;
-import io.mpreg.engine.rpc.history.TriggeredCalls;
+import io.mpreg.wire.rpc.TriggeredCalls;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

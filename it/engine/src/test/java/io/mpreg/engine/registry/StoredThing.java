@@ -446,6 +446,7 @@ enum StoredThing {
                 switch (kind) {
                     case APPLICATION -> QUEUE;
                     case PERSISTENT_NAME -> PERSISTENT_NAME;
+                    case FUNCTION -> CALL_BY_TOPIC;
                     case AWAITED_EVENTS, WORKFLOWS -> WAITING_WORKFLOW;
                     case PARKED -> PARKED_COMMIT;
                     case LINK -> LINK_QUEUE;

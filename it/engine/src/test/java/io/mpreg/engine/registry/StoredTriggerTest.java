@@ -32,7 +32,7 @@ class StoredTriggerTest {
     }
 
     @Test
-    void itLastsWhileItsNodeIsAwayAndEndsOnceThatRunsWithoutIt() {
+    void itLastsWhileItsNodeIsAwayOrRunsWithoutIt() {
         provide("orders");
         lab.leave("a");
         lab.publish("b", "orders", 1);
@@ -45,7 +45,7 @@ class StoredTriggerTest {
         provide("orders");
         lab.pass(61_000);
 
-        assertThat(calls).containsExactlyInAnyOrder(1, 2, 3);
+        assertThat(calls).containsExactlyInAnyOrder(1, 2, 3, 4);
     }
 
     @Test

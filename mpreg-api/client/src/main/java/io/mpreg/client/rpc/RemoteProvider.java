@@ -1,19 +1,25 @@
 package io.mpreg.client.rpc;
 
 import io.mpreg.api.ErrorCode;
+import io.mpreg.api.MpregRequestException;
 import io.mpreg.api.Registration;
 import io.mpreg.api.codec.ValueCodec;
+import io.mpreg.api.edition.EditionOption;
 import io.mpreg.api.rpc.FunctionHandler;
 import io.mpreg.api.rpc.FunctionSpec;
 import io.mpreg.client.connection.Connection;
 import io.mpreg.client.connection.Deregistration;
+import io.mpreg.client.connection.FeatureProbe;
 import io.mpreg.client.connection.InlineEligibility;
 import io.mpreg.client.connection.Restorable;
 import io.mpreg.client.request.Request;
 import io.mpreg.concurrent.Futures;
 import io.mpreg.wire.Fields;
+import io.mpreg.wire.bin.Feature;
+import io.mpreg.wire.queue.ConsumerForms;
 import io.mpreg.wire.rpc.RpcForms;
 import io.mpreg.wire.text.LogText;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.RejectedExecutionException;
@@ -57,6 +63,26 @@ final class RemoteProvider implements Registration, Restorable {
 
     CompletionStage<?> restore(boolean first) {
         Request request = Request.of(RpcForms.REGISTER, spec);
+        if (spec.topics().isEmpty() || !codec.edition().has(EditionOption.LONG_RETRIES)) {
+            return send(request, first);
+        }
+        FeatureProbe probe = new FeatureProbe(connection, Feature.RETRIES);
+        return (first ? probe.askEarly() : CompletableFuture.completedFuture(probe.isOffered()))
+                .thenCompose(
+                        offered -> {
+                            if (!offered) {
+                                throw MpregRequestException.field(
+                                        ConsumerForms.LONG_RETRIES,
+                                        "the node is too old to retry function '%s'; upgrade it, or set %s to false"
+                                                .formatted(
+                                                        spec.name(),
+                                                        EditionOption.LONG_RETRIES.key()));
+                            }
+                            return send(request.with(ConsumerForms.LONG_RETRIES, true), first);
+                        });
+    }
+
+    private CompletionStage<Void> send(Request request, boolean first) {
         CompletionStage<Fields> reply =
                 first ? connection.requestEarly(request) : connection.request(request);
         return reply.thenAccept(this::registered);

@@ -136,7 +136,7 @@ public final class DataSources {
         Grant topics = reader.grant(Action.SUBSCRIBE);
         return switch (QueueKind.of(name)) {
             // It may hold messages of any topic, also of patterns that it no longer has.
-            case PERSISTENT_NAME, AWAITED_EVENTS ->
+            case PERSISTENT_NAME, FUNCTION, AWAITED_EVENTS ->
                     reader.overseesAllCalls()
                             && (topics.isTotal() || (topics.isDefault() && !topics.isEmpty()));
             // A temporary queue, and so its parking queue, has one client's replies and topics.

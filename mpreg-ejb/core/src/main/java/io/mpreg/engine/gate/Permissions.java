@@ -37,6 +37,8 @@ public final class Permissions {
     /** The prefix of the subscriber groups through which topics call functions. */
     public static final String FUNCTION_GROUP = "function ";
 
+    private static final int MAX_FUNCTION_IN_GROUP = 200;
+
     private static final int MAX_SHOWN_LENGTH = 1024;
     private static final long RETRY_AFTER_MS = 1_000;
 
@@ -538,5 +540,13 @@ public final class Permissions {
     @SuppressWarnings("EnumOrdinal") // indexes a list in memory
     Grant grant(Action action) {
         return rights.present().grants().get(action.ordinal());
+    }
+
+    /** Returns the group in which the providers of a function subscribe to its topics. */
+    public static String functionGroup(String function) {
+        return FUNCTION_GROUP
+                + (function.length() <= MAX_FUNCTION_IN_GROUP
+                        ? function
+                        : function.substring(0, MAX_FUNCTION_IN_GROUP) + "#" + function.hashCode());
     }
 }

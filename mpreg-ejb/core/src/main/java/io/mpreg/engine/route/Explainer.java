@@ -55,6 +55,9 @@ final class Explainer {
         for (int i = 0; i < all.size(); i++) {
             RouteResult result = all.get(i).result(0);
             for (Target target : result.targets()) {
+                if (isSpareQueue(target.interest(), result, guarantee)) {
+                    continue;
+                }
                 if ((i == 0 || copied.test(target.interest())) && listed.add(target.interest())) {
                     latency = Math.max(latency, result.estimatedLatencyMs());
                     receivers.add(receiver(target));
@@ -103,6 +106,19 @@ final class Explainer {
     private static boolean isTrigger(Interest interest) {
         return interest.kind() == InterestKind.SUBSCRIPTION
                 && interest.id().startsWith(Permissions.FUNCTION_GROUP);
+    }
+
+    /* The queue of a function stands for it only while it has no provider, and takes no plain publication. */
+    private static boolean isSpareQueue(Interest interest, RouteResult route, Guarantee guarantee) {
+        return isTrigger(interest)
+                && interest.isOnEveryNode()
+                && (guarantee == Guarantee.FIRE_AND_FORGET
+                        || route.targets().stream()
+                                .map(Target::interest)
+                                .anyMatch(
+                                        other ->
+                                                !other.isOnEveryNode()
+                                                        && other.id().equals(interest.id())));
     }
 
     private static MpregSystem system(Interest interest) {

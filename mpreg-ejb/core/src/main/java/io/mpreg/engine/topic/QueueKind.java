@@ -19,6 +19,8 @@ import java.util.List;
 public enum QueueKind {
     /** The events that workflows wait for. */
     AWAITED_EVENTS(List.of("mpreg.durable.node."), SHARED),
+    /** The guaranteed publications that call a function. */
+    FUNCTION(List.of("mpreg.durable.function."), SHARED, SAVED, CONSUMED, OPERATED),
     PERSISTENT_NAME(List.of("mpreg.durable."), SHARED, SAVED, CONSUMED, OPERATED),
     TEMPORARY(List.of(TemporaryQueue.PREFIX), CONSUMED, OPERATED),
     /** Sends and commits for a queue in another store. */
@@ -123,6 +125,6 @@ public enum QueueKind {
 
     /** Returns whether it collects publications for a name. */
     public boolean isSubscription() {
-        return this == PERSISTENT_NAME || this == AWAITED_EVENTS;
+        return this == PERSISTENT_NAME || this == FUNCTION || this == AWAITED_EVENTS;
     }
 }

@@ -3,14 +3,17 @@ package io.mpreg.engine.system;
 import io.mpreg.api.MpregSystem;
 import io.mpreg.api.codec.Codecs;
 import io.mpreg.engine.cache.spi.InvalidationTrigger;
-import io.mpreg.engine.cluster.Cluster;
+import io.mpreg.engine.cluster.spi.ReleaseLevel;
 import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.monitor.NodeMonitor;
+import io.mpreg.engine.pubsub.spi.FunctionQueue;
 import io.mpreg.engine.queue.QueueEngine;
 import io.mpreg.engine.rpc.RpcEngine;
 import io.mpreg.engine.rpc.RpcNeighbours;
+import io.mpreg.engine.rpc.spi.DurableSettings;
 import io.mpreg.engine.rpc.spi.TriggerTopics;
 import java.util.Optional;
+import java.util.function.Function;
 
 /**
  * The calls of a node. Topics trigger them, queues store the durable ones, and the cache keeps
@@ -32,6 +35,7 @@ public record CallSystem(RpcEngine engine) implements AutoCloseable {
                 new RpcNeighbours(
                         new TriggerTopics(
                                 topics.exchange()::client,
+                                functionQueues(node, topics),
                                 settings.router().topicRpc(),
                                 settings.router().maxHops()),
                         Optional.of(queues::client),
@@ -57,13 +61,32 @@ public record CallSystem(RpcEngine engine) implements AutoCloseable {
         if (settings.cache().triggers().stream().anyMatch(InvalidationTrigger::isOfCommands)) {
             engine.publishCommandEnds();
         }
-        topics.exchange()
-                .standIns(
-                        engine.storeTriggers(
-                                node.registry(), node.cluster().map(Cluster::standing)));
+        topics.exchange().standIns(engine.storeTriggers(node.registry()));
         engine.gauges(monitor::gauge);
         monitor.activities().add(MpregSystem.RPC, engine::activities);
         return new CallSystem(engine);
+    }
+
+    private static Function<String, Optional<FunctionQueue>> functionQueues(
+            NodeServices node, TopicSystem topics) {
+        DurableSettings durable = node.settings().rpc().durable();
+        double userShare = node.settings().gate().access().userShare();
+        Function<String, FunctionQueue> queues =
+                topics.exchange()
+                        .functionQueues(
+                                new FunctionQueue.Limits(
+                                        durable.maxCalls(),
+                                        (int) Math.ceil(durable.maxCalls() * userShare),
+                                        node.settings().queue().maxBytes(),
+                                        durable.resultTime(),
+                                        Optional.of(durable.lifetime())
+                                                .filter(time -> durable.dropsTriggered())));
+        return function ->
+                node.cluster()
+                                .map(cluster -> cluster.releaseGate().hasReached(ReleaseLevel.V0_5))
+                                .orElse(true)
+                        ? Optional.of(queues.apply(function))
+                        : Optional.empty();
     }
 
     @Override

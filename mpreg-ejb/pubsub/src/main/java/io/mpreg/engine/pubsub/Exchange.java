@@ -23,6 +23,7 @@ import io.mpreg.engine.pubsub.publish.MemoryPressure;
 import io.mpreg.engine.pubsub.publish.Publisher;
 import io.mpreg.engine.pubsub.publish.UnguaranteedCopies;
 import io.mpreg.engine.pubsub.spi.Drop;
+import io.mpreg.engine.pubsub.spi.FunctionQueue;
 import io.mpreg.engine.pubsub.spi.PatternSet;
 import io.mpreg.engine.pubsub.spi.PubSubSettings;
 import io.mpreg.engine.pubsub.spi.PublicationExport;
@@ -217,6 +218,11 @@ public final class Exchange implements AutoCloseable {
     /** Returns the subscriptions of the node itself that collect on disk; empty without queues. */
     public Optional<TopicCollector.Source> collectors() {
         return persistent.map(PersistentNames::collectors);
+    }
+
+    /** Returns the queues of functions by their names. It needs queues. */
+    public Function<String, FunctionQueue> functionQueues(FunctionQueue.Limits limits) {
+        return persistent.orElseThrow().functions(limits);
     }
 
     /** Returns the counts since the start. */

@@ -3,6 +3,7 @@ package io.mpreg.engine.rpc;
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.Registration;
+import io.mpreg.api.edition.EditionOption;
 import io.mpreg.api.rpc.FunctionHandler;
 import io.mpreg.api.rpc.FunctionSpec;
 import io.mpreg.engine.gate.Action;
@@ -23,6 +24,7 @@ import io.mpreg.wire.text.LogText;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
@@ -43,6 +45,7 @@ final class ClientFunctions {
     private final ClientContext owner;
     private final @Nullable FunctionCatalog catalog;
     private final Set<Provided> provided = ConcurrentHashMap.newKeySet();
+    private volatile CompletableFuture<?> bound = CompletableFuture.completedFuture(true);
 
     ClientFunctions(
             RpcHost host,
@@ -79,22 +82,48 @@ final class ClientFunctions {
 
     /** Registers a function of this process, whose owner learns of a withdrawal from the log. */
     Registration register(FunctionSpec spec, FunctionHandler handler) {
-        return register(
-                spec,
-                handler,
-                why -> LOG.log(System.Logger.Level.WARNING, "{0}", LogText.of(why.toString())));
+        Registration registration =
+                watch(
+                        spec,
+                        owner.codec().edition().has(EditionOption.LONG_RETRIES),
+                        handler,
+                        why ->
+                                LOG.log(
+                                        System.Logger.Level.WARNING,
+                                        "{0}",
+                                        LogText.of(why.toString())));
+        topics.bind(spec, owner.caller());
+        return registration;
     }
 
+    /** Registers a function without blocking. Its queue is there when {@link #bound} completes. */
     Registration register(
-            FunctionSpec spec, FunctionHandler handler, Consumer<MpregException> revoked) {
+            FunctionSpec spec,
+            boolean longRetries,
+            FunctionHandler handler,
+            Consumer<MpregException> revoked) {
+        Registration registration = watch(spec, longRetries, handler, revoked);
+        bound = topics.bindAsync(spec, owner.caller());
+        return registration;
+    }
+
+    CompletableFuture<?> bound() {
+        return bound;
+    }
+
+    private Registration watch(
+            FunctionSpec spec,
+            boolean longRetries,
+            FunctionHandler handler,
+            Consumer<MpregException> revoked) {
         return WatchedFunction.open(
                 owner.permissions(),
                 () -> authorize(spec),
-                () -> provide(spec, handler),
+                () -> provide(spec, longRetries, handler),
                 why -> revoked.accept(withdrawn(spec, why)));
     }
 
-    private Registration provide(FunctionSpec spec, FunctionHandler handler) {
+    private Registration provide(FunctionSpec spec, boolean longRetries, FunctionHandler handler) {
         if (requests.isClosed()) {
             throw OpenRequests.stopping();
         }
@@ -127,7 +156,7 @@ final class ClientFunctions {
                     Map.of("function", spec.name(), "version", spec.version()));
         }
         Provider provider = providers.createLocal(descriptor, owner, handler, host);
-        Registered registered = new Registered(provider, entry);
+        Registered registered = new Registered(provider, entry, longRetries);
         try {
             if (catalog == null) {
                 providers.add(provider, permissions);
@@ -150,10 +179,12 @@ final class ClientFunctions {
 
         private final Provider provider;
         private final Provided entry;
+        private final boolean longRetries;
         private @Nullable Runnable closeTrigger;
         private final AtomicBoolean closed = new AtomicBoolean();
 
-        Registered(Provider provider, Provided entry) {
+        Registered(Provider provider, Provided entry, boolean longRetries) {
+            this.longRetries = longRetries;
             this.provider = provider;
             this.entry = entry;
         }
@@ -162,7 +193,7 @@ final class ClientFunctions {
         synchronized void updateTrigger() {
             boolean serves = !closed.get() && providers.suspension(provider).isEmpty();
             if (serves && closeTrigger == null) {
-                closeTrigger = topics.open(provider.descriptor(), owner);
+                closeTrigger = topics.open(provider.descriptor(), owner, longRetries);
             } else if (!serves && closeTrigger != null) {
                 closeTrigger.run();
                 closeTrigger = null;

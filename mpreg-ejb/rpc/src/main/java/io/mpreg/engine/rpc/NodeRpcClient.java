@@ -26,7 +26,6 @@ import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.route.Router;
 import io.mpreg.engine.rpc.cluster.ClusterRpc;
 import io.mpreg.engine.rpc.durable.KeptCalls;
-import io.mpreg.engine.rpc.history.TriggeredCalls;
 import io.mpreg.engine.rpc.provider.Providers;
 import io.mpreg.engine.rpc.run.OpenRequest;
 import io.mpreg.engine.rpc.run.OpenRequests;
@@ -36,6 +35,7 @@ import io.mpreg.engine.topic.TopicName;
 import io.mpreg.engine.topic.TopicPattern;
 import io.mpreg.engine.traffic.TrafficMeter;
 import io.mpreg.wire.rpc.CallScope;
+import io.mpreg.wire.rpc.TriggeredCalls;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -256,14 +256,19 @@ final class NodeRpcClient implements SessionRpc {
 
     @Override
     public Registration registerHere(
-            FunctionSpec spec, FunctionHandler handler, Consumer<MpregException> revoked) {
-        return registry.register(spec, handler, revoked);
+            FunctionSpec spec,
+            boolean longRetries,
+            FunctionHandler handler,
+            Consumer<MpregException> revoked) {
+        return registry.register(spec, longRetries, handler, revoked);
     }
 
     @Override
     public CompletableFuture<?> announced() {
         CompletableFuture<?> here =
-                cluster == null ? CompletableFuture.completedFuture(true) : cluster.announced();
+                cluster == null
+                        ? registry.bound()
+                        : CompletableFuture.allOf(registry.bound(), cluster.announced());
         Optional<Router.OtherClusters> others = router.otherClusters();
         return others.isEmpty() ? here : CompletableFuture.allOf(here, others.get().announceAll());
     }
@@ -346,7 +351,7 @@ final class NodeRpcClient implements SessionRpc {
 
     private RpcRequest checked(RpcRequest request, boolean stored) {
         CallRights.authorizeCall(context.permissions(), request, stored);
-        if (stored && TriggeredCalls.includes(request)) {
+        if (TriggeredCalls.includes(request)) {
             throw MpregRequestException.field(
                     "requestId", "its form is reserved for the calls that publications cause");
         }

@@ -3,7 +3,6 @@ package io.mpreg.engine.rpc;
 import io.mpreg.api.NodeInfo;
 import io.mpreg.api.rpc.FunctionReport;
 import io.mpreg.api.rpc.RpcRequest;
-import io.mpreg.engine.cluster.spi.Standing;
 import io.mpreg.engine.event.SeriesSender;
 import io.mpreg.engine.gate.CallRights;
 import io.mpreg.engine.gate.Caller;
@@ -214,16 +213,15 @@ public final class RpcEngine implements AutoCloseable {
     }
 
     private ClusterRpc join(RpcNeighbours.Members members, KeptCalls kept) {
-        return new ClusterRpc(
-                host, members.cluster(), providers, kept, members.leaders(), topics, own);
+        return new ClusterRpc(host, members.cluster(), providers, kept, members.leaders(), own);
     }
 
-    /** Keeps the topic triggers in a registry, before the cluster starts. */
-    public StandIns storeTriggers(Registry registry, Optional<Standing> standing) {
+    /** Follows the topic triggers of 0.4.0 in a registry, before the cluster starts. */
+    public StandIns storeTriggers(Registry registry) {
         if (cluster != null) {
             cluster.markIn(registry);
         }
-        return topics.storeIn(registry, standing);
+        return topics.storeIn(registry);
     }
 
     /** Creates the RPC operations of one client, which owns the functions it registers. */

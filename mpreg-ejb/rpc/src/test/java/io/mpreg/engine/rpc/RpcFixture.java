@@ -26,6 +26,7 @@ import io.mpreg.engine.monitor.MonitorSettings;
 import io.mpreg.engine.monitor.NodeMonitor;
 import io.mpreg.engine.pubsub.Exchange;
 import io.mpreg.engine.pubsub.ExchangeNeighbours;
+import io.mpreg.engine.pubsub.spi.FunctionQueue;
 import io.mpreg.engine.pubsub.spi.PubSubSettings;
 import io.mpreg.engine.queue.QueueEngine;
 import io.mpreg.engine.queue.spi.QueueEngineSettings;
@@ -141,12 +142,29 @@ public final class RpcFixture {
                         new ExchangeNeighbours(
                                 Optional.of(queueing::nonCreating),
                                 Optional.empty(),
-                                Optional.empty(),
+                                Optional.of(
+                                        queueing.subscriptions(
+                                                new ClientContext(
+                                                        Caller.NODE,
+                                                        codec,
+                                                        new Gate(GateSettings.defaults()),
+                                                        scheduler))),
                                 Optional.empty()));
         startEngine(
                 RpcSettings.defaults(),
                 monitor,
-                new TriggerTopics(exchange::client, triggers, 10),
+                new TriggerTopics(
+                        exchange::client,
+                        exchange.functionQueues(
+                                        new FunctionQueue.Limits(
+                                                1_000,
+                                                1_000,
+                                                1 << 20,
+                                                Duration.ofDays(1),
+                                                Optional.empty()))
+                                .andThen(Optional::of),
+                        triggers,
+                        10),
                 ResultCache.NONE);
         ClientContext context = context("test");
         client = engine.client(context);

@@ -173,22 +173,22 @@ class CallsAndTopicsTest extends ClusterFixture {
     }
 
     @Test
-    void refusedMessagesDoNotPileUp() {
+    void aRefusedMessageCallsNothing() {
         keys.put("mpreg.rpc.durable-calls", "1");
         nodes.start("d");
-        hold("d", TRIGGERED);
-        Publication large =
-                Publication.on("in")
-                        .payload("x".repeat(900_000))
-                        .guarantee(Guarantee.AT_LEAST_ONCE);
-        for (int i = 0; i < 25; i++) {
-            nodes.client("d").topics().publishAsync(large);
+        Registration busy = serve("d", TRIGGERED);
+        busy.close();
+        for (int i = 0; i < 10; i++) {
+            nodes.client("d")
+                    .topics()
+                    .publishAsync(Publication.on("in").guarantee(Guarantee.AT_LEAST_ONCE));
+            pass(20);
         }
-        pass(20);
-        assertThat(
-                        ((Number) nodes.client("d").monitor().metrics().get("rpc.triggers.lost"))
-                                .intValue())
-                .isBetween(1, 23);
+        List<Object> heard = listen("out");
+        serve("d", TRIGGERED);
+        pass(20_000);
+
+        assertThat(heard).hasSize(1);
     }
 
     @Test

@@ -24,7 +24,9 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Guaranteed messages from function to function, on a node with room for one workflow. */
+/**
+ * Guaranteed messages from function to function, on a node with room for one call of each function.
+ */
 @Tag("slow")
 class ChainedCallsTest {
     private static final FunctionSpec SECOND = FunctionSpec.named("second").topics("next");
@@ -82,7 +84,7 @@ class ChainedCallsTest {
     void aFullReserveRefusesTheFunction() {
         blockSecond();
         Publication large = NEXT.payload("x".repeat(400_000)).header(Headers.CHAIN, "first");
-        for (int i = 0; i < 3; i++) {
+        for (int i = 0; i < 4; i++) {
             nodes.await(publish(large));
         }
 
@@ -91,7 +93,7 @@ class ChainedCallsTest {
     }
 
     @Test
-    void neitherAPublisherNorAWorkflowGetsTheReserve() {
+    void aFullFunctionRefusesItsPublishersButNoWorkflow() {
         blockSecond();
         nodes.await(publish(NEXT));
         RpcRequest workflow =
@@ -100,8 +102,7 @@ class ChainedCallsTest {
 
         assertThatThrownBy(() -> nodes.await(publish(NEXT)))
                 .hasCauseInstanceOf(MpregLimitException.class);
-        assertThatThrownBy(() -> nodes.await(rpc().submitAsync(workflow)))
-                .hasCauseInstanceOf(MpregLimitException.class);
+        assertThat(nodes.await(rpc().submitAsync(workflow))).isNotEmpty();
     }
 
     @Test

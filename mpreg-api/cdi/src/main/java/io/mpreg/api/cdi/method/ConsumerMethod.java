@@ -23,6 +23,7 @@ import io.mpreg.api.queue.MpregConsumer;
 import io.mpreg.api.queue.MpregReplicas;
 import io.mpreg.api.queue.MpregThrottle;
 import io.mpreg.api.queue.QueueClient;
+import io.mpreg.api.rpc.MpregFunction;
 import io.mpreg.api.schedule.MpregSchedule;
 import io.mpreg.api.stream.MpregStream;
 import io.mpreg.api.topic.SharedSubscription;
@@ -113,7 +114,9 @@ record ConsumerMethod(
                         method,
                         "the method is no @MpregConsumer; add that annotation, which names the stream");
             }
+            MpregFunction function = found.read(MpregFunction.class);
             if (found.has(MpregTransactions.class)
+                    && (function == null || function.topics().length == 0)
                     && !found.has(SharedSubscription.class)
                     && !found.has(Produces.class)
                     && !scheduled) {

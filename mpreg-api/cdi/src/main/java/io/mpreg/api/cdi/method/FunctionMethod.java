@@ -1,7 +1,5 @@
 package io.mpreg.api.cdi.method;
 
-import io.mpreg.api.ErrorCode;
-import io.mpreg.api.MpregException;
 import io.mpreg.api.MpregRequestException;
 import io.mpreg.api.Registration;
 import io.mpreg.api.cdi.bean.BeanInvoker;
@@ -11,34 +9,27 @@ import io.mpreg.api.cdi.definition.DefinitionErrors;
 import io.mpreg.api.cdi.definition.MethodSignature;
 import io.mpreg.api.cdi.node.NodeTracker;
 import io.mpreg.api.cdi.node.TrackedRegistration;
-import io.mpreg.api.cdi.security.Callers;
 import io.mpreg.api.cdi.security.MethodGuard;
-import io.mpreg.api.rpc.CurrentCall;
+import io.mpreg.api.cdi.transaction.ApplicationTransactions;
+import io.mpreg.api.cdi.transaction.ConsumerTransaction;
 import io.mpreg.api.rpc.FunctionSpec;
 import io.mpreg.api.rpc.MpregFunction;
-import io.mpreg.api.rpc.RpcContext;
-import io.mpreg.api.spi.Identity;
-import io.mpreg.api.spi.Outage;
-import io.mpreg.api.spi.RootCause;
 import io.mpreg.client.Receiver;
-import io.mpreg.concurrent.Futures;
 import io.mpreg.wire.DurationText;
 import io.mpreg.wire.name.TopicGrammar;
 import io.mpreg.wire.name.Version;
-import io.mpreg.wire.rpc.CallDenial;
 import jakarta.enterprise.inject.spi.Bean;
 import java.lang.reflect.Method;
 import java.time.Duration;
-import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CompletionException;
-import java.util.concurrent.CompletionStage;
-import java.util.concurrent.Future;
-import org.jspecify.annotations.Nullable;
 
 /** A method with {@link MpregFunction}. */
 record FunctionMethod(
-        Bean<?> bean, MethodGuard guard, MethodSignature signature, MpregFunction annotation)
+        Bean<?> bean,
+        MethodGuard guard,
+        MethodSignature signature,
+        MpregFunction annotation,
+        ConsumerTransaction transaction)
         implements ServedMethod {
     private static final System.Logger LOG = System.getLogger(FunctionMethod.class.getName());
 
@@ -46,7 +37,8 @@ record FunctionMethod(
     private static final String RESERVED_PREFIX = "mpreg.";
 
     /** Validates a method and returns its function, if it is one. */
-    static Optional<ServedMethod> of(BeanMethod found, DefinitionErrors problems) {
+    static Optional<ServedMethod> of(
+            BeanMethod found, ApplicationTransactions transactions, DefinitionErrors problems) {
         Method method = found.method();
         MpregFunction function = found.read(MpregFunction.class);
         if (function == null) {
@@ -66,7 +58,15 @@ record FunctionMethod(
                 .map(
                         signature ->
                                 new FunctionMethod(
-                                        found.bean(), found.guard(), signature, function));
+                                        found.bean(),
+                                        found.guard(),
+                                        signature,
+                                        function,
+                                        ConsumerTransaction.byEdition(
+                                                transactions,
+                                                found.bean(),
+                                                found.type(),
+                                                found.annotated())));
     }
 
     private static void checkFunction(MpregFunction function) {
@@ -107,6 +107,11 @@ record FunctionMethod(
     }
 
     @Override
+    public Optional<ConsumerTransaction> around() {
+        return Optional.of(transaction).filter(any -> annotation.topics().length > 0);
+    }
+
+    @Override
     public MethodRole role() {
         return MethodRole.FUNCTION;
     }
@@ -116,24 +121,13 @@ record FunctionMethod(
             BeanInvoker invoker, CallsInFlight running, NodeTracker node, Receiver receiver) {
         receiver.maxRunTime(node.application().settings().maxRunTime());
         FunctionSpec spec = spec(node.application().settings().dev());
-        ArgumentBinder arguments = new ArgumentBinder(annotation.value(), signature);
+        FunctionCalls calls = new FunctionCalls(this, invoker, running, node, receiver);
         return new TrackedRegistration<>(
                 "function "
                         + annotation.value()
                         + " of "
                         + DefinitionErrors.name(signature.method()),
-                (client, id) ->
-                        client.rpc()
-                                .register(
-                                        spec,
-                                        context ->
-                                                call(
-                                                        context,
-                                                        arguments,
-                                                        invoker,
-                                                        running,
-                                                        node.callers(),
-                                                        receiver)));
+                (client, id) -> client.rpc().register(spec, calls));
     }
 
     private FunctionSpec spec(boolean dev) {
@@ -165,95 +159,5 @@ record FunctionMethod(
             return spec;
         }
         return kept.isPresent() && !dev ? spec.cacheable(kept.get(), annotation.cacheTags()) : spec;
-    }
-
-    private @Nullable Object call(
-            RpcContext context,
-            ArgumentBinder arguments,
-            BeanInvoker invoker,
-            CallsInFlight running,
-            Callers callers,
-            Receiver receiver)
-            throws Exception {
-        if (!running.enter()) {
-            throw MpregException.of(
-                    ErrorCode.PROVIDER_UNREACHABLE,
-                    "the application that provides " + annotation.value() + " is stopping");
-        }
-        boolean later = false;
-        receiver.callBegins();
-        try {
-            Identity caller = guard.admit(context, callers);
-            Object result =
-                    guard.call(
-                            caller,
-                            callers,
-                            () ->
-                                    CurrentCall.with(
-                                            context, () -> invoker.call(arguments.bind(context))));
-            if (result instanceof CompletionStage<?> stage) {
-                later = true;
-                return running.untilAbandoned(stage)
-                        .handle((answer, failure) -> ended(answer, failure, running, receiver));
-            }
-            Object value = result instanceof Future<?> future ? running.valueOf(future) : result;
-            receiver.worked();
-            return value;
-        } catch (Exception | Error e) {
-            MpregException lost = asLost(e, running, receiver);
-            if (lost != null) {
-                throw lost;
-            }
-            throw e;
-        } finally {
-            receiver.callReturned();
-            if (!later) {
-                running.leave();
-            }
-        }
-    }
-
-    private @Nullable Object ended(
-            @Nullable Object value,
-            @Nullable Throwable failure,
-            CallsInFlight running,
-            Receiver receiver) {
-        try {
-            if (failure == null) {
-                receiver.worked();
-                return value;
-            }
-            MpregException lost = asLost(failure, running, receiver);
-            throw failure instanceof CompletionException wrapped && lost == null
-                    ? wrapped
-                    : new CompletionException(lost == null ? failure : lost);
-        } finally {
-            running.leave();
-        }
-    }
-
-    /**
-     * Returns the loss of the provider for a failure that is not the function's, so that a stored
-     * request runs again and an idempotent call goes to another provider.
-     */
-    private @Nullable MpregException asLost(
-            Throwable failure, CallsInFlight running, Receiver receiver) {
-        boolean stopping = running.isStopping() && !CallDenial.is(failure);
-        Outage outage = Outage.of(failure);
-        receiver.failed(Futures.unwrap(failure));
-        // A caller may catch the exception of Fault Tolerance by its type.
-        if (!stopping && (outage == Outage.NONE || outage == Outage.CALL_REFUSED)) {
-            return null;
-        }
-        return MpregException.of(
-                ErrorCode.PROVIDER_UNREACHABLE,
-                "the application that provides "
-                        + annotation.value()
-                        + " "
-                        + (stopping ? "has stopped during the call" : outage.predicate())
-                        + ": "
-                        + RootCause.describe(Futures.unwrap(failure)),
-                Map.of(),
-                failure);
     }
 }

@@ -67,7 +67,7 @@ public final class ServedMethods {
                         .toList();
         leaders.inspect(methods, problems);
         for (BeanMethod one : methods) {
-            FunctionMethod.of(one, problems).ifPresent(found::add);
+            FunctionMethod.of(one, transactions, problems).ifPresent(found::add);
             DeclaredSelector.check(one, problems);
             SubscriberMethod.of(one, transactions, observed, problems).ifPresent(found::add);
             ConsumerMethod.of(one, queues, transactions, observed, problems).ifPresent(found::add);

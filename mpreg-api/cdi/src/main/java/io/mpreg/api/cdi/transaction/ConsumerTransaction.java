@@ -10,6 +10,7 @@ import io.mpreg.api.jta.TransactionMode;
 import io.mpreg.api.queue.Delivery;
 import io.mpreg.api.queue.DeliveryListener;
 import io.mpreg.api.queue.Refusal;
+import io.mpreg.api.topic.Publication;
 import io.mpreg.wire.name.ArchiveName;
 import io.mpreg.wire.text.LogText;
 import jakarta.enterprise.inject.spi.AnnotatedMethod;
@@ -215,6 +216,18 @@ public final class ConsumerTransaction {
                     body.call();
                     return true;
                 });
+    }
+
+    /**
+     * Adds a publication to the running transaction if there is an outbox. Without one, its refusal
+     * would fail the commit and repeat the call.
+     */
+    public boolean publishByOutbox(Publication publication) {
+        boolean possible = transactions.outbox().isPresent();
+        if (possible) {
+            transactions.defer(operations -> operations.publish(publication));
+        }
+        return possible;
     }
 
     /** Returns whether it has called the work, which says whether to commit. */

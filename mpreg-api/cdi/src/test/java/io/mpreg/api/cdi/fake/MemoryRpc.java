@@ -88,7 +88,12 @@ public final class MemoryRpc {
     }
 
     /** The context methods that the tests need. */
-    private record Context(String function, List<Value> args, Map<String, Value> kwargs) {}
+    private record Context(String function, List<Value> args, Map<String, Value> kwargs) {
+        @SuppressWarnings("UnusedMethod") // called by reflection through Partial
+        String requestId() {
+            return "request";
+        }
+    }
 
     /** The client methods that the tests need. */
     @SuppressWarnings("UnusedMethod") // called by reflection through Partial

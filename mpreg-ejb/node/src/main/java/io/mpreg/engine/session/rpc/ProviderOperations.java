@@ -24,6 +24,7 @@ import io.mpreg.wire.bin.Feature;
 import io.mpreg.wire.bin.InvokeCodec;
 import io.mpreg.wire.json.Json;
 import io.mpreg.wire.json.JsonException;
+import io.mpreg.wire.queue.ConsumerForms;
 import io.mpreg.wire.rpc.FunctionFailure;
 import io.mpreg.wire.rpc.RpcForms;
 import io.mpreg.wire.text.LogText;
@@ -102,6 +103,7 @@ public final class ProviderOperations {
         Registration registration =
                 rpc.registerHere(
                         spec,
+                        fields.flag(ConsumerForms.LONG_RETRIES),
                         function::invoke,
                         why -> session.sendError(why, RpcForms.REGISTER.name()));
         function.registered(registration);

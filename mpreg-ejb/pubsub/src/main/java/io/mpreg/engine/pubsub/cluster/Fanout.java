@@ -159,7 +159,9 @@ final class Fanout implements Forwarder {
 
         Plan(UnifiedMessage message, RouteResult route, boolean blocking) {
             this.message = message;
-            this.targets = shared.prefilter.candidates(route, message);
+            this.targets =
+                    NameReceiver.withoutProviders(
+                            shared.prefilter.candidates(route, message), message);
             this.blocking = blocking;
             if (route.leavesNode() && OtherNodes.travels(message.topic())) {
                 findNodes();

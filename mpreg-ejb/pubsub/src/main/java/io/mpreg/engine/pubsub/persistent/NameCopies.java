@@ -13,6 +13,7 @@ import io.mpreg.engine.queue.spi.client.SubscriptionQueues;
 import io.mpreg.engine.route.Target;
 import io.mpreg.engine.route.TargetIndex;
 import io.mpreg.engine.route.UnifiedMessage;
+import io.mpreg.engine.topic.QueueKind;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -101,11 +102,16 @@ public final class NameCopies {
     /** Returns a committed message as the queue of a name stores it. */
     public QueueMessage copy(String queue, UnifiedMessage message, Optional<Duration> timeToLive) {
         SubscriptionQueues.Entry entry =
-                QueuedPublication.entry(
-                        message,
-                        shared.node.node(),
-                        directory.find(queue).map(name -> name.terms().coalesceBy()).orElse(null),
-                        QueueSubscription.LIVE);
+                QueueKind.of(queue) == QueueKind.FUNCTION
+                        ? FunctionName.entry(message, shared.node.node())
+                        : QueuedPublication.entry(
+                                message,
+                                shared.node.node(),
+                                directory
+                                        .find(queue)
+                                        .map(name -> name.terms().coalesceBy())
+                                        .orElse(null),
+                                QueueSubscription.LIVE);
         return new QueueMessage(
                         message.payload(),
                         entry.content().topic(),

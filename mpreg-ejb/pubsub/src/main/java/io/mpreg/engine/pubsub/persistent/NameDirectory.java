@@ -213,10 +213,6 @@ final class NameDirectory implements SubscriptionQueues.Watcher {
         return served.stream().flatMap(queue -> find(queue).stream());
     }
 
-    int servedCount() {
-        return served.size();
-    }
-
     /**
      * Returns whether a queue misses what it has no room for, instead of refusing it. That holds
      * for an orphan, and for an instance whose node is away and may never return, as long as

@@ -11,11 +11,13 @@ import io.mpreg.api.Priority;
 import io.mpreg.api.topic.SlowConsumerPolicy;
 import io.mpreg.concurrent.Futures;
 import io.mpreg.engine.cluster.spi.ErrorCodec;
+import io.mpreg.engine.gate.Permissions;
 import io.mpreg.engine.pubsub.deliver.ExchangeContext;
 import io.mpreg.engine.pubsub.deliver.ListenerAdapter;
 import io.mpreg.engine.pubsub.deliver.OtherNodes;
 import io.mpreg.engine.pubsub.deliver.StorageOutcomes;
 import io.mpreg.engine.pubsub.deliver.StorageReport;
+import io.mpreg.engine.pubsub.deliver.Subscriber;
 import io.mpreg.engine.pubsub.event.DropChunk;
 import io.mpreg.engine.pubsub.event.PendingDrops;
 import io.mpreg.engine.pubsub.event.SubscriptionOwner;
@@ -31,6 +33,7 @@ import io.mpreg.engine.route.MessageFilter;
 import io.mpreg.engine.route.MessageKind;
 import io.mpreg.engine.route.Provenance;
 import io.mpreg.engine.route.RouteReceiver;
+import io.mpreg.engine.route.Target;
 import io.mpreg.engine.route.UnifiedMessage;
 import io.mpreg.engine.time.Timers;
 import io.mpreg.engine.topic.QueueKind;
@@ -67,6 +70,10 @@ public final class NameReceiver implements RouteReceiver {
     private final NameDirectory directory;
     private final String queue;
     private final boolean internal;
+
+    /** The group of the providers, if the queue is that of a function. */
+    private final @Nullable String functionGroup;
+
     private final PendingDrops drops;
     private volatile QueueSubscription definition;
     private volatile SubscriptionTerms terms;
@@ -83,6 +90,8 @@ public final class NameReceiver implements RouteReceiver {
         this.queue = queue;
         this.internal = QueueKind.of(queue) == QueueKind.AWAITED_EVENTS;
         this.name = PersistentName.of(definition);
+        this.functionGroup =
+                definition.ofFunction() ? Permissions.functionGroup(name.name()) : null;
         this.line = new NameLine(shared, queues, queue);
         this.drops = new PendingDrops(shared.events, new DropSource(), line);
         this.definition = definition;
@@ -137,7 +146,9 @@ public final class NameReceiver implements RouteReceiver {
     /** Returns the id of the subscription on this node, or else the name. */
     @Override
     public String id() {
-        return directory.listener(queue).map(ListenerAdapter::id).orElse(name.name());
+        return functionGroup != null
+                ? functionGroup
+                : directory.listener(queue).map(ListenerAdapter::id).orElse(name.name());
     }
 
     @Override
@@ -147,8 +158,37 @@ public final class NameReceiver implements RouteReceiver {
 
     @Override
     public Optional<String> remark() {
+        if (functionGroup != null) {
+            return Optional.of("kept in queue '" + queue + "' until it has a provider");
+        }
         String filter = terms.filter().remark().map(text -> text + ", ").orElse("");
         return Optional.of(filter + REMARK + " '" + name.name() + "'");
+    }
+
+    /**
+     * Leaves out the providers of each function whose queue takes a message, because they get it
+     * from there.
+     */
+    public static List<Target> withoutProviders(List<Target> targets, UnifiedMessage message) {
+        if (message.guarantee() == Guarantee.FIRE_AND_FORGET) {
+            return targets;
+        }
+        List<Target> left = targets;
+        for (Target target : targets) {
+            if (target.interest() instanceof NameReceiver name && name.functionGroup != null) {
+                left =
+                        left.stream()
+                                .filter(
+                                        other ->
+                                                other.interest().isOnEveryNode()
+                                                        || other.interest() instanceof Subscriber
+                                                        || !other.interest()
+                                                                .id()
+                                                                .equals(name.functionGroup))
+                                .toList();
+            }
+        }
+        return left;
     }
 
     /** Returns whether the receipt of a message counts this name. */
@@ -158,6 +198,7 @@ public final class NameReceiver implements RouteReceiver {
 
     boolean wants(UnifiedMessage message) {
         return terms.wants(message)
+                && (functionGroup == null || message.guarantee() != Guarantee.FIRE_AND_FORGET)
                 && (OtherNodes.travels(message.topic()) || queues.isServed(queue));
     }
 
@@ -195,7 +236,7 @@ public final class NameReceiver implements RouteReceiver {
                                 : line.add(
                                         entry(message),
                                         outcomes.isArrival() ? WhenFull.HOLD : WhenFull.EXCEED));
-        if (internal) {
+        if (internal || functionGroup != null) {
             outcomes.expect(sent.handle((stored, failure) -> report(failure)));
         } else {
             outcomes.keeping(name.name(), sent);
@@ -235,6 +276,9 @@ public final class NameReceiver implements RouteReceiver {
     }
 
     private SubscriptionQueues.Entry entry(UnifiedMessage message) {
+        if (functionGroup != null) {
+            return FunctionName.entry(message, shared.node.node());
+        }
         return internal
                 ? directory.internal.entry(message)
                 : QueuedPublication.entry(

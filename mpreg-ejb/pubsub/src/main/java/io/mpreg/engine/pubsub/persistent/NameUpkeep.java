@@ -11,6 +11,7 @@ import io.mpreg.wire.text.LogText;
 import java.lang.System.Logger;
 import java.time.Duration;
 import java.util.Comparator;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -32,6 +33,8 @@ final class NameUpkeep {
     /** The least time for which the events of a node's requests wait for its return. */
     private static final Duration INTERNAL_LIFETIME = Duration.ofDays(14);
 
+    private static final Duration UNUSED_FUNCTION = Duration.ofDays(1);
+
     private final ExchangeContext shared;
     private final SubscriptionQueues queues;
     private final NameDirectory directory;
@@ -41,12 +44,21 @@ final class NameUpkeep {
     /** The monotonic time of the last round that has missed a node; null if none has. */
     private @Nullable Long missedAt;
 
+    private volatile Optional<Duration> callLifetime = Optional.empty();
+
     NameUpkeep(ExchangeContext shared, SubscriptionQueues queues, NameDirectory directory) {
         this.shared = shared;
         this.queues = queues;
         this.directory = directory;
         this.workers = new Scheduler(shared.platform.workers(), shared.platform, shared::isClosed);
         this.lifetime = Math.max(MIN_PAUSE_MS, Deadlines.millis(shared.settings.durableTime()));
+    }
+
+    /**
+     * Sets the time without a provider after which the queue of a function goes with its messages.
+     */
+    void dropCallsAfter(Optional<Duration> time) {
+        callLifetime = time;
     }
 
     /** Runs a round now, and further ones until the exchange closes. */
@@ -80,18 +92,20 @@ final class NameUpkeep {
         }
         boolean internal = QueueKind.of(receiver.queue()) == QueueKind.AWAITED_EVENTS;
         long allowed = internal ? Math.max(lifetime, INTERNAL_LIFETIME.toMillis()) : lifetime;
+        boolean function = receiver.definition().ofFunction();
+        boolean drops = function ? callLifetime.isPresent() : shared.settings.dropsNames();
+        if (function) {
+            allowed = Math.max(MIN_PAUSE_MS, callLifetime.orElse(UNUSED_FUNCTION).toMillis());
+        }
         boolean declared = queues.standing().isDeclared(receiver.definition());
         long idle =
                 queues.gauges(receiver.queue())
-                        .filter(
-                                gauges ->
-                                        (gauges.guaranteed() == 0 && !declared)
-                                                || shared.settings.dropsNames())
+                        .filter(gauges -> (gauges.guaranteed() == 0 && !declared) || drops)
                         .map(gauges -> gauges.idleMillis().orElse(0))
                         .orElse(0L);
         // A queue that looks empty may have older messages on a node that is away, or has just
         // returned.
-        if (missedAt != null && !shared.settings.dropsNames()) {
+        if (missedAt != null && !drops) {
             idle =
                     Math.min(
                             idle,
@@ -107,7 +121,9 @@ final class NameUpkeep {
                 internal
                         ? NameAttachments.internalLimits(shared.settings)
                         : NameAttachments.limits(shared.settings);
-        queues.change(receiver.queue(), present -> present.with(limits));
+        if (!function) {
+            queues.change(receiver.queue(), present -> present.with(limits));
+        }
         return allowed - idle;
     }
 }

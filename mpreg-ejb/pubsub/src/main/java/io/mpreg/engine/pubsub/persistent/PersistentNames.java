@@ -8,6 +8,7 @@ import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.pubsub.deliver.ExchangeContext;
 import io.mpreg.engine.pubsub.deliver.Subscriptions;
 import io.mpreg.engine.pubsub.event.SubscriptionOwner;
+import io.mpreg.engine.pubsub.spi.FunctionQueue;
 import io.mpreg.engine.pubsub.spi.LocalSubscription;
 import io.mpreg.engine.pubsub.spi.SubscriptionTerms;
 import io.mpreg.engine.pubsub.spi.SubscriptionView;
@@ -29,6 +30,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -51,6 +53,7 @@ public final class PersistentNames implements AutoCloseable {
     private final NameDirectory directory;
     private final NameAttachments seats;
     private final InternalNames internal;
+    private final NameUpkeep upkeep;
 
     /**
      * Registers the names of the present queues, and follows their changes.
@@ -77,7 +80,19 @@ public final class PersistentNames implements AutoCloseable {
         this.internal = new InternalNames(shared, queues, directory, cluster.isEmpty());
         this.seats = new NameAttachments(shared, subscriptions, queues, directory);
         queues.watch(directory);
-        new NameUpkeep(shared, queues, directory).round();
+        this.upkeep = new NameUpkeep(shared, queues, directory);
+        upkeep.round();
+    }
+
+    /** Returns the queues of functions by their names, whether they exist or not. */
+    public Function<String, FunctionQueue> functions(FunctionQueue.Limits limits) {
+        upkeep.dropCallsAfter(limits.lifetime());
+        return function ->
+                new FunctionName(
+                        shared,
+                        queues,
+                        new PersistentName(QueueSubscription.FUNCTION, function),
+                        limits);
     }
 
     /**
@@ -368,7 +383,11 @@ public final class PersistentNames implements AutoCloseable {
 
     /** Returns the number of names whose queues this node serves. */
     public int size() {
-        return directory.servedCount();
+        return (int) servedNames().count();
+    }
+
+    private Stream<NameReceiver> servedNames() {
+        return directory.served().filter(one -> !one.definition().ofFunction());
     }
 
     /** Describes the subscribers on this node, and the names without one whose queues it serves. */
@@ -387,8 +406,7 @@ public final class PersistentNames implements AutoCloseable {
                                                                         Optional.of(to.owner()),
                                                                         feed.held())));
         Stream<SubscriptionView> away =
-                directory
-                        .served()
+                servedNames()
                         .filter(
                                 one ->
                                         queues.gauges(one.queue())

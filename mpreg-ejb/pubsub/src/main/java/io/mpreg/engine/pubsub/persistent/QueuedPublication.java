@@ -53,6 +53,26 @@ final class QueuedPublication {
             @Nullable String keyHeader,
             int priority,
             @Nullable Ulid copying) {
+        // A later subscriber may coalesce by another header, which has the same values.
+        Optional<String> key =
+                keyHeader == null
+                        ? Optional.empty()
+                        : message.headers().get(keyHeader).map(value -> keyHeader + '=' + value);
+        return keyed(message, node, key, priority, copying);
+    }
+
+    /** Returns a message for a queue that orders by its key, and does not coalesce. */
+    static SubscriptionQueues.Entry ordered(
+            UnifiedMessage message, String node, Optional<String> key, int priority) {
+        return keyed(message, node, key, priority, null);
+    }
+
+    private static SubscriptionQueues.Entry keyed(
+            UnifiedMessage message,
+            String node,
+            Optional<String> key,
+            int priority,
+            @Nullable Ulid copying) {
         boolean expires = message.deadline() != UnifiedMessage.NO_DEADLINE;
         long life = expires ? Math.max(1, message.deadline() - message.timestamp()) : 0;
         String fields = message.timestamp() + " " + message.guarantee() + " " + life + " " + node;
@@ -61,11 +81,6 @@ final class QueuedPublication {
         } else if (message.priority() != Priority.NORMAL) {
             fields += " " + message.priority();
         }
-        // A later subscriber may coalesce by another header, which has the same values.
-        Optional<String> key =
-                keyHeader == null
-                        ? Optional.empty()
-                        : message.headers().get(keyHeader).map(value -> keyHeader + '=' + value);
         return new SubscriptionQueues.Entry(
                 message.id(),
                 new MessageContent(

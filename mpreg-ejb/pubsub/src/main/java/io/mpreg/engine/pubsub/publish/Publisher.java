@@ -425,6 +425,7 @@ public final class Publisher {
         shared.sequencer.lock();
         try {
             shared.prefilter.before(message);
+            standIn(message, outcomes);
             matched =
                     once(
                             message,
@@ -437,7 +438,7 @@ public final class Publisher {
                                             mayBlock(context, mayWait),
                                             false),
                             () -> repeat(message));
-            standIn(message, outcomes);
+
             blocked = shared.sequencer.isOutermost() ? shared.blockedOffers.take() : blocked;
         } finally {
             shared.sequencer.unlock();
@@ -453,7 +454,7 @@ public final class Publisher {
         return matched;
     }
 
-    /* Under the sequencer lock, so that the groups are those that the dispatch has seen. */
+    /* Under the sequencer lock, so that the groups are those that the dispatch sees. Before it, because the queue of a function may appear at any time. */
     private void standIn(UnifiedMessage message, StorageOutcomes outcomes) {
         if (message.guarantee() == Guarantee.FIRE_AND_FORGET
                 || !message.targetCluster()
@@ -589,7 +590,10 @@ public final class Publisher {
     }
 
     private int dispatch(Caller caller, UnifiedMessage message) {
-        List<Target> targets = shared.prefilter.candidates(shared.router.route(message), message);
+        List<Target> targets =
+                NameReceiver.withoutProviders(
+                        shared.prefilter.candidates(shared.router.route(message), message),
+                        message);
         int matched = 0;
         for (int i = 0; i < targets.size(); i++) {
             matched += deliver(targets.get(i), message) ? 1 : 0;

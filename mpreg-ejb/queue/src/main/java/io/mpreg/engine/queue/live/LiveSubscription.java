@@ -49,7 +49,8 @@ final class LiveSubscription {
 
     /** Returns whether the queue is below all its limits, without taking its lock. */
     boolean hasRoom() {
-        return capacity.messages().taken() < terms.limits().messages()
+        return capacity.messages().taken()
+                        < (terms.ofFunction() ? terms.limits().buffer() : terms.limits().messages())
                 && capacity.bytes().taken() < terms.limits().bytes()
                 && capacity.hasMemory(unreserved.get() + 1);
     }
@@ -68,13 +69,13 @@ final class LiveSubscription {
      */
     void admit(PendingSend send, boolean beyondLimits) {
         DeliveryTerms message = send.message.head().terms();
-        // Limits apply only to new publications, which have the priority LIVE. Any other message
+        // Limits apply only to new publications, whose priority is at most LIVE. Any other message
         // was accepted earlier and is only transferred here, so a refusal would lose it. A repeated
         // send to a replicated queue may be stored already, so a refusal could wrongly tell the
         // sender that it is not.
         boolean checked =
                 !beyondLimits
-                        && message.priority() == QueueSubscription.LIVE
+                        && message.priority() <= QueueSubscription.LIVE
                         && !(send.message.origin().repeat() && queue.settings().replicas() > 1);
         if (checked && !capacity.hasMemory(unreserved.get() + 1)) {
             throw lackOfMemory();

@@ -41,7 +41,13 @@ public record QueueSubscription(
     /** The one of these names that belongs to no node in particular. */
     public static final String OF_CLUSTER = "awaited-events";
 
-    /** The priority of publications. Older messages that come later get higher ones. */
+    /** The owner of the names that collect for functions, which is that of no caller. */
+    public static final String FUNCTION = "function";
+
+    /**
+     * The priority of publications; for a function, of the most urgent ones. Older messages that
+     * come later get higher ones.
+     */
     public static final int LIVE = 0;
 
     /** Only the crash of a subscriber's node counts as an attempt. */
@@ -53,6 +59,11 @@ public record QueueSubscription(
     public QueueSubscription {
         patterns = List.copyOf(patterns);
         filter = Map.copyOf(filter);
+    }
+
+    /** Returns whether it collects for a function, whose calls run in parallel. */
+    public boolean ofFunction() {
+        return owner.equals(FUNCTION);
     }
 
     public QueueSubscription onNode(String other) {
@@ -98,7 +109,7 @@ public record QueueSubscription(
                 limits.dedupeWindow(),
                 true,
                 Durability.DISK,
-                true,
+                !ofFunction(),
                 Duration.ZERO,
                 replicas);
     }

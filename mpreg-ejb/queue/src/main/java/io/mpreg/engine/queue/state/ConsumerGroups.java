@@ -5,6 +5,7 @@ import io.mpreg.api.MpregException;
 import io.mpreg.api.MpregLimitException;
 import io.mpreg.api.queue.QueueType;
 import io.mpreg.engine.queue.spi.BrowsePosition;
+import io.mpreg.engine.queue.spi.QueueSubscription;
 import io.mpreg.engine.queue.spi.StoredQueue;
 import io.mpreg.engine.queue.state.ConsumerState.Seat;
 import io.mpreg.engine.time.Deadlines;
@@ -51,7 +52,7 @@ public final class ConsumerGroups {
         this.ranks = new ConsumerRanks(queue.name());
         this.byPriority = queue.settings().type() == QueueType.PRIORITY;
         this.singleActive = queue.settings().singleActive();
-        this.ordersByKey = queue.subscription().isEmpty();
+        this.ordersByKey = queue.subscription().map(QueueSubscription::ofFunction).orElse(true);
         this.paused = queue.paused();
         for (StoredQueue.StoredGroup group : queue.groups()) {
             add(group.bit(), group.name().orElse(null), now);

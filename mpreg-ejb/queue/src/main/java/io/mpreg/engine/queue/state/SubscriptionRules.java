@@ -5,6 +5,7 @@ import io.mpreg.api.Guarantee;
 import io.mpreg.api.Headers;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.MpregLimitException;
+import io.mpreg.api.Priority;
 import io.mpreg.api.Ulid;
 import io.mpreg.api.topic.SlowConsumerPolicy;
 import io.mpreg.engine.queue.capacity.QueueCapacity;
@@ -51,6 +52,7 @@ import org.jspecify.annotations.Nullable;
 public final class SubscriptionRules {
 
     private static final long RETRY_AFTER_MS = 1_000;
+
     private static final Comparator<Copy> BY_AGE =
             Comparator.<Copy>comparingInt(copy -> -copy.terms.priority())
                     .thenComparingLong(copy -> copy.order);
@@ -61,6 +63,7 @@ public final class SubscriptionRules {
     private final QueueStep step;
     private final Consumer<ConsumerState> detach;
     private final QueueCapacity capacity;
+    private final CallLimits calls;
     private QueueSubscription terms;
 
     /** True if no message may pass one that waits for its next try. */
@@ -112,6 +115,7 @@ public final class SubscriptionRules {
         this.step = step;
         this.detach = detach;
         this.capacity = capacity;
+        this.calls = new CallLimits(capacity);
     }
 
     public void configure(QueueSubscription changed) {
@@ -123,6 +127,10 @@ public final class SubscriptionRules {
      * step.
      */
     public void admit(DeliveryTerms message, Headers headers) {
+        if (terms.ofFunction()) {
+            calls.admit(terms, headers);
+            return;
+        }
         SubscriptionLimits limits = terms.limits();
         boolean full =
                 isDroppable(message)
@@ -183,6 +191,7 @@ public final class SubscriptionRules {
             droppable.add(copy);
         } else if (copy.state.hasEnded()) {
             labels.remove(copy);
+            calls.ended(copy);
         }
     }
 
@@ -192,6 +201,11 @@ public final class SubscriptionRules {
      * @param content null if the copy was recovered or moved here
      */
     void added(Copy copy, @Nullable MessageContent content) {
+        if (terms.ofFunction()) {
+            // All its messages are guaranteed, and its keys order them.
+            calls.added(copy, content == null ? Headers.NONE : content.headers());
+            return;
+        }
         Optional<String> key = copy.terms.orderingKey();
         if (content != null && (isDroppable(copy.terms) || key.isPresent() || copy.expires())) {
             labels.put(copy, new Label(content.topic(), content.headers().correlationId()));
@@ -362,6 +376,9 @@ public final class SubscriptionRules {
      * priority that puts it behind the older messages here, and ahead of those that began later.
      */
     public LongToIntFunction priorityByAge() {
+        if (terms.ofFunction()) {
+            return sentAt -> Priority.values().length;
+        }
         NavigableMap<Integer, Long> oldest = new TreeMap<>();
         copies.waiting()
                 .forEach(copy -> oldest.merge(copy.terms.priority(), copy.sentAt, Math::min));

@@ -12,7 +12,6 @@ import io.mpreg.engine.rpc.provider.Providers;
 import io.mpreg.engine.rpc.run.OpenRequests;
 import io.mpreg.engine.rpc.spi.RequestMoves;
 import io.mpreg.engine.rpc.spi.RpcHost;
-import io.mpreg.engine.rpc.trigger.TopicTriggers;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
@@ -44,7 +43,6 @@ public final class ClusterRpc {
             Providers providers,
             KeptCalls durable,
             QueueLeaders leaders,
-            TopicTriggers triggers,
             ClientContext own) {
         OpenRequests open = durable.services().requests();
         this.host = host;
@@ -57,9 +55,7 @@ public final class ClusterRpc {
                                 cluster.settings().laneBytes(), host.requestMemory()));
         outgoing = new OutgoingCalls(cluster, outboxes, host.platform().clock());
         incoming = new IncomingCalls(host, cluster, outboxes, providers, open.resultCache());
-        functions =
-                new FunctionCatalog(
-                        host, cluster, providers, outgoing, triggers::appearedElsewhere);
+        functions = new FunctionCatalog(host, cluster, providers, outgoing);
         ClientContext answering =
                 new ClientContext(own.caller(), own.codec(), own.gate(), cluster.workers());
         replicated = new ReplicatedCalls(cluster, leaders, durable, answering);
@@ -76,7 +72,7 @@ public final class ClusterRpc {
                         host.platform().clock());
         this.stores = new ClusterStores(cluster, durable.own(), replicated);
         listing = new ClusterListing(cluster, replicated);
-        triggers.yieldTo(functions::isProvidedElsewhere);
+
         open.nameNodeInIds();
         QueryAnswers answers = new QueryAnswers(open, durable::own, answering);
         cluster.questions()

@@ -16,7 +16,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
-import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -37,7 +36,6 @@ public final class FunctionCatalog {
     private final Cluster cluster;
     private final Providers providers;
     private final OutgoingCalls calls;
-    private final Consumer<String> appeared;
 
     // Guarded by this.
     private final Map<String, Listed> byKey = new HashMap<>();
@@ -51,22 +49,12 @@ public final class FunctionCatalog {
                         .thenComparing(Listed::key);
     }
 
-    /**
-     * Creates the catalog.
-     *
-     * @param appeared takes the name of each function that another node begins to provide
-     */
-    FunctionCatalog(
-            RpcHost host,
-            Cluster cluster,
-            Providers providers,
-            OutgoingCalls calls,
-            Consumer<String> appeared) {
+    FunctionCatalog(RpcHost host, Cluster cluster, Providers providers, OutgoingCalls calls) {
         this.host = host;
         this.cluster = cluster;
         this.providers = providers;
         this.calls = calls;
-        this.appeared = appeared;
+
         providers.all().forEach(builtIn -> announce(builtIn, true, () -> {}));
         cluster.catalog().watch(KIND, this::changed);
     }
@@ -117,11 +105,6 @@ public final class FunctionCatalog {
         unlist(key(provider));
     }
 
-    /** Returns whether another node serves a function. */
-    synchronized boolean isProvidedElsewhere(String function) {
-        return serving(byName, function).anyMatch(listed -> !listed.provider.reach().isLocal());
-    }
-
     private Stream<Listed> serving(Map<String, SortedSet<Listed>> index, String key) {
         SortedSet<Listed> all = index.get(key);
         return all == null
@@ -162,7 +145,6 @@ public final class FunctionCatalog {
             index(new Listed(key, provider, entry, () -> {}));
             providers.list(provider);
         }
-        appeared.accept(entry.descriptor().name());
     }
 
     private void index(Listed listed) {

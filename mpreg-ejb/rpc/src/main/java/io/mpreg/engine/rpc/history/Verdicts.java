@@ -38,7 +38,8 @@ public final class Verdicts {
     private static final int LOGGED_TRIES = 10;
     private static final int DETAIL_BYTES = 24 << 10;
 
-    private static final Set<ErrorCode> OBSTACLES =
+    /** The failures of a try that say nothing about its call. */
+    public static final Set<ErrorCode> OBSTACLES =
             Set.of(
                     ErrorCode.UNKNOWN_FUNCTION,
                     ErrorCode.PROVIDER_UNREACHABLE,

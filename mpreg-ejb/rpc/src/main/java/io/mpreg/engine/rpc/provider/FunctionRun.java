@@ -308,6 +308,9 @@ final class FunctionRun implements AwaitedCallback {
                 && typed.code() == ErrorCode.PROVIDER_UNREACHABLE) {
             return new AttemptEnd.Lost(ThrownFailures.message(cause), true);
         }
+        if (attempt.invocation().step()) {
+            attempt.threw(cause);
+        }
         FunctionFailure failure = ThrownFailures.of(cause);
         // An MpregException and a refusal are expected and explain themselves.
         if (!(cause instanceof MpregException) && failure.kind() != FunctionFailure.Kind.REFUSAL) {

@@ -292,6 +292,11 @@ final class CommandRun implements Attempt.Listener {
         }
     }
 
+    /** Returns the exception of its last attempt, if that has run in this process. */
+    Optional<Throwable> thrown() {
+        return Optional.ofNullable(attempt).map(Attempt::thrown);
+    }
+
     /** Reports the end of the command to the monitor and to its topics. */
     void announce(CommandEnd end) {
         if (owner.request.progress()) {

@@ -33,6 +33,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
@@ -95,10 +96,19 @@ public final class OpenRequests {
 
     /** Checks a request and starts it. */
     public OpenRequest accept(RpcRequest request, ClientContext caller) {
-        if (closed) {
-            throw stopping();
-        }
-        OpenRequest execution = create(request, caller);
+        return begin(create(request, caller, false));
+    }
+
+    /**
+     * Makes one try of a single call from a queue. As for a step, its time begins when its function
+     * does.
+     */
+    public CompletableFuture<QueuedTry> tryQueued(RpcRequest request, ClientContext caller) {
+        SingleCall call = (SingleCall) begin(create(request, caller, true));
+        return call.result().thenApply(result -> call.tried());
+    }
+
+    private OpenRequest begin(OpenRequest execution) {
         enter(execution);
         try {
             execution.begin();
@@ -112,7 +122,10 @@ public final class OpenRequests {
         return execution;
     }
 
-    private OpenRequest create(RpcRequest given, ClientContext caller) {
+    private OpenRequest create(RpcRequest given, ClientContext caller, boolean queued) {
+        if (closed) {
+            throw stopping();
+        }
         RpcRequest request = given.deadline().isEmpty() ? given : withinDeadline(given);
         if (SingleCall.suits(request)) {
             checkTerms(request, caller);
@@ -121,7 +134,7 @@ public final class OpenRequests {
             Optional<CallArguments> arguments = SingleCallPlanner.arguments(command, caller);
             if (arguments.isPresent()) {
                 return new SingleCall(
-                        services, caller, request, plan, arguments.get(), this::ended);
+                        services, caller, request, plan, arguments.get(), queued, this::ended);
             }
         }
         Graph graph = check(request, caller);

@@ -10,6 +10,7 @@ import io.mpreg.engine.rpc.graph.CommandEnd;
 import io.mpreg.engine.rpc.graph.CommandPlan;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
@@ -24,6 +25,7 @@ final class SingleCall extends OpenRequest {
     private final CommandRun run;
     private final CallArguments arguments;
     private final long weight;
+    private final boolean queued;
 
     /** Null unless the arguments are large enough to be accounted for. */
     private final @Nullable RequestMemory memory;
@@ -34,9 +36,11 @@ final class SingleCall extends OpenRequest {
             RpcRequest request,
             CommandPlan plan,
             CallArguments arguments,
+            boolean queued,
             Consumer<OpenRequest> onEnd) {
         super(services, caller, request, onEnd);
         this.arguments = arguments;
+        this.queued = queued;
         this.weight = arguments.weight();
         caller.traffic().payloadIn(weight);
         this.memory =
@@ -78,6 +82,21 @@ final class SingleCall extends OpenRequest {
     @Override
     public void cancel(String reason) {
         run.end(new CommandEnd.Cancelled(reason));
+    }
+
+    @Override
+    boolean isSubmitted() {
+        return queued;
+    }
+
+    @Override
+    long deadline(long now) {
+        return queued ? now + timeout.toNanos() : super.deadline(now);
+    }
+
+    /** Returns the end of the call, once it has its result. */
+    QueuedTry tried() {
+        return new QueuedTry(Objects.requireNonNull(run.outcome()), run.wasLost(), run.thrown());
     }
 
     @Override

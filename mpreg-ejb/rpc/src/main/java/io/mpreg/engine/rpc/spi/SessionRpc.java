@@ -23,7 +23,10 @@ public interface SessionRpc extends RpcClient {
      *     with its right
      */
     Registration registerHere(
-            FunctionSpec spec, FunctionHandler handler, Consumer<MpregException> revoked);
+            FunctionSpec spec,
+            boolean longRetries,
+            FunctionHandler handler,
+            Consumer<MpregException> revoked);
 
     /**
      * Returns a future that completes when all nodes know the registrations so far. It never fails.

@@ -1,89 +1,78 @@
 package io.mpreg.engine.rpc.trigger;
 
+import io.mpreg.api.ErrorCode;
+import io.mpreg.api.MpregException;
 import io.mpreg.api.MpregRequestException;
 import io.mpreg.api.Payload;
+import io.mpreg.api.rpc.FunctionSpec;
 import io.mpreg.api.topic.GroupChoice;
 import io.mpreg.api.topic.PublishReceipt;
 import io.mpreg.api.topic.SlowConsumerPolicy;
+import io.mpreg.api.topic.Subscription;
 import io.mpreg.api.topic.SubscriptionSpec;
 import io.mpreg.api.topic.TopicClient;
-import io.mpreg.engine.cluster.spi.Standing;
+import io.mpreg.concurrent.RateLimit;
 import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.gate.Permissions;
+import io.mpreg.engine.pubsub.spi.FunctionQueue;
 import io.mpreg.engine.pubsub.spi.StandIns;
 import io.mpreg.engine.registry.spi.Registry;
 import io.mpreg.engine.route.Interest;
 import io.mpreg.engine.route.InterestKind;
+import io.mpreg.engine.route.UnifiedMessage;
 import io.mpreg.engine.rpc.durable.KeptCalls;
 import io.mpreg.engine.rpc.history.ResultPublication;
 import io.mpreg.engine.rpc.provider.FunctionDescriptor;
+import io.mpreg.engine.rpc.run.OpenRequest;
 import io.mpreg.engine.rpc.run.OpenRequests;
 import io.mpreg.engine.rpc.spi.RpcHost;
 import io.mpreg.engine.rpc.spi.TriggerTopics;
-import io.mpreg.engine.time.Timers;
+import io.mpreg.engine.time.Scheduler;
+import io.mpreg.engine.topic.TopicName;
 import io.mpreg.engine.topic.TopicPattern;
+import io.mpreg.wire.text.LogText;
+import io.mpreg.wire.transaction.RefusalKind;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.BiConsumer;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
  * The node's topic triggers. The providers of a function share the messages of its topics, and each
  * message causes one call.
  *
- * <p>After the last provider leaves, messages with a guarantee are still accepted for a while.
- * Their calls are stored and run when a provider returns.
+ * <p>A plain publication reaches a provider through its subscription, and a guaranteed one through
+ * the function's queue.
  *
  * <p><b>Threads.</b> Thread-safe.
  */
 public final class TopicTriggers {
 
-    /** The period during which messages are accepted for a function without providers. */
-    static final Duration MAX_ABSENCE = Duration.ofMinutes(5);
-
     private static final Logger LOG = System.getLogger(TopicTriggers.class.getName());
-    private static final int MAX_NAME_LENGTH = 200;
 
     final RpcHost host;
     final OpenRequests requests;
     private final Supplier<KeptCalls> durable;
     private final ClientContext own;
-    final RetryMemory retries;
+    final Scheduler workers;
+    private final RateLimit warnings;
     private final TriggerTopics topics;
     private final LongAdder lost = new LongAdder();
     private final LongAdder circles = new LongAdder();
-    private volatile Predicate<String> providedElsewhere = function -> false;
-    private volatile Optional<StoredTriggers> stored = Optional.empty();
+    private volatile Optional<TriggersFor040> stored = Optional.empty();
 
-    // Guarded by this.
-    private final Map<String, Set<TopicTrigger>> triggers = new HashMap<>();
-    private final Map<String, Absent> absent = new HashMap<>();
-    private boolean closed;
-
-    /**
-     * The trigger of a function whose last provider has left.
-     *
-     * @param end the timer that closes the trigger
-     */
-    private record Absent(TopicTrigger trigger, Timers.Timer end) {
-
-        void close() {
-            end.cancel();
-            trigger.close();
-        }
-    }
+    /** The actions that close the open triggers. */
+    private final Set<Runnable> open = ConcurrentHashMap.newKeySet();
 
     /**
      * Creates an empty set of triggers.
@@ -99,7 +88,9 @@ public final class TopicTriggers {
         this.topics = topics;
         this.own = own;
         this.host = host;
-        this.retries = new RetryMemory(host.requestMemory(), host.memory().limit());
+        this.workers =
+                new Scheduler(host.platform().workers(), host.platform(), requests::isClosed);
+        this.warnings = new RateLimit(Duration.ofMinutes(1), host.platform().clock()::nanos);
         this.requests = requests;
         this.durable = durable;
         requests.callerTopics().connect(this::client);
@@ -109,7 +100,8 @@ public final class TopicTriggers {
     public void gauges(BiConsumer<String, Supplier<? extends Number>> registry) {
         registry.accept("rpc.triggers.lost", lost::sum);
         registry.accept("rpc.triggers.circles", circles::sum);
-        registry.accept("rpc.triggers.retryBytes", retries::bytes);
+        // A released name. No refused message is kept in memory.
+        registry.accept("rpc.triggers.retryBytes", () -> 0L);
     }
 
     void countLost(int messages) {
@@ -120,86 +112,157 @@ public final class TopicTriggers {
         return new CircleGuard(host, function, topics.maxHops(), circles);
     }
 
-    /**
-     * Sets the test for functions that another node provides. Their messages are left to that node.
-     */
-    public void yieldTo(Predicate<String> elsewhere) {
-        providedElsewhere = elsewhere;
-    }
-
-    /** Stops taking messages for an absent function that another node now provides. */
-    public void appearedElsewhere(String function) {
-        Absent gone;
-        synchronized (this) {
-            gone = absent.get(function);
-        }
-        if (gone != null) {
-            host.platform().workers().execute(() -> over(gone.trigger()));
-        }
-    }
-
-    /** Keeps the triggers in a registry, before the cluster starts. */
-    public StandIns storeIn(Registry registry, Optional<Standing> standing) {
+    /** Follows the triggers of 0.4.0 in a registry, before the cluster starts. */
+    public StandIns storeIn(Registry registry) {
         if (!topics.enabled()) {
             return topic -> Map.of();
         }
-        StoredTriggers kept = new StoredTriggers(this, registry, standing);
+        TriggersFor040 kept = new TriggersFor040(this, registry);
         stored = Optional.of(kept);
         return kept;
     }
 
-    TopicTrigger create(FunctionDescriptor descriptor, Caller provider) {
-        return new TopicTrigger(this, descriptor, provider, client(provider));
-    }
-
-    synchronized Optional<TopicTrigger> live(String function) {
-        return triggers.getOrDefault(function, Set.of()).stream().findAny();
-    }
-
-    boolean isProvided(String function) {
-        return live(function).isPresent() || providedElsewhere.test(function);
-    }
-
-    KeptCalls durable() {
-        return durable.get();
+    CompletionStage<?> saveFor040(FunctionSpec spec, Caller provider) {
+        return stored.isPresent()
+                ? stored.get().save(spec, provider)
+                : CompletableFuture.completedFuture(true);
     }
 
     /**
-     * Subscribes a function to its topics.
+     * Stores a call as a workflow, as 0.4.0 does, for a publisher's node that knows no queue of the
+     * function.
+     */
+    CompletionStage<?> submit(TriggerCall call, UnifiedMessage message) {
+        if (call.circles.stops(message)) {
+            return CompletableFuture.completedFuture("");
+        }
+        return CompletableFuture.completedFuture(message)
+                .thenCompose(
+                        one ->
+                                durable.get()
+                                        .submit(
+                                                call.request(one),
+                                                call.caller(one),
+                                                call.publication(one)))
+                .exceptionally(
+                        failure -> {
+                            MpregException why = OpenRequest.failure(failure);
+                            if (!RefusalKind.isFinal(
+                                    why,
+                                    ErrorCode.NOT_FOUND,
+                                    ErrorCode.UNKNOWN_FUNCTION,
+                                    ErrorCode.CONVERSION,
+                                    ErrorCode.PROTOCOL)) {
+                                throw why;
+                            }
+                            call.lost(message, why);
+                            return "";
+                        });
+    }
+
+    Optional<FunctionQueue> queue(String function) {
+        return topics.queues().apply(function);
+    }
+
+    /**
+     * Returns the patterns that a guaranteed publication can match. The node's events have no
+     * guarantee.
+     */
+    static List<String> storedPatterns(FunctionSpec spec) {
+        return spec.topics().stream()
+                .filter(pattern -> !pattern.startsWith(TopicName.CONTROL_PREFIX))
+                .toList();
+    }
+
+    void warnOfNoQueue(String function, MpregException why) {
+        LOG.log(
+                why.code() != ErrorCode.UNAVAILABLE && warnings.allows()
+                        ? Level.WARNING
+                        : Level.DEBUG,
+                "the queue of function {0} is not ready, and the node tries again: {1}",
+                function,
+                LogText.of(why.toString()));
+    }
+
+    /**
+     * Gives a new provider's function its queue at once, unless that would wait for the cluster. It
+     * blocks.
+     */
+    public void bind(FunctionSpec spec, Caller provider) {
+        List<String> patterns = storedPatterns(spec);
+        if (patterns.isEmpty() || !topics.enabled()) {
+            return;
+        }
+        try {
+            FunctionQueue queue = queue(spec.name()).orElse(null);
+            if (queue == null) {
+                var unused = saveFor040(spec, provider);
+            } else if (queue.isCurrent()) {
+                queue.bind(patterns);
+            }
+        } catch (MpregException e) {
+            warnOfNoQueue(spec.name(), e);
+        }
+    }
+
+    /** Works like {@link #bind}, without blocking. */
+    public CompletableFuture<?> bindAsync(FunctionSpec spec, Caller provider) {
+        return spec.topics().isEmpty()
+                ? CompletableFuture.completedFuture(true)
+                : CompletableFuture.runAsync(() -> bind(spec, provider), workers);
+    }
+
+    /**
+     * Subscribes a function to its topics, without blocking.
      *
      * @param owner the function's provider
+     * @param retries whether a guaranteed message is tried again if the function fails
      * @return an action that closes the trigger
      */
-    public Runnable open(FunctionDescriptor descriptor, ClientContext owner) {
-        List<String> patterns = descriptor.spec().topics();
-        if (patterns.isEmpty()) {
-            stored.ifPresent(kept -> kept.registered(descriptor.spec(), owner.caller()));
+    public Runnable open(FunctionDescriptor descriptor, ClientContext owner, boolean retries) {
+        boolean subscribes = !descriptor.spec().topics().isEmpty();
+        if (!subscribes && !hadTopics(descriptor.name())) {
             return () -> {};
         }
         if (!topics.enabled()) {
             return excluded(descriptor);
         }
-        TopicClient client = client(owner.caller());
-        TopicTrigger trigger = new TopicTrigger(this, descriptor, owner.caller(), client);
+        TriggerCall call = new TriggerCall(this, descriptor, owner.caller());
+        TopicTrigger trigger = new TopicTrigger(this, call);
+        if (subscribes) {
+            trigger.subscribed(subscribe(call, trigger));
+        }
+        QueueAttachment attachment = new QueueAttachment(this, call, retries);
+        Runnable close =
+                () -> {
+                    attachment.close();
+                    trigger.close();
+                };
+        open.add(close);
+        workers.execute(attachment::round);
+        return () -> {
+            open.remove(close);
+            close.run();
+        };
+    }
+
+    private boolean hadTopics(String function) {
+        return queue(function).filter(FunctionQueue::exists).isPresent()
+                || stored.filter(kept -> kept.has(function)).isPresent();
+    }
+
+    private static Subscription subscribe(TriggerCall call, TopicTrigger trigger) {
         SubscriptionSpec spec =
-                SubscriptionSpec.of(patterns.toArray(String[]::new))
-                        .group(name(descriptor), GroupChoice.LEAST_LOADED)
+                SubscriptionSpec.of(call.descriptor.spec().topics().toArray(String[]::new))
+                        .group(
+                                Permissions.functionGroup(call.descriptor.name()),
+                                GroupChoice.LEAST_LOADED)
                         .onSlow(SlowConsumerPolicy.DROP_OLDEST);
         try {
-            trigger.subscribed(client.<Payload>subscribe(spec, Payload.class, trigger));
+            return call.topics().<Payload>subscribe(spec, Payload.class, trigger);
         } catch (MpregRequestException e) {
             throw MpregRequestException.field("topics", String.valueOf(e.getMessage()));
         }
-        Absent before;
-        synchronized (this) {
-            triggers.computeIfAbsent(descriptor.name(), name -> new HashSet<>()).add(trigger);
-            before = absent.remove(descriptor.name());
-        }
-        if (before != null) {
-            before.close();
-        }
-        stored.ifPresent(kept -> kept.registered(descriptor.spec(), owner.caller()));
-        return () -> close(trigger);
     }
 
     /**
@@ -213,7 +276,7 @@ public final class TopicTriggers {
                 descriptor.name());
         List<TopicPattern> patterns =
                 descriptor.spec().topics().stream().map(TopicPattern::of).toList();
-        Excluded interest = new Excluded(name(descriptor));
+        Excluded interest = new Excluded(Permissions.functionGroup(descriptor.name()));
         patterns.forEach(pattern -> host.router().add(pattern, interest));
         return () -> patterns.forEach(pattern -> host.router().remove(pattern, interest));
     }
@@ -243,62 +306,13 @@ public final class TopicTriggers {
         }
     }
 
-    private void close(TopicTrigger trigger) {
-        String function = trigger.descriptor().name();
-        boolean last;
-        synchronized (this) {
-            Set<TopicTrigger> all = triggers.getOrDefault(function, new HashSet<>());
-            all.remove(trigger);
-            last = all.isEmpty() && !closed;
-            if (last) {
-                triggers.remove(function);
-                trigger.absent();
-                absent.put(function, new Absent(trigger, later(() -> expire(trigger))));
-            }
-        }
-        if (!last || providedElsewhere.test(function)) {
-            over(trigger);
-        }
-    }
-
-    private Timers.Timer later(Runnable action) {
-        return host.platform()
-                .timers()
-                .schedule(MAX_ABSENCE, () -> host.platform().workers().execute(action));
-    }
-
-    private void expire(TopicTrigger trigger) {
-        over(trigger);
-        stored.ifPresent(kept -> kept.expire(trigger.descriptor().name()));
-    }
-
-    private void over(TopicTrigger trigger) {
-        synchronized (this) {
-            Absent gone = absent.get(trigger.descriptor().name());
-            if (gone != null && gone.trigger() == trigger) {
-                absent.remove(trigger.descriptor().name());
-                gone.end().cancel();
-            }
-        }
-        trigger.close();
-    }
-
-    /** Returns the group name, which route explanations show. */
-    static String name(FunctionDescriptor descriptor) {
-        String name = descriptor.name();
-        return Permissions.FUNCTION_GROUP
-                + (name.length() <= MAX_NAME_LENGTH
-                        ? name
-                        : name.substring(0, MAX_NAME_LENGTH) + "#" + name.hashCode());
-    }
-
     /** Publishes the value that a durable call returned. */
     public CompletionStage<PublishReceipt> publish(
             ResultPublication publication, Payload value, String correlationId) {
         return client(publication.by()).publishAsync(publication.publication(value, correlationId));
     }
 
-    private TopicClient client(Caller caller) {
+    TopicClient client(Caller caller) {
         return topics.clients().apply(context(caller));
     }
 
@@ -311,16 +325,7 @@ public final class TopicTriggers {
 
     /** Closes all triggers. */
     public void close() {
-        List<TopicTrigger> left = new ArrayList<>();
-        List<Absent> gone;
-        synchronized (this) {
-            closed = true;
-            triggers.values().forEach(left::addAll);
-            triggers.clear();
-            gone = List.copyOf(absent.values());
-            absent.clear();
-        }
-        left.forEach(TopicTrigger::close);
-        gone.forEach(Absent::close);
+        open.forEach(Runnable::run);
+        open.clear();
     }
 }

@@ -14,8 +14,8 @@ import io.mpreg.engine.rpc.history.Fact;
 import io.mpreg.engine.rpc.history.FactRecord;
 import io.mpreg.engine.rpc.history.History;
 import io.mpreg.engine.rpc.history.StoredCall;
-import io.mpreg.engine.rpc.history.TriggeredCalls;
 import io.mpreg.engine.rpc.spi.RpcSettings;
+import io.mpreg.wire.rpc.TriggeredCalls;
 import java.util.List;
 import java.util.Optional;
 

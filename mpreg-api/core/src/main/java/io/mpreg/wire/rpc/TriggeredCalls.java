@@ -1,14 +1,15 @@
-package io.mpreg.engine.rpc.history;
+package io.mpreg.wire.rpc;
 
 import io.mpreg.api.Headers;
 import io.mpreg.api.Ulid;
 import io.mpreg.api.rpc.RpcRequest;
 import java.nio.charset.StandardCharsets;
+import java.util.Optional;
 import java.util.UUID;
 
 /**
- * The ids of the stored calls that publications cause. Their publishers need no right to call the
- * function.
+ * The ids of the calls that guaranteed publications cause. Their publishers need no right to call
+ * the function.
  */
 public final class TriggeredCalls {
 
@@ -28,10 +29,19 @@ public final class TriggeredCalls {
 
     /** Returns whether a request has such an id. */
     public static boolean includes(RpcRequest request) {
-        String id = request.requestId().orElse("");
         return request.commands().size() == 1
-                && id.length() == LENGTH
-                && id.startsWith(suffix(request.commands().get(0).function()), MESSAGE_ID_LENGTH);
+                && isId(request.requestId().orElse(""), request.commands().get(0).function());
+    }
+
+    private static boolean isId(String id, String function) {
+        return id.length() == LENGTH && id.startsWith(suffix(function), MESSAGE_ID_LENGTH);
+    }
+
+    /** Returns the guaranteed message that has caused a call; empty for any other call. */
+    public static Optional<Ulid> message(String requestId, String function) {
+        return isId(requestId, function)
+                ? Optional.of(Ulid.parse(requestId.substring(0, MESSAGE_ID_LENGTH)))
+                : Optional.empty();
     }
 
     /**

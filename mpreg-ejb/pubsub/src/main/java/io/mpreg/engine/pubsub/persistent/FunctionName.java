@@ -1,0 +1,166 @@
+package io.mpreg.engine.pubsub.persistent;
+
+import io.mpreg.api.Headers;
+import io.mpreg.api.Priority;
+import io.mpreg.api.queue.Durability;
+import io.mpreg.api.topic.CopyOptions;
+import io.mpreg.api.topic.SlowConsumerPolicy;
+import io.mpreg.engine.gate.Permissions;
+import io.mpreg.engine.pubsub.deliver.ExchangeContext;
+import io.mpreg.engine.pubsub.spi.FunctionQueue;
+import io.mpreg.engine.queue.spi.ConsumerSharing;
+import io.mpreg.engine.queue.spi.DeliveryTerms;
+import io.mpreg.engine.queue.spi.MessageContent;
+import io.mpreg.engine.queue.spi.QueueSubscription;
+import io.mpreg.engine.queue.spi.SubscriptionLimits;
+import io.mpreg.engine.queue.spi.client.NodeConsumer;
+import io.mpreg.engine.queue.spi.client.NodeDelivery;
+import io.mpreg.engine.queue.spi.client.SubscriptionQueues;
+import io.mpreg.engine.route.UnifiedMessage;
+import io.mpreg.engine.topic.TopicName;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
+
+/**
+ * A function's queue as a persistent name. Unlike a subscriber's, it takes guaranteed publications
+ * only, and serves its consumers in parallel, by priority and ordering key.
+ *
+ * <p><b>Threads.</b> As {@link FunctionQueue} says.
+ */
+record FunctionName(
+        ExchangeContext shared,
+        SubscriptionQueues queues,
+        PersistentName name,
+        FunctionQueue.Limits limits)
+        implements FunctionQueue {
+
+    /** The header that marks a kept result. A publisher cannot set it. */
+    private static final String RESULT = "mpreg.result";
+
+    /** A segment that only a wildcard matches. */
+    private static final String ANY_SEGMENT = "%any";
+
+    /** Returns a publication as the queue of a function gets it. */
+    static SubscriptionQueues.Entry entry(UnifiedMessage message, String node) {
+        return QueuedPublication.ordered(
+                message.with(message.payload(), message.headers().without(RESULT)),
+                node,
+                CopyOptions.in(message.headers()).orderingKey(),
+                QueueSubscription.LIVE - message.priority().compareTo(Priority.CRITICAL));
+    }
+
+    @Override
+    public boolean exists() {
+        return queues.find(name.queue()).isPresent();
+    }
+
+    @Override
+    public boolean isCurrent() {
+        return queues.isCurrent();
+    }
+
+    @Override
+    public void bind(List<String> patterns) {
+        shared.checkOpen();
+        if (!exists()) {
+            queues.awaitDefinition(name.queue());
+            queues.create(name.queue(), definition(patterns.stream(), ownLimits()), 1);
+        }
+        queues.change(
+                name.queue(),
+                present ->
+                        definition(
+                                Stream.concat(
+                                        patterns.stream(),
+                                        present.patterns().stream().filter(this::mayBeInUse)),
+                                queues.isServed(name.queue()) ? ownLimits() : present.limits()));
+    }
+
+    @Override
+    public boolean mayBeSubscribed() {
+        return !queues.areAllPresent()
+                || queues.find(name.queue()).stream()
+                        .flatMap(one -> one.patterns().stream())
+                        .anyMatch(this::mayBeInUse);
+    }
+
+    /* The providers of all nodes subscribe to their patterns as one group, for plain publications. */
+    private boolean mayBeInUse(String pattern) {
+        String group = Permissions.functionGroup(name.name());
+        TopicName example =
+                TopicName.of(pattern.replace("*", ANY_SEGMENT).replace("#", ANY_SEGMENT));
+        return !queues.isCurrent()
+                || shared.router.matching(example).stream()
+                        .anyMatch(
+                                interest ->
+                                        !interest.isOnEveryNode() && interest.id().equals(group));
+    }
+
+    private QueueSubscription definition(Stream<String> patterns, SubscriptionLimits limited) {
+        return new QueueSubscription(
+                name.owner(),
+                name.name(),
+                patterns.distinct().sorted().toList(),
+                Map.of(),
+                "",
+                SlowConsumerPolicy.DROP_OLDEST,
+                Optional.empty(),
+                "",
+                limited);
+    }
+
+    private SubscriptionLimits ownLimits() {
+        return new SubscriptionLimits(
+                limits.messages(),
+                limits.bytes(),
+                limits.perUser(),
+                0,
+                Durability.DISK,
+                limits.dedupeWindow());
+    }
+
+    @Override
+    public NodeConsumer attach(String id, boolean longRetries, Listener listener) {
+        return queues.attach(
+                name.queue(),
+                id,
+                ConsumerSharing.SHARED,
+                longRetries,
+                delivery -> pass(delivery, listener));
+    }
+
+    private void pass(NodeDelivery delivery, Listener listener) {
+        Headers headers = delivery.headers();
+        UnifiedMessage message =
+                QueuedPublication.message(
+                        shared,
+                        delivery.messageId(),
+                        new MessageContent(
+                                delivery.topic(), headers.without(RESULT), delivery.payload()));
+        if (headers.get(RESULT).isPresent()) {
+            listener.onResult(message, delivery);
+        } else {
+            listener.onCall(message, delivery);
+        }
+    }
+
+    @Override
+    public CompletableFuture<?> keep(UnifiedMessage result) {
+        MessageContent content =
+                QueuedPublication.entry(
+                                result.with(
+                                        result.payload(), result.headers().with(RESULT, "true")),
+                                shared.node.node(),
+                                null,
+                                QueueSubscription.LIVE)
+                        .content();
+        // Not EXACTLY_ONCE, because the publication of the result may call this function again.
+        return queues.send(
+                name.queue(),
+                new SubscriptionQueues.Entry(result.id(), content, DeliveryTerms.PLAIN),
+                SubscriptionQueues.WhenFull.EXCEED);
+    }
+}
