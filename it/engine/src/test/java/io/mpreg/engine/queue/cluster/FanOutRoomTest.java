@@ -9,6 +9,9 @@ import io.mpreg.api.queue.QueueMessage;
 import io.mpreg.api.queue.QueueSpec;
 import io.mpreg.api.topic.Publication;
 import io.mpreg.api.topic.PublishReceipt;
+import io.mpreg.api.topic.SubscriptionSpec;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
@@ -75,6 +78,31 @@ class FanOutRoomTest {
 
         assertThat(List.of(lab.waiting("b", "near"), lab.waiting("b", "far")))
                 .containsOnly(List.of(0, 2));
+    }
+
+    @Test
+    void aCopyThatALostOwnerHasNotConfirmedReachesItsNameOnce() {
+        SubscriptionSpec name =
+                SubscriptionSpec.of("t").durable("audit").persistent(true).shared(true);
+        lab.application("c").topics().subscribe(name, Integer.class, message -> {}).close();
+        String queue = lab.at("c").list().get(0);
+        CompletableFuture<PublishReceipt> sent = publish(0);
+        for (int i = 0; i < 1_000 && lab.waiting("c", queue).isEmpty(); i++) {
+            lab.advance(Duration.ofNanos(50_000));
+        }
+        assertThat(sent).isNotDone();
+        lab.isolate("c");
+        lab.await(sent);
+
+        List<Integer> got = new ArrayList<>();
+        lab.application("a")
+                .topics()
+                .<Integer>subscribe(name, Integer.class, message -> got.add(message.body()));
+        lab.pass(1_000);
+        lab.heal();
+        lab.pass(5_000);
+
+        assertThat(got).containsExactly(0);
     }
 
     @Test

@@ -117,6 +117,11 @@ public final class QueueWriter {
         }
     }
 
+    /** Returns whether this name has had a message because a former owner did not confirm it. */
+    public boolean hasStoredRepeat(Ulid id) {
+        return queue.subscription().filter(name -> name.hasStoredRepeat(id)).isPresent();
+    }
+
     /** See {@link QueueCapacity#onNextRelease}. */
     public void onNextRelease(Runnable action) {
         capacity.onNextRelease(action);
