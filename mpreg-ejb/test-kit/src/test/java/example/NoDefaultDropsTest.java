@@ -220,7 +220,7 @@ class NoDefaultDropsTest {
                         MpregLimitException.class,
                         full ->
                                 assertThat(full.details())
-                                        .containsEntry("queues", List.of("roomy"))
+                                        .containsEntry("queues", List.of())
                                         .containsKey("retryAfterMs"));
         assertThat(consume("g")).containsExactly(1);
         queues.sendVia("orders", second, SendStrategy.FANOUT_ALL);

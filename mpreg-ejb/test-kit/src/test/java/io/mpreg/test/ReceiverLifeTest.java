@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.mpreg.api.Guarantee;
 import io.mpreg.api.MpregLimitException;
 import io.mpreg.api.Registration;
+import io.mpreg.api.codec.Codecs;
 import io.mpreg.api.monitor.Alert;
 import io.mpreg.api.queue.ConsumerSpec;
 import io.mpreg.api.queue.QueueClient;
@@ -14,6 +15,8 @@ import io.mpreg.api.spi.ApplicationDeclarer;
 import io.mpreg.api.topic.Publication;
 import io.mpreg.api.topic.Subscription;
 import io.mpreg.api.topic.SubscriptionSpec;
+import io.mpreg.api.transaction.DeferredOperations;
+import java.time.Clock;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -134,6 +137,21 @@ class ReceiverLifeTest {
         subscribe().close();
         declare();
         assertThat(alerts("orphan")).isEmpty();
+    }
+
+    @Test
+    void aFullOrphanRefusesNoCommitAndCountsWhatItMisses() {
+        orphanBoth();
+        publish(4);
+        var row =
+                new DeferredOperations(Codecs.plain(), Clock.systemUTC())
+                        .publish(Publication.on("t").payload(4).guarantee(Guarantee.AT_LEAST_ONCE));
+
+        assertThat(node.client().transactions().deliver(List.of(row))).isEmpty();
+        node.advance(SOON);
+
+        assertThat(queues.browse(NAME, 9)).hasSize(4);
+        assertThat(subscribe().truncated()).isTrue();
     }
 
     @Test

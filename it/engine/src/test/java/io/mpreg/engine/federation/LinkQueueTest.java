@@ -6,14 +6,17 @@ import io.mpreg.api.ErrorCode;
 import io.mpreg.api.Guarantee;
 import io.mpreg.api.MpregClient;
 import io.mpreg.api.Payload;
+import io.mpreg.api.codec.Codecs;
 import io.mpreg.api.federation.FederationMode;
 import io.mpreg.api.federation.HopStrategy;
 import io.mpreg.api.federation.LinkStatus;
 import io.mpreg.api.topic.TopicClient;
+import io.mpreg.api.transaction.DeferredOperations;
 import io.mpreg.engine.federation.spi.FederationSettings;
 import io.mpreg.engine.federation.spi.NeighbourSettings;
 import io.mpreg.engine.node.SimulatedFederation;
 import java.nio.file.Path;
+import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -166,6 +169,35 @@ class LinkQueueTest extends FederationFixture {
 
         start("b", "a");
         assertThat(subscribe("b", "quakes.#")).isEqualTo(upTo(3));
+    }
+
+    @Test
+    void aFullLinkQueueTakesAnAdmittedCommitAndRefusesFanOutsWithoutEffect() {
+        MpregClient a =
+                world.start(
+                        "a",
+                        with(
+                                SimulatedFederation.linked("b", QUAKES),
+                                FederationMode.EXPLICIT_BRIDGING,
+                                true,
+                                1,
+                                1 << 20));
+        bind("a", "here", "quakes.#");
+        List<Integer> heard = subscribe("a", "quakes.#");
+        var rows = new DeferredOperations(Codecs.plain(), Clock.systemUTC());
+        assertThat(a.transactions().deliver(List.of(rows.publish(sure(0)), rows.publish(sure(1)))))
+                .isEmpty();
+
+        assertThat(a.transactions().deliver(List.of(rows.publish(sure(2))))).hasSize(1);
+        assertFails(ErrorCode.LIMIT_REACHED, "queue-depth", () -> a.topics().publish(sure(3)));
+        assertFails(
+                ErrorCode.LIMIT_REACHED,
+                "queue-depth",
+                () -> a.queues().sendVia("quakes.strong", 4));
+
+        start("b", "a");
+        assertThat(List.of(subscribe("b", "quakes.#"), heard, waiting("a", "here")))
+                .containsOnly(upTo(2));
     }
 
     @Test

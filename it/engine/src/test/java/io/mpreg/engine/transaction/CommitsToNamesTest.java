@@ -8,6 +8,8 @@ import io.mpreg.api.Guarantee;
 import io.mpreg.api.MpregClient;
 import io.mpreg.api.Ulid;
 import io.mpreg.api.queue.Durability;
+import io.mpreg.api.queue.QueueBinding;
+import io.mpreg.api.queue.QueueSpec;
 import io.mpreg.api.topic.Publication;
 import io.mpreg.api.topic.SubscriptionSpec;
 import io.mpreg.api.transaction.DeferredOperation;
@@ -17,14 +19,17 @@ import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.node.NodeDisks;
 import io.mpreg.engine.node.SimulatedNodes;
 import io.mpreg.engine.queue.cluster.OwnerSteps;
+import io.mpreg.engine.session.spi.SessionClient;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A commit writes to persistent names in its first phase. */
+@Tag("slow")
 class CommitsToNamesTest {
 
     private static final SubscriptionSpec AUDIT =
@@ -158,6 +163,31 @@ class CommitsToNamesTest {
             lab.pass(3_000);
 
             assertThat(got).containsExactly("1", "2");
+        }
+    }
+
+    @Test
+    void theParkedCopiesOfALostNodeKeepTheirForms() {
+        try (OwnerSteps lab = new OwnerSteps(1, "mpreg.queue.replicas", "3")) {
+            String name = declare(lab.client("b"));
+            lab.at("b").create(QueueSpec.builder("q").maxDepth(1).build());
+            lab.at("b").bind(QueueBinding.of("q", "orders.#"));
+            Ulid id = node.deferred.nextId();
+            var transactions = lab.client("a").transactions();
+            transactions.prepare(
+                    id, List.of(node.send("q", "fits"), node.send("q", "waits"), order("1")));
+            transactions.commit(id);
+            lab.lose("a");
+            lab.pass(8_000);
+
+            lab.at("b").configure(QueueSpec.builder("q").maxDepth(9).build());
+            ((SessionClient) lab.application("b")).clusterAdministration().forget("a");
+            lab.pass(6_000);
+
+            assertThat(lab.at("b").browse("q", 9))
+                    .hasSize(3)
+                    .noneMatch(copy -> copy.headers().get("mpreg.publication").isPresent());
+            assertThat(lab.at("b").browse(name, 9)).hasSize(1);
         }
     }
 

@@ -15,11 +15,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A fan-out is refused as a whole, or reaches all its queues. */
+@Tag("slow")
 class FanOutRoomTest {
 
     private final OwnerSteps lab = new OwnerSteps(1, "mpreg.node.memory", "32MiB");
