@@ -3,6 +3,7 @@ package io.mpreg.reactive;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.mpreg.api.MpregLimitException;
+import io.mpreg.api.queue.QueueSpec;
 import java.util.List;
 import org.eclipse.microprofile.reactive.messaging.Message;
 import org.junit.jupiter.api.Test;
@@ -13,6 +14,7 @@ class FreeFailureTest {
     @Test
     void aMessageThatWaitsForRoomLetsOthersPass() throws Exception {
         try (ApplicationRig rig = new ApplicationRig().startNode()) {
+            rig.other().queues().create(QueueSpec.builder("orders").maxRetries(0).build());
             List.of(1, 2).forEach(order -> rig.other().queues().send("orders", order));
             Downstream method =
                     Downstream.of(
