@@ -149,10 +149,7 @@ public final class Orphans implements NameStanding {
             return true;
         }
         boolean function =
-                queue.definition()
-                        .subscription()
-                        .filter(of -> of.owner().equals("function"))
-                        .isPresent();
+                queue.definition().subscription().filter(QueueSubscription::ofFunction).isPresent();
         long idle = Math.min(group.idleMillis().getAsLong(), now - incompleteAt);
         return (function || state.yields())
                 && (state.orphan() || idle >= (function ? FUNCTION_MS : YIELD_MS));

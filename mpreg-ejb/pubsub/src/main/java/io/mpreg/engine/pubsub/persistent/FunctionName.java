@@ -43,6 +43,12 @@ record FunctionName(
     /** A segment that only a wildcard matches. */
     private static final String ANY_SEGMENT = "%any";
 
+    /**
+     * The pattern of a queue whose function has no topics left. A name needs one, and no guaranteed
+     * publication has this topic.
+     */
+    private static final String NO_TOPIC = "mpreg.durable.function";
+
     /** Returns a publication as the queue of a function gets it. */
     static SubscriptionQueues.Entry entry(UnifiedMessage message, String node) {
         return QueuedPublication.ordered(
@@ -100,10 +106,11 @@ record FunctionName(
     }
 
     private QueueSubscription definition(Stream<String> patterns, SubscriptionLimits limited) {
+        List<String> all = patterns.distinct().sorted().toList();
         return new QueueSubscription(
                 name.owner(),
                 name.name(),
-                patterns.distinct().sorted().toList(),
+                all.isEmpty() ? List.of(NO_TOPIC) : all,
                 Map.of(),
                 "",
                 SlowConsumerPolicy.DROP_OLDEST,

@@ -8,12 +8,12 @@ import java.time.Duration;
 /**
  * The limits of durable requests.
  *
- * @param maxCalls {@code mpreg.rpc.durable-calls}: the limit of waiting and running workflows. See
- *     {@code docs/how-to/workflows.md}.
+ * @param maxCalls {@code mpreg.rpc.durable-calls}: the limit of waiting and running workflows, and
+ *     of each function's calls by topic. See {@code docs/how-to/workflows.md}.
  * @param maxResults {@code mpreg.rpc.durable-results}: the limit of stored workflow results. The
  *     oldest go first.
  * @param parallel {@code mpreg.rpc.durable-parallel}: the limit of workflows that call one function
- *     at once, not counting waiting ones
+ *     at once, not counting waiting ones; also of one provider's calls by topic
  * @param lifetime {@code mpreg.rpc.durable-time}: the time without a provider after which a
  *     confirmed call by topic is dropped, and a workflow's command fails. It also limits the wait
  *     of a signal for its workflow. With {@code never}, the call waits without limit, and commands
