@@ -3,10 +3,13 @@ package io.mpreg.api.cdi.bean;
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.cdi.node.NodeTracker;
+import io.mpreg.api.rpc.CurrentCall;
+import io.mpreg.api.rpc.RpcContext;
 import io.mpreg.api.spi.EjbLifecycle;
 import io.mpreg.api.spi.ServerRuntime;
 import io.mpreg.client.ClientThreads;
 import io.mpreg.client.Receiver;
+import io.mpreg.wire.rpc.TriggeredCalls;
 import jakarta.enterprise.inject.spi.BeanManager;
 import java.time.Duration;
 import java.util.Objects;
@@ -14,6 +17,7 @@ import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -84,8 +88,32 @@ public final class StartGate implements EjbLifecycle {
     /** Returns the scope for the calls of one receiver, which also waits for startup code. */
     public RequestScope scopeFor(Receiver.Kind kind, Class<?> beanClass, BeanManager manager) {
         Object receiver = new Object();
-        Duration patience = kind == Receiver.Kind.FUNCTION ? FUNCTION_PATIENCE : PATIENCE;
-        return scope(beanClass, manager, () -> awaitStartup(receiver, patience));
+        return scope(
+                beanClass,
+                manager,
+                kind == Receiver.Kind.FUNCTION
+                        ? () -> holdCall(receiver)
+                        : () -> awaitStartup(receiver));
+    }
+
+    /* A call must not time out here. After half its time it returns to its queue, or passes if it has none. */
+    void holdCall(Object function) {
+        if (!isStarting()) {
+            return;
+        }
+        RpcContext call = CurrentCall.context();
+        Duration half = call.timeLeft().dividedBy(2);
+        boolean awaited =
+                awaitStartup(
+                        function,
+                        FUNCTION_PATIENCE,
+                        () -> isStarting() && call.timeLeft().compareTo(half) > 0);
+        if (!awaited
+                && isStarting()
+                && TriggeredCalls.message(call.requestId(), call.function()).isPresent()) {
+            throw MpregException.of(
+                    ErrorCode.PROVIDER_UNREACHABLE, "its startup code has not ended");
+        }
     }
 
     private RequestScope scope(Class<?> beanClass, BeanManager manager, Runnable hold) {
@@ -120,21 +148,25 @@ public final class StartGate implements EjbLifecycle {
 
     @Override
     public void awaitStartup(Object receiver) {
-        awaitStartup(receiver, PATIENCE);
+        awaitStartup(receiver, PATIENCE, this::isStarting);
     }
 
-    private void awaitStartup(Object receiver, Duration patience) {
+    /**
+     * Waits while a condition holds, and returns whether startup code has ended that wait early.
+     */
+    private boolean awaitStartup(Object receiver, Duration patience, BooleanSupplier holds) {
         try {
-            while (isStarting()) {
+            while (holds.getAsBoolean()) {
                 StartupThread current = Objects.requireNonNull(startup);
                 if (current.awaitDemand(
-                        receiver, patience, () -> isStarting() && startup == current)) {
-                    return;
+                        receiver, patience, () -> holds.getAsBoolean() && startup == current)) {
+                    return true;
                 }
             }
         } catch (InterruptedException stopping) {
             Thread.currentThread().interrupt();
         }
+        return false;
     }
 
     /** Begins the longest time for which receivers are held. */

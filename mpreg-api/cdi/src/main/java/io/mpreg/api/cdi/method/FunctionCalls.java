@@ -91,10 +91,15 @@ final class FunctionCalls implements FunctionHandler {
         receiver.callBegins();
         try {
             Identity caller = method.guard().admit(context, node.callers());
+            boolean transacts = message.isPresent() && method.transaction().applies();
             Object result =
-                    message.isPresent() && method.transaction().applies()
-                            ? callInTransaction(context, caller, message.get())
-                            : call(context, caller);
+                    CurrentCall.with(
+                            context,
+                            () ->
+                                    transacts
+                                            ? callInTransaction(
+                                                    context, caller, message.orElseThrow())
+                                            : call(context, caller));
             if (result instanceof CompletionStage<?> stage) {
                 later = true;
                 return running.untilAbandoned(stage)
@@ -120,13 +125,7 @@ final class FunctionCalls implements FunctionHandler {
     private @Nullable Object call(RpcContext context, Identity caller) throws Exception {
         Object result =
                 method.guard()
-                        .call(
-                                caller,
-                                node.callers(),
-                                () ->
-                                        CurrentCall.with(
-                                                context,
-                                                () -> invoker.call(arguments.bind(context))));
+                        .call(caller, node.callers(), () -> invoker.call(arguments.bind(context)));
         return result instanceof Future<?> future && !(result instanceof CompletionStage)
                 ? running.valueOf(future)
                 : result;
@@ -203,6 +202,9 @@ final class FunctionCalls implements FunctionHandler {
         Throwable cause = Futures.unwrap(failure);
         if (running.isStopping() && !CallDenial.is(failure)) {
             return lost("has stopped during the call", failure);
+        }
+        if (message.isPresent() && running.isStarting() && !CallDenial.is(failure)) {
+            return lost("is still starting", failure);
         }
         if (message.isPresent() && retries) {
             if (rule.judge(message.get(), cause).isPresent()) {

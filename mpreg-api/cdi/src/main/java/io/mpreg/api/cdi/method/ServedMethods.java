@@ -153,6 +153,7 @@ public final class ServedMethods {
         }
         RunningMethods early = stoppedBeforeEjbs(node, ejbs);
         early.calls.startsWith(ejbs::isStarting);
+        untilStop.calls.startsWith(ejbs::isStarting);
         List<TrackedRegistration<?>> all = new ArrayList<>();
         if (node.application().settings().edition().has(EditionOption.DECLARED_RECEIVERS)) {
             // It ends with the client, so the node never sees these methods without it.
