@@ -5,6 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.mpreg.api.Guarantee;
+import io.mpreg.api.MpregClient;
+import io.mpreg.api.MpregRefusalException;
 import io.mpreg.api.Ulid;
 import io.mpreg.api.codec.ApplicationCodec;
 import io.mpreg.api.codec.Codecs;
@@ -15,10 +18,13 @@ import io.mpreg.api.queue.QueueClient;
 import io.mpreg.api.queue.QueueSpec;
 import io.mpreg.api.queue.Refusal;
 import io.mpreg.api.queue.pull.PullConsumer;
+import io.mpreg.api.rpc.FunctionSpec;
+import io.mpreg.api.topic.Publication;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -30,21 +36,19 @@ class RemoteFailuresTest {
 
     @TempDir Path data;
 
+    private static MpregClient client(ThreadedNode lab, UnaryOperator<String> rewrite) {
+        return lab.client(
+                "shop",
+                Codecs.inEdition(new ApplicationCodec.Unbound(Codecs.plain()), Edition.of("0.5")),
+                inbound -> {
+                    var session = lab.node.connect("shop", inbound);
+                    return frame ->
+                            session.accept(rewrite.apply(new String(frame, UTF_8)).getBytes(UTF_8));
+                });
+    }
+
     private static QueueClient newest(ThreadedNode lab, UnaryOperator<String> rewrite) {
-        QueueClient queues =
-                lab.client(
-                                "shop",
-                                Codecs.inEdition(
-                                        new ApplicationCodec.Unbound(Codecs.plain()),
-                                        Edition.of("0.5")),
-                                inbound -> {
-                                    var session = lab.node.connect("shop", inbound);
-                                    return frame ->
-                                            session.accept(
-                                                    rewrite.apply(new String(frame, UTF_8))
-                                                            .getBytes(UTF_8));
-                                })
-                        .queues();
+        QueueClient queues = client(lab, rewrite).queues();
         queues.create(QueueSpec.builder("q").backoff(Duration.ZERO).build());
         return queues;
     }
@@ -67,6 +71,47 @@ class RemoteFailuresTest {
         try (ThreadedNode lab = new ThreadedNode(data)) {
             assertThat(lab.client().queues().deadLetterException("q", id).orElseThrow().stack())
                     .contains("IllegalStateException", "RemoteFailuresTest");
+        }
+    }
+
+    @Test
+    void aFunctionByTopicIsTriedAgainAndItsRefusalIsADeadLetter() {
+        try (ThreadedNode lab = new ThreadedNode(data)) {
+            MpregClient shop = client(lab, same -> same);
+            AtomicInteger calls = new AtomicInteger();
+            shop.rpc()
+                    .register(
+                            FunctionSpec.named("bill").topics("orders"),
+                            call -> {
+                                throw calls.incrementAndGet() == 1
+                                        ? new IllegalStateException("no")
+                                        : new MpregRefusalException("unknown-customer", "no");
+                            });
+            Ulid id =
+                    shop.topics()
+                            .publish(Publication.on("orders").guarantee(Guarantee.AT_LEAST_ONCE))
+                            .messageId();
+            String queue = "mpreg.durable.function.bill";
+            await().until(() -> shop.queues().deadLetter(queue, id).isPresent());
+
+            assertThat(calls).hasValue(2);
+            assertThat(shop.queues().deadLetterException(queue, id).orElseThrow().type())
+                    .isEqualTo("unknown-customer");
+        }
+    }
+
+    @Test
+    void aNodeWithoutLongRetriesRefusesTheFunction() {
+        try (ThreadedNode lab = new ThreadedNode(data)) {
+            MpregClient shop = client(lab, frame -> frame.replace("\"retries\"", "\"unknown\""));
+
+            assertThatThrownBy(
+                            () ->
+                                    shop.rpc()
+                                            .register(
+                                                    FunctionSpec.named("bill").topics("orders"),
+                                                    call -> 0))
+                    .hasMessageContainingAll("too old", "mpreg.client.long-retries");
         }
     }
 

@@ -69,11 +69,11 @@ record FunctionName(
     }
 
     @Override
-    public void bind(List<String> patterns) {
+    public void bind(List<String> patterns, Optional<String> resultTopic) {
         shared.checkOpen();
         if (!exists()) {
             queues.awaitDefinition(name.queue());
-            queues.create(name.queue(), definition(patterns.stream(), ownLimits()), 1);
+            queues.create(name.queue(), definition(patterns.stream(), resultTopic, ownLimits()), 1);
         }
         queues.change(
                 name.queue(),
@@ -82,7 +82,13 @@ record FunctionName(
                                 Stream.concat(
                                         patterns.stream(),
                                         present.patterns().stream().filter(this::mayBeInUse)),
+                                resultTopic,
                                 queues.isServed(name.queue()) ? ownLimits() : present.limits()));
+    }
+
+    @Override
+    public Optional<String> resultTopic() {
+        return queues.find(name.queue()).flatMap(QueueSubscription::keyHeader);
     }
 
     @Override
@@ -105,7 +111,8 @@ record FunctionName(
                                         !interest.isOnEveryNode() && interest.id().equals(group));
     }
 
-    private QueueSubscription definition(Stream<String> patterns, SubscriptionLimits limited) {
+    private QueueSubscription definition(
+            Stream<String> patterns, Optional<String> resultTopic, SubscriptionLimits limited) {
         List<String> all = patterns.distinct().sorted().toList();
         return new QueueSubscription(
                 name.owner(),
@@ -114,7 +121,7 @@ record FunctionName(
                 Map.of(),
                 "",
                 SlowConsumerPolicy.DROP_OLDEST,
-                Optional.empty(),
+                resultTopic,
                 "",
                 limited);
     }

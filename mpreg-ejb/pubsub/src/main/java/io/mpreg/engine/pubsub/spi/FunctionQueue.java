@@ -52,7 +52,10 @@ public interface FunctionQueue {
      * Creates the queue if necessary. It then collects for these patterns, and for those that other
      * providers still have.
      */
-    void bind(List<String> patterns);
+    void bind(List<String> patterns, Optional<String> resultTopic);
+
+    /** Returns the topic for results of the newest provider with patterns. */
+    Optional<String> resultTopic();
 
     /**
      * Returns whether a provider may still have one of its patterns, if only on a node that is

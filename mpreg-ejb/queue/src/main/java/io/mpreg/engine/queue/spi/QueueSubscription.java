@@ -18,7 +18,8 @@ import java.util.stream.Stream;
  *
  * @param owner the user or application whose name it is; empty for an anonymous client
  * @param selector the text of its selector; empty for none
- * @param keyHeader the header by which COALESCE replaces messages; empty for another policy
+ * @param keyHeader the header by which COALESCE replaces messages; empty for another policy. The
+ *     queue of a function has the topic of its results here
  * @param node the node in whose JVM its listener was last; empty for a remote or shared one
  */
 public record QueueSubscription(

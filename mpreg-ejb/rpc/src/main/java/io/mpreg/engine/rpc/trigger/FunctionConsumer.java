@@ -6,6 +6,7 @@ import io.mpreg.api.MpregException;
 import io.mpreg.api.Payload;
 import io.mpreg.api.Priority;
 import io.mpreg.api.queue.Refusal;
+import io.mpreg.api.rpc.FunctionSpec;
 import io.mpreg.engine.gate.Action;
 import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.pubsub.spi.FunctionQueue;
@@ -247,7 +248,13 @@ final class FunctionConsumer implements FunctionQueue.Listener {
     // ---- results
 
     private void succeeded(UnifiedMessage message, NodeDelivery delivery, Payload value) {
-        ResultPublication to = call.publication(message).orElse(null);
+        // A version without topics still owes the results of the calls that were stored before it.
+        FunctionSpec spec = call.descriptor.spec();
+        ResultPublication to =
+                call.publication(
+                                message,
+                                spec.topics().isEmpty() ? queue.resultTopic() : spec.publishTo())
+                        .orElse(null);
         if (to == null || ResultPublication.isNothing(value)) {
             settle(delivery.ack());
             return;

@@ -70,7 +70,9 @@ final class QueueAttachment {
         // A provider without topics only ends the former ones, and works off their calls.
         boolean binds = queue.exists() ? queue.isCurrent() : !patterns.isEmpty();
         if (binds && !closed && (!patterns.isEmpty() || areTopicsGone(queue))) {
-            queue.bind(patterns);
+            queue.bind(
+                    patterns,
+                    queue.exists() ? queue.resultTopic() : call.descriptor.spec().publishTo());
 
             attach(queue);
         }

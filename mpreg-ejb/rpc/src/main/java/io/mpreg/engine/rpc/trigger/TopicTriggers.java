@@ -143,7 +143,8 @@ public final class TopicTriggers {
                                         .submit(
                                                 call.request(one),
                                                 call.caller(one),
-                                                call.publication(one)))
+                                                call.publication(
+                                                        one, call.descriptor.spec().publishTo())))
                 .exceptionally(
                         failure -> {
                             MpregException why = OpenRequest.failure(failure);
@@ -198,7 +199,7 @@ public final class TopicTriggers {
             if (queue == null) {
                 var unused = saveFor040(spec, provider);
             } else if (queue.isCurrent()) {
-                queue.bind(patterns);
+                queue.bind(patterns, spec.publishTo());
             }
         } catch (MpregException e) {
             warnOfNoQueue(spec.name(), e);

@@ -90,18 +90,15 @@ final class TriggerCall {
     /**
      * Returns the publication of a guaranteed message's result, if the function has a topic for it.
      */
-    Optional<ResultPublication> publication(UnifiedMessage message) {
-        return descriptor
-                .spec()
-                .publishTo()
-                .map(
-                        topic ->
-                                ResultPublication.of(
-                                        descriptor,
-                                        topic,
-                                        message,
-                                        provider.caller(),
-                                        resultHeaders(message)));
+    Optional<ResultPublication> publication(UnifiedMessage message, Optional<String> resultTopic) {
+        return resultTopic.map(
+                topic ->
+                        ResultPublication.of(
+                                descriptor,
+                                topic,
+                                message,
+                                provider.caller(),
+                                resultHeaders(message)));
     }
 
     Headers resultHeaders(UnifiedMessage message) {

@@ -142,7 +142,7 @@ final class TriggersFor040 implements StandIns {
             if (queue != null && (queue.exists() || patterns.isEmpty())) {
                 var unused = registry.maintain(KIND, function, present -> Optional.empty());
             } else if (queue != null) {
-                queue.bind(patterns);
+                queue.bind(patterns, one.stored.publishTo);
             }
         } catch (MpregException e) {
             triggers.warnOfNoQueue(function, e);
