@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.mpreg.api.Guarantee;
+import io.mpreg.api.MpregLimitException;
 import io.mpreg.api.monitor.Alert;
 import io.mpreg.api.queue.MpregConsumer;
+import io.mpreg.api.rpc.MpregFunction;
 import io.mpreg.api.topic.MpregSubscribe;
 import io.mpreg.api.topic.Publication;
 import io.mpreg.api.topic.SharedSubscription;
@@ -23,7 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A deployment renames a persistent name, a consumer group and a function by topic. */
+/** A deployment renames a persistent name and a consumer group, and removes a function by topic. */
 @Tag("slow")
 class RenamedReceiversTest {
 
@@ -34,6 +36,12 @@ class RenamedReceiversTest {
     static class Old {
         final List<Integer> events = new CopyOnWriteArrayList<>();
         final List<Integer> orders = new CopyOnWriteArrayList<>();
+        final List<Integer> calls = new CopyOnWriteArrayList<>();
+
+        @MpregFunction(value = "old", topics = "events")
+        void call(int number) {
+            calls.add(number);
+        }
 
         @MpregSubscribe("events")
         @SubscriptionOptions(durable = "old", persistent = true)
@@ -75,6 +83,8 @@ class RenamedReceiversTest {
                                 "mpreg.client.compatibility",
                                 edition,
                                 "mpreg.pubsub.durable-messages",
+                                "3",
+                                "mpreg.rpc.durable-calls",
                                 "3",
                                 "mpreg.queue.max-depth",
                                 "3",
@@ -127,7 +137,7 @@ class RenamedReceiversTest {
         cluster.node("c").restartWith(Renamed.class);
         assertThat(orphans())
                 .extracting(Alert::subject)
-                .containsExactlyInAnyOrder(OLD_NAME, "orders");
+                .containsExactlyInAnyOrder(OLD_NAME, "orders", "mpreg.durable.function.old");
         send(0, 8);
         assertThat(cluster.beans(Renamed.class)).flatExtracting(bean -> bean.got).hasSize(16);
         assertThat(orphans())
@@ -141,6 +151,7 @@ class RenamedReceiversTest {
         assertThat(orphans()).isEmpty();
         assertThat(cluster.node("b").bean(Old.class).events).containsExactly(0, 1, 2);
         assertThat(cluster.node("b").bean(Old.class).orders).containsExactly(0, 1, 2);
+        assertThat(cluster.node("b").bean(Old.class).calls).containsExactlyInAnyOrder(0, 1, 2);
     }
 
     @Test
@@ -162,7 +173,7 @@ class RenamedReceiversTest {
         cluster.node("a").restartWith(absent ? new Class<?>[0] : new Class<?>[] {Renamed.class});
         assertThat(orphans()).isEmpty();
         send(0, 3);
-        assertThatThrownBy(() -> publish(3)).hasMessageContaining("capacity");
+        assertThatThrownBy(() -> publish(3)).isInstanceOf(MpregLimitException.class);
         assertThatThrownBy(() -> cluster.client().queues().send("orders", 3))
                 .hasMessageContaining("capacity");
     }

@@ -11,6 +11,7 @@ import io.mpreg.api.monitor.Alert;
 import io.mpreg.api.queue.ConsumerSpec;
 import io.mpreg.api.queue.QueueClient;
 import io.mpreg.api.queue.QueueSpec;
+import io.mpreg.api.rpc.FunctionSpec;
 import io.mpreg.api.spi.ApplicationDeclarer;
 import io.mpreg.api.topic.Publication;
 import io.mpreg.api.topic.Subscription;
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The life of names and groups over days, on a single node whose test plays the application. */
 @Tag("slow")
@@ -47,6 +49,8 @@ class ReceiverLifeTest {
                                 edition,
                                 "mpreg.pubsub.durable-messages",
                                 "4",
+                                "mpreg.rpc.durable-calls",
+                                "2",
                                 "mpreg.pubsub.durable-time",
                                 time,
                                 "mpreg.queue.group-time",
@@ -208,6 +212,27 @@ class ReceiverLifeTest {
             assertThatThrownBy(() -> publish(1)).hasMessageContaining("capacity");
         }
         assertThat(subscribe().replayed()).isEqualTo(4);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aFullFunctionRefusesForFiveMinutesUnlessItIsDeclared(boolean declared) {
+        start("0.5", "");
+        if (declared) {
+            declare("function f").run();
+        }
+        Registration provider =
+                node.client().rpc().register(FunctionSpec.named("f").topics("t"), call -> 1);
+        node.settle();
+        provider.close();
+        node.advance(declared ? OVER_A_DAY : SOON);
+        publish(2);
+        assertThatThrownBy(() -> publish(1)).isInstanceOf(MpregLimitException.class);
+        node.advance(Duration.ofMinutes(4));
+        assertThat(alerts("orphan")).hasSize(declared ? 0 : 1);
+        if (!declared) {
+            publish(1);
+        }
     }
 
     @Test

@@ -210,11 +210,11 @@ class RestNamesTest extends RestFixture {
     }
 
     @Test
-    void aNameRaisesTheAlertOfOldMessagesFromHalfItsCapacity() {
+    void aNameWithASubscriberRaisesTheAlertOfOldMessagesFromHalfItsCapacity() {
         keys.put("mpreg.pubsub.durable-messages", "10");
         keys.put("mpreg.monitor.alert.queue-age", "1s, 1h");
         start("a");
-        connect("a", SUBSCRIBE, LEAVE);
+        connect("a", SUBSCRIBE + ",'credit':0");
         publish(4);
         pass(60_000);
         assertThat(nodes.client("a").monitor().alerts().toString()).doesNotContain(QUEUE);

@@ -73,7 +73,15 @@ class DeclaringApplicationsTest {
         start("a", "b", "c");
         Runnable old = declare("b", "shop", "group q");
         declare("c", "shop");
-        assertThat(hasOrphan()).isFalse();
+        for (int look = 0; look < 3_000; look++) {
+            lab.pass(10);
+            assertThat(
+                            lab.node("a")
+                                    .declarations()
+                                    .receivers()
+                                    .isGivenUp(ReceiverKeys.ofGroup("q", "")))
+                    .isFalse();
+        }
         declare("b", "audit", "group q").run();
         old.run();
         assertThat(hasOrphan()).isFalse();
