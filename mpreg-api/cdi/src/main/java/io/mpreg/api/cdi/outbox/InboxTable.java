@@ -168,7 +168,7 @@ record InboxTable(InstantSource clock, Duration retention) {
         try (PreparedStatement delete =
                 connection.prepareStatement(
                         "DELETE FROM MPREG_INBOX WHERE ID = ? AND RECEIVER = ? AND EXPIRES <= ?")) {
-            delete.setQueryTimeout(PURGE_TIMEOUT_S);
+            limitTime(delete, dialect);
             for (Key key : expired) {
                 bind(delete, 1, key);
                 delete.setLong(3, now);
@@ -185,7 +185,7 @@ record InboxTable(InstantSource clock, Duration retention) {
                 connection.prepareStatement(
                         "SELECT ID, RECEIVER FROM MPREG_INBOX WHERE EXPIRES <= ? ORDER BY EXPIRES"
                                 + dialect.limit(PURGE_ROWS))) {
-            query.setQueryTimeout(PURGE_TIMEOUT_S);
+            limitTime(query, dialect);
             query.setMaxRows(PURGE_ROWS);
             query.setLong(1, now);
             try (ResultSet rows = query.executeQuery()) {
@@ -195,6 +195,14 @@ record InboxTable(InstantSource clock, Duration retention) {
                 }
                 return keys;
             }
+        }
+    }
+
+    /* H2 keeps a statement's timeout for the whole session, which the application gets next. */
+    private static void limitTime(PreparedStatement statement, Dialect dialect)
+            throws SQLException {
+        if (dialect != Dialect.H2) {
+            statement.setQueryTimeout(PURGE_TIMEOUT_S);
         }
     }
 

@@ -25,6 +25,20 @@ class ConnectionSettingsTest extends OutboxFixture {
                 .hasMessageContaining("NOCOUNT");
     }
 
+    @Test
+    void thePurgeLeavesNoTimeoutInTheSession() {
+        int seconds =
+                database.local(
+                        connection -> {
+                            inbox.purge(connection, database.dialect());
+                            try (var next = connection.createStatement()) {
+                                return next.getQueryTimeout();
+                            }
+                        });
+
+        assertThat(seconds).isZero();
+    }
+
     private static <T> T answering(Class<T> type, Object answer) {
         return type.cast(
                 Proxy.newProxyInstance(
