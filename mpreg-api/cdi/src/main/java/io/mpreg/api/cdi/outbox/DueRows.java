@@ -134,6 +134,10 @@ final class DueRows {
         return waits.containsKey(row.destination()) || row.sequence() <= swept;
     }
 
+    boolean hasRefused() {
+        return crowded || waits.containsValue(REFUSED);
+    }
+
     boolean isCrowded() {
         return crowded;
     }

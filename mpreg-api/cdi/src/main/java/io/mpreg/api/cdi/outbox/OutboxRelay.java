@@ -39,6 +39,8 @@ final class OutboxRelay {
     /** The pause between the tries of a refused row. */
     private static final long HOLD_MS = 1000;
 
+    private static final long MAX_REST_MS = 250;
+
     /** The rows that a search returns while they are large. InnoDB reads a body to measure it. */
     private static final int LARGE_ROWS = 16;
 
@@ -56,6 +58,7 @@ final class OutboxRelay {
     private final Set<Long> parked = new TreeSet<>();
 
     private long nextRelease = Long.MIN_VALUE;
+    private long nextSearch = Long.MIN_VALUE;
     private long nextRenewal = Long.MIN_VALUE;
 
     /** Whether the last batch had a row that was refused again. */
@@ -102,6 +105,10 @@ final class OutboxRelay {
     /** Relays one batch, and returns whether there may be more. */
     boolean relay(Receiver node) {
         long now = millis.getAsLong();
+        if (now < nextSearch) {
+            pauseMs = nextSearch - now;
+            return false;
+        }
         if (now >= nextRelease) {
             nextRelease = now + HOLD_MS;
             due.release();
@@ -137,11 +144,21 @@ final class OutboxRelay {
         if (table.nameWorkflows(connection, batch)) {
             return true;
         }
+        boolean caughtUp =
+                heads.isEmpty()
+                        ? found.isEmpty()
+                        : heads.size() < limit && batch.size() == heads.size();
         limit =
                 batch.size() < Math.min(heads.size(), LARGE_ROWS)
                         ? LARGE_ROWS
                         : OutboxTable.BATCH_ROWS;
         List<OutboxRow> ready = order.ready(connection, batch, now, due::pause);
+        if (due.hasRefused() && caughtUp) {
+            // The database passes over all refused rows in each search. A rest lets several commits
+            // share the next one.
+            long searched = millis.getAsLong();
+            nextSearch = searched + Math.min(MAX_REST_MS, 3 * (searched - now));
+        }
         List<OutboxRow> locked =
                 ready.subList(
                         0, table.lock(connection, ready.stream().map(row -> row.head).toList()));

@@ -98,6 +98,25 @@ class HeldRowsTest extends OutboxFixture {
     }
 
     @Test
+    void commitsShareTheSearchesThatRefusedRowsMakeSlow() {
+        refuseStarts(1);
+        drain(relay);
+        server.pool =
+                () -> {
+                    now.addAndGet(50);
+                    return server.connect();
+                };
+        drain(relay);
+
+        for (int i = 0; i < 3; i++) {
+            write(table, "q", i);
+            drain(relay);
+        }
+
+        assertThat(node.requests).containsExactly("deliver 1", "deliver 3");
+    }
+
+    @Test
     void slowRefusalsLeaveTimeForOtherRows() {
         node.refusals.put("full", ErrorCode.TIMED_OUT);
         writeAtOnce(table, "full", IntStream.range(0, OutboxTable.BATCH_ROWS));
