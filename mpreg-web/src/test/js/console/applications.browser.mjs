@@ -33,6 +33,29 @@ test("a monitor shows its reading, and the retry of a refused row reaches the ap
   assert.deepEqual((await report({ monitor: "outbox", reading, outbox })).retry.rows, [ID]);
 });
 
+test("an undecided transaction shows its messages before it is decided", async () => {
+  await visit("locks");
+  await page.evaluate(
+    async ([transaction, note]) => {
+      const { connect, ticket } = await import("/mpreg/mpreg.js");
+      const client = await connect(undefined, { ticket });
+      const operations = [{ operation: transaction, kind: "PUBLISH", target: "billing.due", headers: { note }, payload: "order-4711" }];
+      await client.request("transaction.prepare", { transaction, operations }).finally(() => client.close());
+    },
+    [ID, MARKUP],
+  );
+  await visit("clients");
+  await press("Messages", row(ID));
+  await press("Payload", dialog);
+  await see("order-4711", dialog);
+  await see(MARKUP, dialog);
+  await press("Close", dialog);
+  await press("Roll back…", row(ID));
+  await dialog.getByRole("textbox").fill("rollback");
+  await press("Roll back", dialog);
+  await row(ID).waitFor({ state: "detached" });
+});
+
 test("a receiver shows its class, method and state", async (context) => {
   const monitor = "mpreg.receivers";
   const receivers = [{ kind: "consumer", name: "shop.Labels.print(Order)", state: "PAUSED", reason: MARKUP, troubleMs: 1000 }];

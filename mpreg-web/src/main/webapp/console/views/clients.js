@@ -1,9 +1,10 @@
 // Traffic, connections, their breakers, undecided transactions, and branches.
-import { path, request } from "../api.js";
-import { count, list, percent, time } from "../format.js";
-import { html } from "../preact.js";
-import { confirmed } from "../ui/dialog.js";
-import { code, state } from "../ui/parts.js";
+import { path, request, withQuery } from "../api.js";
+import { bytes, count, list, percent, time } from "../format.js";
+import { html, useState } from "../preact.js";
+import { confirmed, show } from "../ui/dialog.js";
+import { button, code, facts, Resource, state } from "../ui/parts.js";
+import { Payload } from "../ui/payload.js";
 import { actions, derived, List, numeric, prose, text } from "../ui/table.js";
 import { ClientTraffic } from "./traffic.js";
 
@@ -16,6 +17,24 @@ export function breakerAction(me, breaker, current) {
     )
   );
 }
+
+/** The operations of an undecided transaction. A payload is fetched only when asked for. */
+function Operations({ from }) {
+  const [cursor, setCursor] = useState();
+  const columns = [
+    text("Kind", "kind"),
+    text("Target", "target", code),
+    derived("Size", (row) => row.readable && bytes(row.bytes), "number"),
+    actions((row) => (row.readable ? button("Payload", () => setCursor(String(row.position))) : "You may not read it")),
+  ];
+  const content = ({ items: [one] }) =>
+    one?.readable && html`${facts({ target: one.target, ...one.options, ...one.headers })}<${Payload} payload=${one.payload} />`;
+  return html`<${List} from=${from} ordered limit=${10} columns=${columns} />
+    ${cursor && html`<${Resource} key=${cursor} from=${withQuery(from, { cursor, limit: 1, payload: true })}>${content}<//>`}`;
+}
+
+const showOperations = ({ transaction }) =>
+  show(`Transaction ${transaction}`, html`<${Operations} from=${path`transactions/${transaction}/operations`} />`);
 
 function decisions(me, { transaction, count: operations, targets }) {
   const decide = (label, verb, effect) =>
@@ -50,7 +69,7 @@ export function Clients({ me }) {
     text("Application", "application"),
     text("Prepared", "preparedAt", time),
     prose("Reason", "reason"),
-    actions((row) => decisions(me, row)),
+    actions((row) => [button("Messages", () => showOperations(row)), decisions(me, row)]),
   ];
   const branches = [
     prose("Xid", "xid"),

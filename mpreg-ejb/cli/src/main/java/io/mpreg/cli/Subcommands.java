@@ -28,6 +28,7 @@ import io.mpreg.cli.command.ScheduleCommands;
 import io.mpreg.cli.command.StreamCommands;
 import io.mpreg.cli.command.TopCommand;
 import io.mpreg.cli.command.TopicCommands;
+import io.mpreg.cli.command.TransactionCommands;
 import io.mpreg.cli.command.UserCommands;
 import io.mpreg.cli.command.WorkflowCommands;
 import io.mpreg.cli.connection.Connector;
@@ -86,7 +87,8 @@ final class Subcommands {
                 new LinkCommands(connector),
                 new RuleCommands(connector),
                 new UserCommands(connector),
-                new BranchCommands(connector));
+                new BranchCommands(connector),
+                new TransactionCommands(connector));
         all.addAll(ListCommand.nouns(connector));
         Collections.addAll(
                 all,

@@ -23,6 +23,8 @@ class CoordinationCommandsTest extends ScriptedNode {
                 "branch commit T",
                 "branch rollback T",
                 "branch forget T",
+                "transaction commit T",
+                "transaction rollback T",
                 "counter add c 0",
                 "counter add c 1.5",
                 "counter add c 9223372036854775808",
@@ -60,6 +62,27 @@ class CoordinationCommandsTest extends ScriptedNode {
         assertThat(requests.get(1)).startsWith("POST").contains("/branches/T/commit");
         assertThat(requests.get(2)).startsWith("POST").contains("/branches/T/rollback");
         assertThat(requests.get(3)).startsWith("DELETE").contains("/branches/T");
+    }
+
+    @Test
+    void aTransactionIsShownWithWholePayloadsAndDecided() {
+        String order = "x".repeat(500);
+        replies.add(
+                "{'items':[{'kind':'SEND','target':'q','readable':true,'options':{'orderingKey':'k'},'payload':{'text':'"
+                        + order
+                        + "'}},{'kind':'PUBLISH','target':'pay','readable':false}],'cursor':'2','total':9}");
+        var shown = run("transaction", "show", "T", "--limit", "2");
+        assertThat(shown.out())
+                .containsSubsequence(
+                        "SEND q", "orderingKey: k", order, "PUBLISH pay", "may not read");
+        assertThat(shown.err()).contains("9 in all");
+        for (String verb : List.of("commit", "rollback")) {
+            replies.add("{'found':true}");
+            assertThat(run("transaction", verb, "T", "--yes").exit()).isZero();
+        }
+        assertThat(requests.get(0)).contains("/transactions/T/operations?payload=true");
+        assertThat(requests.get(1)).startsWith("POST").contains("/transactions/T/commit");
+        assertThat(requests.get(2)).startsWith("POST").contains("/transactions/T/rollback");
     }
 
     @Test

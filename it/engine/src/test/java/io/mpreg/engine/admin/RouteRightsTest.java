@@ -3,7 +3,16 @@ package io.mpreg.engine.admin;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
+import io.mpreg.api.Ulid;
+import io.mpreg.api.codec.Codecs;
+import io.mpreg.api.queue.QueueMessage;
+import io.mpreg.api.rpc.Command;
+import io.mpreg.api.rpc.RpcRequest;
+import io.mpreg.api.topic.Publication;
+import io.mpreg.api.transaction.DeferredOperation;
+import io.mpreg.api.transaction.DeferredOperations;
 import io.mpreg.engine.gate.Caller;
+import java.time.Clock;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.logging.Level;
@@ -31,6 +40,7 @@ class RouteRightsTest extends RestFixture {
             viewer | monitor on monitor.alerts | GET /outboxes
             viewer | monitor on monitor.alerts | GET /receivers
             operator | transport on outbox.retry | POST /outboxes/shop/retry
+            operator | transport on transaction.get | GET /transactions/ID/operations
             client | all on q | GET /queues/q/why
             client | monitor on queue.list | GET /messages?filter=secret
             operator | administer on q | POST /queues/q/messages/release {'messageIds':['ID']}
@@ -137,6 +147,43 @@ class RouteRightsTest extends RestFixture {
         assertThat(get("/messages?filter=secret").rows("items")).hasSize(1);
         caller = user("bob", "mpreg-admin");
         assertThat(get("/messages?filter=secret").rows("items")).isEmpty();
+    }
+
+    @Test
+    void anUndecidedTransactionShowsOnlyWhatItsReaderMayReadAndInBoundedPages() {
+        var deferred = new DeferredOperations(Codecs.plain(), Clock.systemUTC());
+        List<DeferredOperation> all = new ArrayList<>();
+        all.add(deferred.send("q", QueueMessage.of("secret").orderingKey("secret")));
+        all.add(deferred.publish(Publication.on("q").payload("secret")));
+        all.add(deferred.invalidate("q", DeferredOperation.Scope.KEY, "secret"));
+        all.add(deferred.call(RpcRequest.of(Command.of("step", "q", "secret"))));
+        while (all.size() < 40) {
+            all.add(deferred.send("spare", QueueMessage.of("x".repeat(100_000))));
+        }
+        nodes.client("b").transactions().prepare(Ulid.parse(message), all);
+        nodes.node("b").left("test");
+        String path = "/transactions/" + message + "/operations?payload=true";
+        denyBob("all on q");
+        pass(100);
+        assertThat(get(path + "&limit=4").rows("items"))
+                .hasSize(4)
+                .allMatch(row -> row.toString().contains("secret"));
+
+        caller = user("bob", "mpreg-operator");
+        RestObject page = get(path);
+
+        assertThat(last.body().text())
+                .doesNotContain("secret")
+                .contains("xxx")
+                .hasSizeLessThan(1_200_000);
+        assertThat(page.number("total")).isEqualTo(40);
+        assertThat(
+                        get(path + "&cursor=" + page.text("cursor"))
+                                .rows("items")
+                                .get(0)
+                                .number("position"))
+                .isEqualTo(page.rows("items").size());
+        send(400, "GET " + path + "&cursor=-1");
     }
 
     @Test

@@ -2,6 +2,7 @@ package io.mpreg.engine.node;
 
 import io.mpreg.api.MpregClient;
 import io.mpreg.api.Payload;
+import io.mpreg.api.Ulid;
 import io.mpreg.api.queue.ConsumerSpec;
 import io.mpreg.api.queue.QueueBinding;
 import io.mpreg.api.queue.QueueSpec;
@@ -11,8 +12,11 @@ import io.mpreg.api.rpc.FunctionSpec;
 import io.mpreg.api.rpc.Ref;
 import io.mpreg.api.rpc.RpcRequest;
 import io.mpreg.api.schedule.ScheduleSpec;
+import io.mpreg.api.topic.Publication;
 import io.mpreg.api.topic.SubscriptionSpec;
+import io.mpreg.api.transaction.DeferredOperation;
 import java.time.Duration;
+import java.util.List;
 
 /**
  * The rows of {@link RightsTest}: the ways in which user bob gets or causes something below {@code
@@ -67,6 +71,23 @@ enum GuardedWay {
             consume(bob, SECRET, effect);
         }
     },
+    UNDECIDED_TRANSACTION {
+        @Override
+        void offer(MpregClient hr) {
+            hr.transactions()
+                    .prepare(
+                            TRANSACTION,
+                            List.of(
+                                    new DeferredOperation.Publish(
+                                            TRANSACTION,
+                                            Publication.on(SECRET).payload(Payload.NULL))));
+        }
+
+        @Override
+        void attach(MpregClient bob, Runnable effect) {
+            bob.transactions().operations(TRANSACTION).forEach(one -> effect.run());
+        }
+    },
     TOPIC_TRIGGER {
         @Override
         void attach(MpregClient bob, Runnable effect) {
@@ -115,10 +136,14 @@ enum GuardedWay {
     static final String SECRET = "payroll.paid";
     static final String PUBLIC = "go";
 
+    private static final Ulid TRANSACTION = new Ulid(1, 1);
     private static final String JMS = "jms.durable.audit.1";
 
     /** Makes what outlasts a restart. */
     void store(MpregClient bob, MpregClient hr) {}
+
+    /** Lets another user leave something at bob's node, each time before he attaches. */
+    void offer(MpregClient hr) {}
 
     /** Opens what ends with its node or its right. */
     void attach(MpregClient bob, Runnable effect) {}

@@ -48,7 +48,13 @@ class RightsTest {
     }
 
     private final RegistrySteps lab =
-            new RegistrySteps(1, "mpreg.transport.secured", "true").form("a", "b", "c");
+            new RegistrySteps(
+                            1,
+                            "mpreg.transport.secured",
+                            "true",
+                            "mpreg.security.rule.inspect",
+                            "allow transport on transaction.get to user:bob")
+                    .form("a", "b", "c");
     private final Set<GuardedWay> effects = EnumSet.noneOf(GuardedWay.class);
 
     @AfterEach
@@ -78,6 +84,7 @@ class RightsTest {
 
     private void attachAll() {
         for (GuardedWay way : GuardedWay.values()) {
+            way.offer(client("a", "hr"));
             try {
                 way.attach(client("a", "bob"), () -> effects.add(way));
             } catch (MpregAccessException denied) {

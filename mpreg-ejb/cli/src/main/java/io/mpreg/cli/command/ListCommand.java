@@ -71,15 +71,7 @@ public final class ListCommand extends BaseCommand implements Runnable {
                                 new Table()
                                         .texts("session", "client", "name", "user", "node")
                                         .time("since", "openedAt"))
-                        .addSubcommand(new EndSessionCommand(connector)),
-                noun(
-                        connector,
-                        "transaction",
-                        "Undecided transactions.",
-                        new Table()
-                                .texts("transaction", "application", "node")
-                                .time("prepared", "preparedAt")
-                                .texts("targets")));
+                        .addSubcommand(new EndSessionCommand(connector)));
     }
 
     private static CommandLine noun(

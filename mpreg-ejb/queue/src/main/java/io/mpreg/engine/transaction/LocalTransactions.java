@@ -1,5 +1,6 @@
 package io.mpreg.engine.transaction;
 
+import io.mpreg.api.MpregAccessException;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.MpregRequestException;
 import io.mpreg.api.Ulid;
@@ -20,6 +21,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -172,17 +174,39 @@ public final class LocalTransactions implements TransactionClient, EarlyDeclarer
 
     @Override
     public List<DeferredOperation> operations(Ulid transaction) {
-        PreparedTransaction found =
-                accessible(transaction, "transaction.get")
-                        .orElseThrow(
-                                () ->
-                                        MpregRequestException.notFound(
-                                                "transaction", transaction.toString()));
+        PreparedTransaction found = prepared(transaction);
         List<DeferredOperation> operations = found.operations();
         if (!owns(found)) {
             operations.forEach(this::authorizeReading);
         }
         return operations;
+    }
+
+    /** The operations of a transaction, and the test for those whose content the caller may see. */
+    public record Inspection(
+            List<DeferredOperation> operations, Predicate<DeferredOperation> readable) {}
+
+    /** Works like {@link #operations}, but does not fail for one that the caller may not read. */
+    public Inspection inspect(Ulid transaction) {
+        PreparedTransaction found = prepared(transaction);
+        return new Inspection(found.operations(), one -> owns(found) || mayRead(one));
+    }
+
+    private PreparedTransaction prepared(Ulid transaction) {
+        return accessible(transaction, "transaction.get")
+                .orElseThrow(
+                        () ->
+                                MpregRequestException.notFound(
+                                        "transaction", transaction.toString()));
+    }
+
+    private boolean mayRead(DeferredOperation operation) {
+        try {
+            authorizeReading(operation);
+            return true;
+        } catch (MpregAccessException denied) {
+            return false;
+        }
     }
 
     /** Lists this client's open transactions as undecided, because its connection has ended. */

@@ -55,7 +55,7 @@ final class TransactionMessages {
     static void waits(UndecidedTransaction held) {
         LOG.log(
                 Logger.Level.WARNING,
-                "transaction {0} of ''{1}'' is undecided, because {2}. Its {3} operations for {4} are held: deliver them with transaction.commit, or drop them with transaction.rollback",
+                "transaction {0} of ''{1}'' is undecided, because {2}. Its {3} operations for {4} are held. Compare ''mpreg transaction show {0}'' with your database, then run ''mpreg transaction commit {0}'' or ''mpreg transaction rollback {0}''",
                 held.id(),
                 LogText.of(held.application()),
                 held.reason(),

@@ -57,7 +57,7 @@ final class OutcomeReports {
         void giveUp(String reason) {
             LOG.log(
                     System.Logger.Level.WARNING,
-                    "transaction {0} has the outcome {1}, but {2}; if a node lists it as undecided, an operator must decide it",
+                    "transaction {0} has the outcome {1}, but {2}; if ''mpreg transaction ls'' lists it, decide it with ''mpreg transaction commit'' or ''rollback''",
                     transaction,
                     outcome,
                     reason);

@@ -115,6 +115,10 @@ public final class Routes {
         TransactionResource transactions = new TransactionResource(steps);
         table.addList("GET /transactions", TransactionResource.UNDECIDED, TransactionResource::own);
         table.addAt(
+                "GET /transactions/{transaction}/operations",
+                in -> transactions.holder(in, TransactionForms.GET),
+                TransactionResource::operations);
+        table.addAt(
                 "POST /transactions/{transaction}/commit",
                 in -> transactions.holder(in, TransactionForms.COMMIT),
                 TransactionResource::commit);

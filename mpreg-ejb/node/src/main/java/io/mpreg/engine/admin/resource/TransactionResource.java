@@ -1,5 +1,7 @@
 package io.mpreg.engine.admin.resource;
 
+import io.mpreg.api.MpregRequestException;
+import io.mpreg.api.transaction.DeferredOperation;
 import io.mpreg.api.transaction.UndecidedTransaction;
 import io.mpreg.engine.admin.inquiry.Inquiry;
 import io.mpreg.engine.admin.inquiry.MemberSteps;
@@ -8,10 +10,13 @@ import io.mpreg.engine.admin.inquiry.Paging;
 import io.mpreg.engine.admin.inquiry.Row;
 import io.mpreg.engine.cluster.spi.MemberAnswers;
 import io.mpreg.engine.gate.Action;
+import io.mpreg.engine.transaction.LocalTransactions.Inspection;
 import io.mpreg.wire.form.FieldTypes;
 import io.mpreg.wire.form.Operation;
 import io.mpreg.wire.transaction.TransactionForms;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** The prepared transactions that wait for an operator's decision. */
@@ -32,6 +37,46 @@ final class TransactionResource {
 
     static Row rollback(Inquiry in) {
         return in.reply(TransactionForms.ROLLBACK, in.client().transactions()::rollback);
+    }
+
+    /** Returns a page of a transaction's operations. Its cursor is the position of the next one. */
+    static Row operations(Inquiry in) {
+        String cursor = in.given().text("cursor", "0");
+        if (!cursor.matches("\\d{1,9}")) {
+            throw MpregRequestException.field("cursor", "give the cursor of the previous page");
+        }
+        Inspection held =
+                in.perform(
+                        TransactionForms.GET,
+                        lookup -> in.client().transactions().inspect(lookup.transaction()));
+        int total = held.operations().size();
+        MessageResource.Items items = new MessageResource.Items(in);
+        int next = Integer.parseInt(cursor);
+        while (next < total && items.add(row(in, held, next))) {
+            next++;
+        }
+        return items.page(next < total ? Optional.of(String.valueOf(next)) : Optional.empty())
+                .with("total", total);
+    }
+
+    private static Row row(Inquiry in, Inspection held, int position) {
+        DeferredOperation operation = held.operations().get(position);
+        boolean readable = held.readable().test(operation);
+        Row row =
+                new Row()
+                        .with("position", position)
+                        .with("operation", operation.id().toString())
+                        .with("kind", operation.kind().name())
+                        .with("target", operation.target())
+                        .with("readable", readable);
+        if (!readable) {
+            return row;
+        }
+        Map<String, Object> options = operation.fields();
+        options.keySet().removeAll(row.keySet());
+        row.with("headers", Objects.requireNonNullElse(options.remove("headers"), Map.of()))
+                .with("options", options);
+        return PayloadView.addTo(row, in, operation.payload());
     }
 
     static Stream<Row> own(Inquiry in) {
