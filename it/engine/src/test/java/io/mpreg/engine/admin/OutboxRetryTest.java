@@ -8,7 +8,11 @@ import io.mpreg.api.cdi.node.Application;
 import io.mpreg.api.cdi.node.NodeTracker;
 import io.mpreg.api.cdi.outbox.JdbcOutbox;
 import io.mpreg.api.codec.Codecs;
+import io.mpreg.api.queue.QueueBinding;
+import io.mpreg.api.queue.QueueClient;
 import io.mpreg.api.queue.QueueMessage;
+import io.mpreg.api.queue.QueueSpec;
+import io.mpreg.api.queue.SendStrategy;
 import io.mpreg.api.spi.Identity;
 import io.mpreg.api.spi.NodeRegistry;
 import io.mpreg.api.transaction.DeferredOperations;
@@ -30,6 +34,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.time.ZoneOffset;
+import java.util.ArrayList;
 import java.util.Hashtable;
 import java.util.List;
 import java.util.Map;
@@ -46,7 +51,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** An operator's retry, from REST through an application's table and relay into the queue. */
+/** The retries of refused rows, through an application's table and relay into a real node. */
 @Tag("slow")
 class OutboxRetryTest {
     private final ExecutorService workers = Executors.newCachedThreadPool();
@@ -144,6 +149,40 @@ class OutboxRetryTest {
         send("POST", "/outboxes/shop/retry", "");
         awaitRefused(0);
         assertThat(queued()).containsExactly(ids.get(1), ids.get(0), ids.get(2));
+    }
+
+    @Test
+    void aRowForAFullQueueIsRetriedByItselfAndItsKeyFollowsIt() {
+        var operations =
+                new DeferredOperations(
+                        Codecs.plain(), InstantSource.system().withZone(ZoneOffset.UTC));
+        QueueClient queues = node.client("test", Codecs.plain()).queues();
+        queues.create(QueueSpec.builder("full").maxDepth(1).build());
+        queues.create(QueueSpec.named("mail"));
+        queues.create(QueueSpec.named("stock"));
+        queues.bind(QueueBinding.of("full", "created"));
+        queues.bind(QueueBinding.of("mail", "created", "paid"));
+        queues.bind(QueueBinding.of("stock", "counted"));
+        queues.send("full", 0);
+        NodeRegistry.publish(node);
+        outbox.start();
+        List<String> ids = new ArrayList<>();
+        for (String topic : List.of("created", "counted", "paid", "counted")) {
+            var row =
+                    operations.sendVia(
+                            topic, QueueMessage.of(1).orderingKey("k"), SendStrategy.FANOUT_ALL);
+            outbox.add(Identity.NONE, row);
+            ids.add(row.id().toString());
+            await().atMost(Duration.ofSeconds(60))
+                    .until(() -> queues.browse("stock", 9).size() == ids.size() / 2);
+        }
+        assertThat(queued()).isEmpty();
+
+        queues.purge("full");
+
+        await().atMost(Duration.ofSeconds(60)).until(() -> queued().size() == 2);
+        assertThat(queued()).containsExactly(ids.get(0), ids.get(2));
+        awaitRefused(0);
     }
 
     /** Waits until the outbox has only a number of refused rows, and returns their ids. */
