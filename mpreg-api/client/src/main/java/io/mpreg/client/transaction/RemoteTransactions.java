@@ -16,7 +16,7 @@ import io.mpreg.wire.form.Operation;
 import io.mpreg.wire.json.RawJson;
 import io.mpreg.wire.transaction.BranchForms;
 import io.mpreg.wire.transaction.DeferredCall;
-import io.mpreg.wire.transaction.DeliveryOrder;
+import io.mpreg.wire.transaction.OutboxOrder;
 import io.mpreg.wire.transaction.TransactionForms;
 import io.mpreg.wire.transaction.TransactionForms.Contents;
 import io.mpreg.wire.transaction.TransactionForms.Lookup;
@@ -90,7 +90,7 @@ public final class RemoteTransactions implements TransactionClient {
     @Override
     public Map<Ulid, MpregException> deliver(List<? extends DeferredOperation> operations) {
         Map<Ulid, MpregException> refused = new LinkedHashMap<>();
-        DeliveryOrder order = new DeliveryOrder();
+        OutboxOrder order = new OutboxOrder();
         inRequests(
                 operations,
                 one -> waits(one, order, refused),
@@ -99,14 +99,13 @@ public final class RemoteTransactions implements TransactionClient {
     }
 
     private static boolean waits(
-            DeferredOperation operation, DeliveryOrder order, Map<Ulid, MpregException> refused) {
+            DeferredOperation operation, OutboxOrder order, Map<Ulid, MpregException> refused) {
         Optional<MpregException> earlier = order.holdBack(operation);
         earlier.ifPresent(refusal -> refused.put(operation.id(), refusal));
         return earlier.isPresent();
     }
 
-    private void deliver(
-            List<Encoded> part, DeliveryOrder order, Map<Ulid, MpregException> refused) {
+    private void deliver(List<Encoded> part, OutboxOrder order, Map<Ulid, MpregException> refused) {
         try {
             call(TransactionForms.DELIVER, List.of(), part)
                     .forEach(one -> refused.put(one.operation(), one.error()));

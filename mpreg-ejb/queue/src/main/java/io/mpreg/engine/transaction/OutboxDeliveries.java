@@ -9,7 +9,7 @@ import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.memory.RecentMap;
 import io.mpreg.engine.queue.DeferredSends;
 import io.mpreg.engine.queue.spi.client.PublicationProgress;
-import io.mpreg.wire.transaction.DeliveryOrder;
+import io.mpreg.wire.transaction.OutboxOrder;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -186,7 +186,7 @@ final class OutboxDeliveries {
     }
 
     private static boolean isOrdered(DeferredOperation operation) {
-        return DeliveryOrder.key(operation).isPresent();
+        return OutboxOrder.key(operation).isPresent();
     }
 
     private static Optional<Ulid> messageId(DeferredOperation operation) {
@@ -365,7 +365,7 @@ final class OutboxDeliveries {
     /** The refusals of one call. Each also refuses the later operations that must follow it. */
     private final class Refusals {
         final Map<Ulid, MpregException> byId = new LinkedHashMap<>();
-        private final DeliveryOrder order = new DeliveryOrder(OutboxDeliveries.this::shareReceiver);
+        private final OutboxOrder order = new OutboxOrder(OutboxDeliveries.this::shareReceiver);
 
         void attempt(DeferredOperation operation, Runnable action) {
             try {

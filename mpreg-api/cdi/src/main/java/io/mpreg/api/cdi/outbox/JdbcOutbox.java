@@ -13,7 +13,7 @@ import io.mpreg.api.transaction.DeferredOperation;
 import io.mpreg.api.transaction.TransactionClient;
 import io.mpreg.client.ClientThreads;
 import io.mpreg.client.MonitorLoop;
-import io.mpreg.wire.transaction.DeliveryOrder;
+import io.mpreg.wire.transaction.OutboxOrder;
 import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.List;
@@ -139,7 +139,7 @@ public final class JdbcOutbox {
         try {
             reachable(caller).ifPresent(client -> client.check(operation));
         } catch (MpregException e) {
-            if (DeliveryOrder.isFinal(e)) {
+            if (OutboxOrder.isFinal(e)) {
                 throw e;
             }
             leaveToRelay(e);

@@ -11,7 +11,7 @@ import io.mpreg.api.spi.Identity;
 import io.mpreg.api.transaction.DeferredOperation;
 import io.mpreg.wire.Millis;
 import io.mpreg.wire.text.LogText;
-import io.mpreg.wire.transaction.DeliveryOrder;
+import io.mpreg.wire.transaction.OutboxOrder;
 import io.mpreg.wire.transaction.TimeLeft;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -162,7 +162,7 @@ final class OutboxRelay {
         List<OutboxRow> locked =
                 ready.subList(
                         0, table.lock(connection, ready.stream().map(row -> row.head).toList()));
-        DeliveryOrder refused = new DeliveryOrder();
+        OutboxOrder refused = new OutboxOrder();
         List<OutboxRow> finished = new ArrayList<>();
         int start = 0;
         for (int end = 1; end <= locked.size(); end++) {
@@ -180,7 +180,7 @@ final class OutboxRelay {
      * Delivers rows of one caller, and returns those that the node has taken or that have expired.
      */
     private List<OutboxRow> deliver(
-            Connection connection, Receiver node, List<OutboxRow> rows, DeliveryOrder refused)
+            Connection connection, Receiver node, List<OutboxRow> rows, OutboxOrder refused)
             throws SQLException {
         long now = table.clock().millis();
         Map<OutboxRow, DeferredOperation> operations = new LinkedHashMap<>();
@@ -214,7 +214,7 @@ final class OutboxRelay {
             MpregException refusal = refusals.get(row.operation().id());
             if (refusal == null) {
                 finished.add(row);
-            } else if (DeliveryOrder.isFinal(refusal)) {
+            } else if (OutboxOrder.isFinal(refusal)) {
                 setAside(connection, row.head, refusal);
             } else {
                 // A client may have refused it only for an earlier row's key. It then stays due,

@@ -3,7 +3,7 @@ package io.mpreg.api.cdi.outbox;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.spi.Identity;
 import io.mpreg.api.transaction.DeferredOperation;
-import io.mpreg.wire.transaction.DeliveryOrder;
+import io.mpreg.wire.transaction.OutboxOrder;
 import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -45,6 +45,6 @@ final class OutboxRow {
     }
 
     Optional<String> orderingKey() {
-        return Optional.ofNullable(operation).flatMap(DeliveryOrder::key);
+        return Optional.ofNullable(operation).flatMap(OutboxOrder::key);
     }
 }

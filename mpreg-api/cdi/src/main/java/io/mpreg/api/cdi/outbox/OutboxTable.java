@@ -6,7 +6,7 @@ import io.mpreg.api.cdi.outbox.OutboxRow.Head;
 import io.mpreg.api.spi.Identity;
 import io.mpreg.api.transaction.DeferredOperation;
 import io.mpreg.wire.Millis;
-import io.mpreg.wire.transaction.DeliveryOrder;
+import io.mpreg.wire.transaction.OutboxOrder;
 import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
 import java.nio.charset.StandardCharsets;
@@ -81,7 +81,7 @@ record OutboxTable(RowOwner owner, InstantSource clock, Duration takeover) {
         insert.setString(1, operation.id().toString());
         insert.setString(2, owner.application());
         insert.setString(3, owner.origin());
-        insert.setString(4, fitName(DeliveryOrder.destination(operation)));
+        insert.setString(4, fitName(OutboxOrder.destination(operation)));
         insert.setLong(5, clock.millis());
         insert.setString(6, caller.isNone() ? null : writeCaller(caller));
         // Oracle takes no short value after a long one.
@@ -296,7 +296,7 @@ record OutboxTable(RowOwner owner, InstantSource clock, Duration takeover) {
                         .map(
                                 row ->
                                         List.of(
-                                                fitName(DeliveryOrder.destination(row.operation())),
+                                                fitName(OutboxOrder.destination(row.operation())),
                                                 row.head.sequence()))
                         .toList();
         batch(connection, "UPDATE MPREG_OUTBOX SET DESTINATION = ? WHERE SEQ = ?", unnamed);

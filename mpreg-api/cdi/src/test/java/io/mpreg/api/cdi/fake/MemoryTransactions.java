@@ -6,7 +6,7 @@ import io.mpreg.api.Payload;
 import io.mpreg.api.Ulid;
 import io.mpreg.api.transaction.DeferredOperation;
 import io.mpreg.api.transaction.TransactionClient;
-import io.mpreg.wire.transaction.DeliveryOrder;
+import io.mpreg.wire.transaction.OutboxOrder;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -69,7 +69,7 @@ public final class MemoryTransactions {
         request("deliver", " " + operations.size());
 
         Map<Ulid, MpregException> refused = new HashMap<>();
-        DeliveryOrder order = new DeliveryOrder();
+        OutboxOrder order = new OutboxOrder();
         for (DeferredOperation operation : operations) {
             ErrorCode code = refusals.get(operation.target());
             Optional<MpregException> earlier = order.holdBack(operation);

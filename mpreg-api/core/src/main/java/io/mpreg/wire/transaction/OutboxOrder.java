@@ -17,13 +17,13 @@ import java.util.function.BiPredicate;
  *
  * <p><b>Threads.</b> Not thread-safe.
  */
-public final class DeliveryOrder {
+public final class OutboxOrder {
     private final BiPredicate<DeferredOperation, DeferredOperation> shareReceiver;
     private final Map<String, MpregException> byDestination = new HashMap<>();
     private final Map<String, List<DeferredOperation>> byKey = new HashMap<>();
 
     /** Creates the order of a client, for which a topic may lead to any queue. */
-    public DeliveryOrder() {
+    public OutboxOrder() {
         this(
                 (one, other) ->
                         !(one instanceof DeferredOperation.Send
@@ -31,7 +31,7 @@ public final class DeliveryOrder {
     }
 
     /** Creates the order of a node, which knows whether two messages share a receiver. */
-    public DeliveryOrder(BiPredicate<DeferredOperation, DeferredOperation> shareReceiver) {
+    public OutboxOrder(BiPredicate<DeferredOperation, DeferredOperation> shareReceiver) {
         this.shareReceiver = shareReceiver;
     }
 
