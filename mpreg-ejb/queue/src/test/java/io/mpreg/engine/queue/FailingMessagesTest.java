@@ -12,9 +12,15 @@ import io.mpreg.api.queue.QueueMessage;
 import io.mpreg.api.queue.QueueSpec;
 import io.mpreg.api.queue.Refusal;
 import io.mpreg.api.spi.Rollbacks;
+import io.mpreg.api.transaction.Acknowledgement;
 import io.mpreg.engine.RecordCopy;
+import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.queue.QueueFixture.Inbox;
+import io.mpreg.engine.queue.spi.HoldId;
 import io.mpreg.engine.queue.spi.client.FailingMessages;
+import io.mpreg.engine.queue.spi.client.HoldOutcome;
+import io.mpreg.engine.queue.spi.client.HoldPart;
+import io.mpreg.engine.queue.spi.client.QueueHolds;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -121,6 +127,33 @@ class FailingMessagesTest {
         assertThat(attempts).containsExactly(1, 2, 3, 4);
         node.pass(Duration.ofSeconds(10));
         assertThat(attempts).hasSize(5);
+    }
+
+    @Test
+    void aRolledBackHoldPausesAfterTheOrdinaryRetries() {
+        create(false, spec -> spec);
+        Inbox inbox = new Inbox();
+        inbox.on(node.newestClient(), "s");
+        send("bad");
+        QueueHolds holds = node.engine.holds();
+        for (int i = 0; i < 4; i++) {
+            HoldId id = new HoldId(node.ulids.next(), "n1");
+            HoldPart part = holds.locate(List.of(Acknowledgement.of(inbox.last()))).get(0);
+            var ended =
+                    holds.hold(Caller.local("test"), id, part)
+                            .thenCompose(
+                                    held ->
+                                            holds.settle(
+                                                    Caller.local("test"),
+                                                    id,
+                                                    part,
+                                                    HoldOutcome.ROLLBACK));
+            node.settle();
+            assertThat(ended).isCompleted();
+        }
+        assertThat(inbox.all).hasSize(4);
+        node.pass(Duration.ofSeconds(10));
+        assertThat(inbox.last().attempt()).isEqualTo(5);
     }
 
     @ParameterizedTest
