@@ -11,7 +11,6 @@ import jakarta.enterprise.context.ApplicationScoped;
 import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -33,17 +32,26 @@ class LongRetriesTest {
             throw new IllegalStateException("no");
         }
 
-        @MpregSchedule(name = "report", every = "2m")
+        @MpregSchedule(name = "report", every = "${every:2m}")
         public void report() {
             throw new IllegalStateException("no");
         }
     }
 
     @ParameterizedTest
-    @CsvSource({"plain,20", "three,4"})
-    void theProfileDevShortensThePausesAndAnAnnotationTheTries(String queue, int tries) {
+    @CsvSource({"plain,'',20", "plain,3,4", "three,'',4"})
+    void theProfileDevShortensThePausesAndAnAnnotationTheTries(
+            String queue, String key, int tries) {
         try (TestNode node =
-                TestNode.start(Map.of(EDITION, "0.5", "mp.config.profile", "dev"), Failing.class)) {
+                TestNode.start(
+                        Map.of(
+                                EDITION,
+                                "0.5",
+                                "mp.config.profile",
+                                "dev",
+                                "mpreg.consumer.plain.max-retries",
+                                key),
+                        Failing.class)) {
             QueueClient queues = node.client().queues();
             queues.send(queue, 1);
             node.advance(Duration.ofSeconds(110));
@@ -56,10 +64,12 @@ class LongRetriesTest {
         }
     }
 
-    @Test
-    void theTriesOfARunEndAtTheNextDueTime() {
-        try (TestNode node = TestNode.start(Map.of(EDITION, "0.5"), Failing.class)) {
-            node.advance(Duration.ofMinutes(7));
+    @ParameterizedTest
+    @CsvSource({"120,7", "2,2"})
+    void theTriesOfARunEndAtTheNextDueTime(long seconds, int tries) {
+        try (TestNode node =
+                TestNode.start(Map.of(EDITION, "0.5", "every", seconds + "s"), Failing.class)) {
+            node.advance(Duration.ofSeconds(3 * seconds + 1));
             node.takeFailures();
 
             QueueClient queues = node.client().queues();
@@ -67,7 +77,7 @@ class LongRetriesTest {
                     .hasSize(2)
                     .allSatisfy(
                             letter -> {
-                                assertThat(letter.attempts()).isEqualTo(7);
+                                assertThat(letter.attempts()).isEqualTo(tries);
                                 assertThat(letter.reason()).contains("next due time");
                                 assertThat(
                                                 queues.deadLetterException(

@@ -18,6 +18,7 @@ import io.mpreg.api.rpc.FunctionHandler;
 import io.mpreg.api.rpc.FunctionSpec;
 import io.mpreg.api.spi.MpregNode;
 import io.mpreg.api.spi.NodeRegistry;
+import io.mpreg.api.spi.OrdinaryRetries;
 import io.mpreg.api.topic.MessageListener;
 import io.mpreg.api.topic.SubscriptionSpec;
 import io.mpreg.concurrent.Futures;
@@ -175,7 +176,9 @@ final class HandlerWatch implements ApplicationHost {
             String name = name("the consumer of queue " + spec.queue());
             Function<Object, Object> work = message -> OpenFailures.Consumption.of(spec, message);
             arguments[1] = decoding(arguments[1], name, work);
-            arguments[last] = consumer(listener, name, work);
+            DeliveryListener<?> watched = consumer(listener, name, work);
+            arguments[last] =
+                    listener instanceof OrdinaryRetries ? new OrdinaryRetries<>(watched) : watched;
         } else if (arguments[0] instanceof SubscriptionSpec spec
                 && handler instanceof MessageListener<?> listener) {
             String name = name("the subscriber to " + String.join(", ", spec.patterns()));

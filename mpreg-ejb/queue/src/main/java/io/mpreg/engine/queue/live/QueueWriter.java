@@ -326,7 +326,8 @@ public final class QueueWriter {
         if (key != null
                 && key.rule() != MessageSeries.Rule.EXTRA
                 && message.content().headers().get(ScheduleClient.SCHEDULE).isPresent()) {
-            queue.run(s -> s.deliveries().endRunsBefore(id));
+            queue.run(
+                    s -> s.deliveries().endRunsBefore(id, key.rule() == MessageSeries.Rule.ALONE));
         }
     }
 

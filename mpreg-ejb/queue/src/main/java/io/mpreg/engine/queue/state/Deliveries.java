@@ -115,7 +115,7 @@ public final class Deliveries {
         return copies.awaitsTry(copy) && lengthened.isLengthenedAt(copy.failed);
     }
 
-    /** Makes such a copy a dead letter ahead of its time. */
+    /** Makes a copy that pauses a dead letter ahead of its time. */
     void endRetries(Copy copy, String why) {
         String error = copies.notes.error(copy);
         copies.giveUp(
@@ -128,18 +128,30 @@ public final class Deliveries {
                         copies.notes.exception(copy)));
     }
 
-    /** Ends the long retries of a schedule's messages, because one with this id is due. */
-    public void endRunsBefore(Ulid due) {
+    /**
+     * Ends the long retries of a schedule's messages, because one with this id is due.
+     *
+     * @param alone true if they would keep it out. Otherwise they keep their ordinary retries,
+     *     because missed due times arrive all at once.
+     */
+    public void endRunsBefore(Ulid due, boolean alone) {
         copies.notes.failing().stream()
                 .filter(
                         copy ->
-                                awaitsLongRetry(copy)
+                                (awaitsLongRetry(copy) || (alone && pausesForLongConsumer(copy)))
                                         && copy.terms.seriesKey(copy.id()) != null
                                         && MessageSeries.numberOf(copy.id())
                                                 == MessageSeries.numberOf(due)
                                         && copy.id().compareTo(due) < 0)
                 .toList()
                 .forEach(copy -> endRetries(copy, "by its schedule's next due time"));
+    }
+
+    private boolean pausesForLongConsumer(Copy copy) {
+        return copies.awaitsTry(copy)
+                && copy.failed > 0
+                && !copy.terms.isDirected()
+                && policy(copy, null).isLengthened();
     }
 
     /** Returns the {@link #ROLLBACK_PAUSE} of a copy that has attempts left. */
@@ -282,8 +294,8 @@ public final class Deliveries {
         }
         counters.requeued++;
         step.effects().report(delivery, Optional.of(error), Optional.empty());
-        if (policy.isLengthenedAt(copy.failed)
-                && (copy.isStreamed() || copy.terms.seriesKey(copy.id()) != null)) {
+        if ((copy.isStreamed() && policy.isLengthenedAt(copy.failed))
+                || copy.terms.seriesKey(copy.id()) != null) {
             // Only these copies can come to endRetries.
             delivery.exception.ifPresent(exception -> copies.notes.threw(copy, exception));
         }

@@ -49,6 +49,10 @@ final class RedeliveryPolicy {
                         : node.maxBackoff());
     }
 
+    boolean isLengthened() {
+        return maxRetries > settings.maxRetries();
+    }
+
     /** Returns whether only long retries allow another attempt after this number of failures. */
     boolean isLengthenedAt(int failed) {
         return failed > settings.maxRetries() && !isExhausted(failed);
