@@ -130,7 +130,7 @@ final class Database {
             if (!ACTIVE_TRANSACTION.equals(e.getSQLState())) {
                 throw e;
             }
-            // The driver's autosave, or the pool, has run a statement first. The higher level only
+            // The driver or the pool has run a statement first. The higher level only
             // makes competing relays try again, because PostgreSQL's reads block nobody.
             connection.rollback();
             lowersIsolation = false;

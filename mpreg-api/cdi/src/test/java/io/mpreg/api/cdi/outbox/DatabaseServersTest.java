@@ -158,15 +158,23 @@ class DatabaseServersTest {
 
         @Test
         void theRelayLowersTheIsolationOfItsTransactionAndNotOfTheSession() {
-            connectSerializable("");
+            connectSerializable();
 
             assertThat(setting("transaction_isolation")).isEqualTo("read committed");
             assertThat(setting("default_transaction_isolation")).isEqualTo("serializable");
         }
 
         @Test
-        void theRelayWorksWhereTheDriverBeginsWithASavepoint() {
-            connectSerializable("&autosave=always");
+        void theRelayWorksWhereItsTransactionHasBegunWithASavepoint() {
+            connectSerializable();
+            var plain = server.pool;
+            server.pool =
+                    () -> {
+                        Connection connection = plain.call();
+                        connection.setAutoCommit(false);
+                        connection.setSavepoint();
+                        return connection;
+                    };
 
             write(table, "q", 1);
             drain(relay);
@@ -174,10 +182,10 @@ class DatabaseServersTest {
             assertThat(node.delivered).containsExactly("q 1");
         }
 
-        private void connectSerializable(String options) {
+        private void connectSerializable() {
             server.pool =
                     () -> {
-                        Connection connection = DriverManager.getConnection(server.url + options);
+                        Connection connection = server.connect();
                         connection.setTransactionIsolation(Connection.TRANSACTION_SERIALIZABLE);
                         return connection;
                     };
