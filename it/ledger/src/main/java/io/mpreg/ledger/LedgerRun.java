@@ -27,6 +27,8 @@ public final class LedgerRun {
 
     private static final int FLOOD = Routes.DEPTH + WAVE;
 
+    private static final Duration ORPHANED_AFTER = Duration.ofSeconds(25);
+
     private final Site site;
     private final DatabaseServer database;
     private final Tables tables;
@@ -201,6 +203,9 @@ public final class LedgerRun {
         version = Version.RENAMED;
         site.deploy(version);
         traffic.post(FLOOD);
+        // The old names may refuse until the nodes are sure that no instance declares them.
+        site.pass(ORPHANED_AFTER);
+        traffic.post(2 * WAVE);
         expectHealthy("receipts", "TRUE");
     }
 

@@ -9,11 +9,16 @@ import java.util.Map;
 /** The nodes on which the ledger runs, numbered from 0. They begin with {@link Version#FIRST}. */
 public interface Site {
 
-    /** The nodes' configuration: that of production, with names that are quickly filled. */
+    /**
+     * The nodes' configuration: that of production, with names and functions that are quickly
+     * filled.
+     */
     Map<String, String> NODE_KEYS =
             Map.of(
                     "mpreg.queue.replicas",
                     "auto",
+                    "mpreg.rpc.durable-calls",
+                    Integer.toString(Routes.DEPTH),
                     "mpreg.pubsub.durable-messages",
                     Integer.toString(Routes.DEPTH));
 

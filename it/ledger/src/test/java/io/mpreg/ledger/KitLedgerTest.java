@@ -19,11 +19,9 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /** The ledger on the test kit and PostgreSQL. The module's README has the properties. */
 @Tag("external")
-@EnabledIfSystemProperty(named = "ledger.seeds", matches = ".+")
 class KitLedgerTest {
 
     private static DatabaseServer database;
