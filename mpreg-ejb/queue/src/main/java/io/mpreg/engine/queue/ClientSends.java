@@ -120,13 +120,13 @@ final class ClientSends {
     }
 
     void checkRoom(String queue, QueueMessage copy) {
-        checkRoom(queue, copy, checked(copy));
+        checkRoom(queue, copy, context.encode(copy.payload()).size(), () -> checked(copy));
     }
 
     /* A temporary queue ends if it is full, and an arrival waits in a holding queue. */
-    private void checkRoom(String queue, QueueMessage message, QueueSend copy) {
+    private void checkRoom(String queue, QueueMessage message, int size, Supplier<QueueSend> copy) {
         if (!TemporaryQueue.isTemporary(queue) && !isArrival(message)) {
-            placement.checkRoom(queue, copy.content().size(), message.park(), () -> copy);
+            placement.checkRoom(queue, size, message.park(), copy);
         }
     }
 
@@ -378,7 +378,7 @@ final class ClientSends {
                                     : terms(message.guarantee(guarantee.get()));
                     QueueSend copy = new QueueSend(id, content, bound, ownLife);
                     return new TopicSender.RoutedCopy(
-                            () -> checkRoom(queue, message, copy),
+                            () -> checkRoom(queue, message, content.size(), () -> copy),
                             admitted -> sendCopy(queue, message, copy, admitted));
                 });
     }
