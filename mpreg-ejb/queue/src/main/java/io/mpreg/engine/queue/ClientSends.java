@@ -130,11 +130,12 @@ final class ClientSends {
         }
     }
 
-    CompletableFuture<SendReceipt> sendAdmitted(String queue, QueueMessage copy, boolean waits) {
+    CompletableFuture<SendReceipt> sendCopy(
+            String queue, QueueMessage copy, boolean admitted, boolean waits) {
         try {
             authorize(context, queue);
             CompletableFuture<SendReceipt> outcome =
-                    begin(queue, copy, SendOptions.ofCopy(false, true), waits);
+                    begin(queue, copy, SendOptions.ofCopy(false, admitted), waits);
             return waits
                     ? CompletableFuture.completedFuture(placement.awaitSend(outcome))
                     : completions.forApplication(outcome).toCompletableFuture();
@@ -379,11 +380,11 @@ final class ClientSends {
                     QueueSend copy = new QueueSend(id, content, bound, ownLife);
                     return new TopicSender.RoutedCopy(
                             () -> checkRoom(queue, message, content.size(), () -> copy),
-                            admitted -> sendCopy(queue, message, copy, admitted));
+                            admitted -> sendRouted(queue, message, copy, admitted));
                 });
     }
 
-    private CompletableFuture<SendReceipt> sendCopy(
+    private CompletableFuture<SendReceipt> sendRouted(
             String queue, QueueMessage message, QueueSend copy, boolean admitted) {
         if (TemporaryQueue.isTemporary(queue)) {
             return sendAdditional(queue, message, copy);

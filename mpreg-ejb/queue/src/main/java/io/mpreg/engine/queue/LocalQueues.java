@@ -275,9 +275,9 @@ final class LocalQueues implements NodeQueueClient {
     }
 
     @Override
-    public CompletableFuture<SendReceipt> sendAdmitted(
-            String queue, QueueMessage copy, boolean waits) {
-        return sends.sendAdmitted(queue, copy, waits);
+    public CompletableFuture<SendReceipt> sendCopy(
+            String queue, QueueMessage copy, boolean admitted, boolean waits) {
+        return sends.sendCopy(queue, copy, admitted, waits);
     }
 
     @Override

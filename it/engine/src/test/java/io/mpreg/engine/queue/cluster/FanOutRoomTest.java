@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.Guarantee;
+import io.mpreg.api.Ulid;
 import io.mpreg.api.queue.QueueBinding;
 import io.mpreg.api.queue.QueueMessage;
 import io.mpreg.api.queue.QueueSpec;
@@ -67,6 +68,22 @@ class FanOutRoomTest {
         lab.pass(100);
         lab.await(publish(3));
         assertThat(lab.waiting("b", "near")).containsExactly(3);
+    }
+
+    @Test
+    void aFullReceiverConfirmsTheRepetitionOfAMessageThatItHas() {
+        bind(1);
+        var topics = lab.application("b").topics();
+        Publication once =
+                Publication.on("t")
+                        .payload(1)
+                        .guarantee(Guarantee.EXACTLY_ONCE)
+                        .messageId(new Ulid(1, 2));
+        lab.await(publish(0));
+        topics.publish(once);
+
+        assertThat(topics.publish(once).duplicate()).isTrue();
+        assertThat(lab.waiting("b", "far")).containsExactly(0, 1);
     }
 
     @Test

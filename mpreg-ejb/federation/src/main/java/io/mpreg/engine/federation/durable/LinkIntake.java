@@ -151,9 +151,7 @@ final class LinkIntake {
 
     private CompletableFuture<SendReceipt> send(
             String queue, QueueMessage entry, boolean admitted) {
-        return admitted
-                ? queues.client.sendAdmitted(queue, entry, false)
-                : queues.existing.sendAsync(queue, entry).toCompletableFuture();
+        return queues.client.sendCopy(queue, entry, admitted, false);
     }
 
     private CompletableFuture<SendReceipt> sendOwn(QueueMessage entry, boolean admitted) {

@@ -10,6 +10,7 @@ import io.mpreg.concurrent.Futures;
 import io.mpreg.engine.cluster.spi.ErrorCodec;
 import io.mpreg.engine.pubsub.deliver.StorageReport.Place;
 import io.mpreg.engine.queue.spi.client.PublicationProgress;
+import io.mpreg.engine.queue.spi.client.SubscriptionQueues.WhenFull;
 import io.mpreg.engine.route.UnifiedMessage;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -70,17 +71,17 @@ public final class StorageOutcomes {
     private Predicate<String> excluded = queue -> false;
     private List<ListenerWrite> listeners = List.of();
     private boolean duplicate;
-    private boolean arrival;
+    private WhenFull whenFull = WhenFull.EXCEED;
     private @Nullable Ulid committed;
     private @Nullable PublicationProgress progress;
 
-    /** Marks the message as one from another cluster. */
-    public void markArrival() {
-        arrival = true;
+    /** Sets how the copies meet a full queue, if they have not passed the check for room. */
+    public void whenFull(WhenFull way) {
+        whenFull = way;
     }
 
-    public boolean isArrival() {
-        return arrival;
+    public WhenFull whenFull() {
+        return whenFull;
     }
 
     /** Makes these the outcomes of a commit's second phase, which update its progress. */

@@ -27,7 +27,6 @@ import io.mpreg.engine.pubsub.spi.SubscriptionTerms;
 import io.mpreg.engine.queue.spi.DroppedMessage;
 import io.mpreg.engine.queue.spi.QueueSubscription;
 import io.mpreg.engine.queue.spi.client.SubscriptionQueues;
-import io.mpreg.engine.queue.spi.client.SubscriptionQueues.WhenFull;
 import io.mpreg.engine.route.InterestKind;
 import io.mpreg.engine.route.MessageFilter;
 import io.mpreg.engine.route.MessageKind;
@@ -233,9 +232,7 @@ public final class NameReceiver implements RouteReceiver {
                         queue,
                         directory.mayMiss(this)
                                 ? unlessFull(message, send(message))
-                                : line.add(
-                                        entry(message),
-                                        outcomes.isArrival() ? WhenFull.HOLD : WhenFull.EXCEED));
+                                : line.add(entry(message), outcomes.whenFull()));
         if (internal || functionGroup != null) {
             outcomes.expect(sent.handle((stored, failure) -> report(failure)));
         } else {

@@ -18,6 +18,7 @@ import io.mpreg.engine.pubsub.persistent.NameCopies;
 import io.mpreg.engine.pubsub.spi.PublicationExport;
 import io.mpreg.engine.queue.spi.client.NodeQueueClient;
 import io.mpreg.engine.queue.spi.client.PublicationProgress;
+import io.mpreg.engine.queue.spi.client.SubscriptionQueues.WhenFull;
 import io.mpreg.engine.route.Interest;
 import io.mpreg.engine.route.InterestKind;
 import io.mpreg.engine.route.MessageKind;
@@ -145,7 +146,12 @@ public final class GuaranteedPublisher {
         boolean arrival = publisher.isArrival(context.caller());
         QueueMessage copy = bound.isEmpty() ? null : copy(publication, message, arrival);
         if (arrival) {
-            outcomes.markArrival();
+            outcomes.whenFull(WhenFull.HOLD);
+        } else if (given.messageId().isPresent() && publisher.isDuplicate(message)) {
+            // A full queue may have it already, which only its owner knows. No receiver gets it
+            // twice, so each queue can decide for itself.
+            outcomes.whenFull(WhenFull.REFUSE);
+            checkLinks(publication, message, shipment, outcomes);
         } else {
             if (copy != null) {
                 bound.forEach(queue -> checkRoom(queues.get(), queue, copy, outcomes));
@@ -160,7 +166,14 @@ public final class GuaranteedPublisher {
         for (int i = 0; copy != null && i < bound.size(); i++) {
             // A blocking publisher writes the journal for all queues with its last send.
             boolean last = waits && i == bound.size() - 1;
-            outcomes.sending(bound.get(i), queues.get().sendAdmitted(bound.get(i), copy, last));
+            outcomes.sending(
+                    bound.get(i),
+                    queues.get()
+                            .sendCopy(
+                                    bound.get(i),
+                                    copy,
+                                    outcomes.whenFull() == WhenFull.EXCEED,
+                                    last));
         }
         CompletableFuture<Void> settled = outcomes.settled();
         PublishReceipt plain =
@@ -188,6 +201,14 @@ public final class GuaranteedPublisher {
             PublicationExport.@Nullable Shipment shipment,
             StorageOutcomes refusals) {
         names.ifPresent(all -> all.checkRoom(message, refusals));
+        checkLinks(publication, message, shipment, refusals);
+    }
+
+    private static void checkLinks(
+            Publication publication,
+            UnifiedMessage message,
+            PublicationExport.@Nullable Shipment shipment,
+            StorageOutcomes refusals) {
         if (shipment != null) {
             shipment.checkRoom(refusals::sending);
         }

@@ -520,6 +520,19 @@ public final class Publisher {
         }
     }
 
+    /** Returns whether this node has dispatched an EXACTLY_ONCE message before. */
+    boolean isDuplicate(UnifiedMessage message) {
+        if (message.guarantee() != Guarantee.EXACTLY_ONCE) {
+            return false;
+        }
+        shared.sequencer.lock();
+        try {
+            return deduplication.find(message) != null;
+        } finally {
+            shared.sequencer.unlock();
+        }
+    }
+
     /** Makes room for a guaranteed message, or refuses it. */
     void admit(UnifiedMessage message) {
         shared.sequencer.exclusively(() -> memoryPressure.admit(message));

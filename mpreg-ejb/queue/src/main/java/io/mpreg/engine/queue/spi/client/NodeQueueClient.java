@@ -79,11 +79,13 @@ public interface NodeQueueClient extends QueueClient {
     void checkRoom(String queue, QueueMessage copy);
 
     /**
-     * Sends a copy that has passed {@link #checkRoom}, even if its queue has become full since.
+     * Sends the copy of a fan-out.
      *
+     * @param admitted true if it has passed {@link #checkRoom}, and so may exceed the limit
      * @param waits true to block for the outcome; the caller's thread may then do the write
      */
-    CompletableFuture<SendReceipt> sendAdmitted(String queue, QueueMessage copy, boolean waits);
+    CompletableFuture<SendReceipt> sendCopy(
+            String queue, QueueMessage copy, boolean admitted, boolean waits);
 
     /** Stores a dead letter in the queue of the unroutable messages. */
     CompletableFuture<SendReceipt> bury(Headers headers, Payload payload, String reason);
