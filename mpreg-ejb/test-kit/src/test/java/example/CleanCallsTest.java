@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What one call leaves on its thread does not reach the next. */
+/** Nothing that one call leaves on its thread reaches the next. */
 @Tag("slow")
 class CleanCallsTest {
 

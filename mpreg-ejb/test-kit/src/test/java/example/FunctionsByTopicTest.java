@@ -67,7 +67,7 @@ class FunctionsByTopicTest {
     }
 
     private static Publication order(String order) {
-        return Publication.on("orders.placed").payload(order).guarantee(Guarantee.AT_LEAST_ONCE);
+        return Publication.on("orders.eu.placed").payload(order).guarantee(Guarantee.AT_LEAST_ONCE);
     }
 
     @ParameterizedTest
@@ -176,7 +176,7 @@ class FunctionsByTopicTest {
             FunctionHandler handler = call -> calls.add(call.arg(0, String.class));
             FunctionSpec next = FunctionSpec.named("bill").version("2.0.0");
             Registration old = node.client().rpc().register(BILL, handler);
-            node.client().rpc().register(hasOtherTopic ? next.topics("sales.#") : next, handler);
+            node.client().rpc().register(hasOtherTopic ? next.topics("orders.*") : next, handler);
             node.client().topics().publish(order("both"));
             node.settle();
             old.close();

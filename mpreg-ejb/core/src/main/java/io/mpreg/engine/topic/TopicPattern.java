@@ -2,7 +2,9 @@ package io.mpreg.engine.topic;
 
 import io.mpreg.wire.name.NameCharacters;
 import io.mpreg.wire.name.TopicGrammar;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * A valid pattern of topics: segments joined by dots, of which {@code *} stands for one segment and
@@ -72,6 +74,18 @@ public record TopicPattern(String value) implements Comparable<TopicPattern> {
     /** Returns whether some topic, of any length, matches both patterns. */
     public boolean overlaps(TopicPattern other) {
         return PatternRelations.overlaps(value, other.value);
+    }
+
+    /**
+     * Returns topics that it matches, with none, one and two unusual segments for each {@code #}. A
+     * narrower pattern misses one of them.
+     */
+    public List<TopicName> examples() {
+        return Stream.of("", ".%", ".%.%")
+                .map(run -> ("." + value).replace(".#", run).replace('*', '%'))
+                .filter(topic -> !topic.isEmpty())
+                .map(topic -> TopicName.of(topic.substring(1)))
+                .toList();
     }
 
     @Override

@@ -18,6 +18,7 @@ import io.mpreg.engine.queue.spi.client.NodeDelivery;
 import io.mpreg.engine.queue.spi.client.SubscriptionQueues;
 import io.mpreg.engine.route.UnifiedMessage;
 import io.mpreg.engine.topic.TopicName;
+import io.mpreg.engine.topic.TopicPattern;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -39,9 +40,6 @@ record FunctionName(
 
     /** The header that marks a kept result. A publisher cannot set it. */
     private static final String RESULT = "mpreg.result";
-
-    /** A segment that only a wildcard matches. */
-    private static final String ANY_SEGMENT = "%any";
 
     /**
      * The pattern of a queue whose function has no topics left. A name needs one, and no guaranteed
@@ -102,13 +100,14 @@ record FunctionName(
     /* The providers of all nodes subscribe to their patterns as one group, for plain publications. */
     private boolean mayBeInUse(String pattern) {
         String group = Permissions.functionGroup(name.name());
-        TopicName example =
-                TopicName.of(pattern.replace("*", ANY_SEGMENT).replace("#", ANY_SEGMENT));
         return !queues.isCurrent()
-                || shared.router.matching(example).stream()
-                        .anyMatch(
-                                interest ->
-                                        !interest.isOnEveryNode() && interest.id().equals(group));
+                || TopicPattern.of(pattern).examples().stream()
+                        .allMatch(topic -> reaches(topic, group));
+    }
+
+    private boolean reaches(TopicName topic, String group) {
+        return shared.router.matching(topic).stream()
+                .anyMatch(interest -> !interest.isOnEveryNode() && interest.id().equals(group));
     }
 
     private QueueSubscription definition(
