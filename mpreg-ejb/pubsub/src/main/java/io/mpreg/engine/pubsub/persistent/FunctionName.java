@@ -41,6 +41,8 @@ record FunctionName(
     /** The header that marks a kept result. A publisher cannot set it. */
     private static final String RESULT = "mpreg.result";
 
+    private static final List<Priority> URGENT_FIRST = List.of(Priority.values());
+
     /**
      * The pattern of a queue whose function has no topics left. A name needs one, and no guaranteed
      * publication has this topic.
@@ -53,7 +55,7 @@ record FunctionName(
                 message.with(message.payload(), message.headers().without(RESULT)),
                 node,
                 CopyOptions.in(message.headers()).orderingKey(),
-                QueueSubscription.LIVE - message.priority().compareTo(Priority.CRITICAL));
+                QueueSubscription.LIVE - URGENT_FIRST.indexOf(message.priority()));
     }
 
     @Override
