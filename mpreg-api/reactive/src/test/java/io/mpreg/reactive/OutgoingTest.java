@@ -24,7 +24,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.LinkedBlockingQueue;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Outgoing channels. */
 class OutgoingTest extends ChannelCase {
@@ -150,9 +150,8 @@ class OutgoingTest extends ChannelCase {
     }
 
     @ParameterizedTest
-    @CsvSource({"exactly-once, 1", "at-least-once, 2"})
-    void repetitionsOfAPublicationDoNotFloodItsReceivers(String guarantee, int copies)
-            throws Exception {
+    @ValueSource(strings = {"exactly-once", "at-least-once"})
+    void repetitionsOfAPublicationDoNotFloodItsReceivers(String guarantee) throws Exception {
         name += guarantee;
         other.queues().create(QueueSpec.builder(name).maxDepth(1).build());
         other.queues().bind(QueueBinding.of(name, name));
@@ -171,8 +170,8 @@ class OutgoingTest extends ChannelCase {
         assertThat(take()).isEqualTo(2);
         emitter.send(3).get();
         await().until(() -> heard.contains(3));
-        assertThat(heard).isSorted().hasSize(2 + copies);
-        assertThat(other.queues().browse(name + "-roomy", 10)).hasSize(2 + copies);
+        assertThat(heard).containsExactly(1, 2, 3);
+        assertThat(other.queues().browse(name + "-roomy", 10)).hasSize(3);
     }
 
     @Test

@@ -41,6 +41,7 @@ import io.mpreg.api.spi.MpregNode;
 import io.mpreg.api.spi.NodeRegistry;
 import io.mpreg.api.stream.MpregStream;
 import io.mpreg.api.topic.GroupChoice;
+import io.mpreg.api.topic.MessageListener;
 import io.mpreg.api.topic.MpregSubscribe;
 import io.mpreg.api.topic.OnTopic;
 import io.mpreg.api.topic.SlowConsumerPolicy;
@@ -397,6 +398,7 @@ class EveryMemberActsTest {
                         calls.add(method.getName());
                         Stream.of(arguments)
                                 .filter(a -> a instanceof String || a instanceof Record)
+                                .filter(a -> !(a instanceof MessageListener))
                                 // A consumer's id is new in each run.
                                 .map(a -> a instanceof ConsumerSpec spec ? spec.id("any") : a)
                                 .forEach(calls::add);

@@ -216,6 +216,10 @@ class AcknowledgementTest extends ProviderCase {
         send(ORDERS, "a", "b");
         System.setProperty(Compatibility.KEY, "0.3");
         closing(() -> System.clearProperty(Compatibility.KEY));
+        // An application's edition is read once, so this is another application.
+        ClassLoader before = Thread.currentThread().getContextClassLoader();
+        Thread.currentThread().setContextClassLoader(new ClassLoader(before) {});
+        closing(() -> Thread.currentThread().setContextClassLoader(before));
         JMSContext context = context(way, JMSContext.SESSION_TRANSACTED);
         JMSConsumer consumer = context.createConsumer(ORDERS);
         assertThat(next(consumer)).isEqualTo("a");

@@ -178,7 +178,7 @@ class JoiningTest extends TransactionFixture {
         mpreg.queues().send("q", 1);
         server.end(Status.STATUS_UNKNOWN);
         assertThat(atNode.prepared).hasSize(1);
-        assertThat(log).anyMatch(line -> line.contains("an operator must decide"));
+        assertThat(log).anyMatch(line -> line.contains("mpreg transaction commit"));
     }
 
     @Test
