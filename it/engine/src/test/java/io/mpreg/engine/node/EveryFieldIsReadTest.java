@@ -153,6 +153,8 @@ class EveryFieldIsReadTest {
                                             "'reason':'',")
                                     .filter(field -> !field.startsWith("'" + next + "'"))
                                     .collect(Collectors.joining());
+                    case "rejected" -> next.equals("reason") ? "" : "'reason':'none',";
+                    case "exception" -> next.equals("type") ? "" : "'type':'Error',";
                     case "retry" -> next.equals("attempts") ? "" : "'attempts':2,";
                     case "compensate" -> next.equals("function") ? "" : "'function':'mpreg.echo',";
                     case "cacheable" -> next.equals("ttlMs") ? "" : "'ttlMs':1000,";

@@ -46,6 +46,13 @@ public final class ScheduleOperations {
     }
 
     private static void declareReceivers(SessionCore session, ScheduleForms.Running request) {
+        if (!session.permissions().allowsAny(Action.REGISTER)) {
+            throw session.permissions()
+                    .deny(
+                            Action.REGISTER,
+                            ScheduleForms.RECEIVERS.name(),
+                            "only a user who may register some function declares receivers");
+        }
         Runnable withdraw =
                 session.client()
                         .schedules()
