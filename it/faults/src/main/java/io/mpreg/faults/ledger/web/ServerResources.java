@@ -2,26 +2,24 @@ package io.mpreg.faults.ledger.web;
 
 import io.mpreg.bench.server.Database;
 import io.mpreg.ledger.app.PartnerService;
-import jakarta.annotation.Resource;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Produces;
 import java.io.InputStream;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
-import java.util.Objects;
+import javax.naming.InitialContext;
+import javax.naming.NamingException;
 import javax.sql.DataSource;
-import org.jspecify.annotations.Nullable;
 
 /** The server's data source, and the partners' service over HTTP. */
 @ApplicationScoped
 public class ServerResources {
 
-    @Resource(lookup = Database.JNDI_NAME)
-    @Nullable DataSource database;
-
+    /* WildFly would resolve this name in a @Resource below java:comp/env. */
     @Produces
-    DataSource database() {
-        return Objects.requireNonNull(database);
+    @SuppressWarnings("BanJNDI") // the name is a constant
+    DataSource database() throws NamingException {
+        return InitialContext.doLookup(Database.JNDI_NAME);
     }
 
     @Produces
