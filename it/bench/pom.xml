@@ -12,6 +12,12 @@
   <name>MPREG :: Benchmarks</name>
 
   <dependencies>
+    <!-- The ledger packs two of its classes. The parent's scope would keep it off the class path. -->
+    <dependency>
+      <groupId>org.eclipse.microprofile.fault-tolerance</groupId>
+      <artifactId>microprofile-fault-tolerance-api</artifactId>
+      <scope>compile</scope>
+    </dependency>
     <dependency>
       <groupId>org.jspecify</groupId>
       <artifactId>jspecify</artifactId>
