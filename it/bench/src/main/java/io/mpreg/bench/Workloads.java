@@ -121,7 +121,7 @@ public final class Workloads {
                             .takes("rounds seconds warm-up bytes callers calls streams ways"),
                     WorkloadSpec.of("rpc-topic", TriggerWorkload::new)
                             .on("liberty", StartMode.BRIEF)
-                            .takes("rounds seconds callers"),
+                            .takes("rounds seconds callers guaranteed"),
                     WorkloadSpec.of("rpc-graph", root -> new GraphWorkload())
                             .beside("level-by-level")
                             .takes("rounds runs seed"),

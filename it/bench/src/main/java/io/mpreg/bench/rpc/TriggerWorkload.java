@@ -1,5 +1,6 @@
 package io.mpreg.bench.rpc;
 
+import io.mpreg.api.Guarantee;
 import io.mpreg.api.MpregClient;
 import io.mpreg.api.Payload;
 import io.mpreg.api.rpc.FunctionSpec;
@@ -77,7 +78,11 @@ public final class TriggerWorkload implements Workload {
                         call -> call.args().get(0));
         String text = "x".repeat(126);
         Callers.Callee direct = () -> caller.rpc().callAsync(FUNCTION, text);
-        Callers.Callee byTopic = byTopic(caller, text);
+        Guarantee guarantee =
+                options.choice("guaranteed", "false", "true").equals("true")
+                        ? Guarantee.AT_LEAST_ONCE
+                        : Guarantee.FIRE_AND_FORGET;
+        Callers.Callee byTopic = byTopic(caller, text, guarantee);
         lines.progress("warming up");
         Callers.throughput(direct, callers, 2.0 * seconds);
         Callers.throughput(byTopic, callers, 2.0 * seconds);
@@ -94,14 +99,15 @@ public final class TriggerWorkload implements Workload {
     }
 
     /* All messages are equal, so any result ends the oldest wait. A lost one times the round out. */
-    private static Callers.Callee byTopic(MpregClient caller, String text) {
+    private static Callers.Callee byTopic(MpregClient caller, String text, Guarantee guarantee) {
         Queue<CompletableFuture<Object>> waiting = new ConcurrentLinkedQueue<>();
         caller.topics()
                 .subscribe("bench.out", Payload.class, result -> waiting.remove().complete(result));
         return () -> {
             CompletableFuture<Object> result = new CompletableFuture<>();
             waiting.add(result);
-            caller.topics().publishAsync(Publication.on("bench.in").payload(text));
+            caller.topics()
+                    .publishAsync(Publication.on("bench.in").payload(text).guarantee(guarantee));
             return result;
         };
     }
