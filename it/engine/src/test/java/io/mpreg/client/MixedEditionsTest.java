@@ -3,6 +3,7 @@ package io.mpreg.client;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.mpreg.api.Guarantee;
 import io.mpreg.api.MpregClient;
 import io.mpreg.api.codec.ApplicationCodec;
 import io.mpreg.api.codec.Codecs;
@@ -16,6 +17,8 @@ import io.mpreg.api.rpc.Ref;
 import io.mpreg.api.rpc.RpcRequest;
 import io.mpreg.api.rpc.RpcResult;
 import io.mpreg.api.spi.BridgePublication;
+import io.mpreg.api.topic.Publication;
+import io.mpreg.api.topic.SubscriptionSpec;
 import io.mpreg.engine.node.ThreadedNode;
 import java.nio.file.Path;
 import java.util.List;
@@ -80,6 +83,31 @@ class MixedEditionsTest {
         assertThat(result(newest, second).result("receipt").as(Integer.class)).isEqualTo(2);
         assertThat(result(old, first).result("book").as(String.class))
                 .doesNotContain("mpreg.client");
+    }
+
+    @Test
+    void aNewVersionReadsAndAcknowledgesUnderTheNameOfTheOldOne() {
+        SubscriptionSpec name = SubscriptionSpec.of("t").durable("audit").persistent(true);
+        MpregClient old = client("0.4");
+        old.topics().subscribe(name, String.class, message -> {}).close();
+        old.topics()
+                .publish(Publication.on("t").payload("kept").guarantee(Guarantee.AT_LEAST_ONCE));
+
+        List<String> got = new CopyOnWriteArrayList<>();
+        client("0.5")
+                .topics()
+                .<String>subscribe(name, String.class, message -> got.add(message.body()));
+
+        await().untilAsserted(
+                        () ->
+                                assertThat(
+                                                old.queues()
+                                                        .info("mpreg.durable.app-shop-0%2E4.audit")
+                                                        .orElseThrow()
+                                                        .stats()
+                                                        .acknowledged())
+                                        .isOne());
+        assertThat(got).containsExactly("kept");
     }
 
     @Test

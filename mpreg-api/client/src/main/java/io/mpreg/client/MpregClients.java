@@ -113,7 +113,7 @@ public final class MpregClients {
     public static RemoteMpregClient bridge(
             String application, Identity identity, ApplicationCodec codec, ClientThreads threads) {
         return new ProtocolClient(
-                        new BridgeConnector(application, identity),
+                        new BridgeConnector(application, identity, codec.edition()),
                         ClientSettings.of(application),
                         threads,
                         codec)

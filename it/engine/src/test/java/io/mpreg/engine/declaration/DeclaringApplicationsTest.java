@@ -2,7 +2,9 @@ package io.mpreg.engine.declaration;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.mpreg.api.codec.ApplicationCodec;
 import io.mpreg.api.codec.Codecs;
+import io.mpreg.api.edition.Edition;
 import io.mpreg.api.queue.QueueSpec;
 import io.mpreg.api.schedule.ScheduleClient;
 import io.mpreg.api.spi.ApplicationDeclarer;
@@ -30,7 +32,14 @@ class DeclaringApplicationsTest {
     }
 
     private Runnable declare(String node, String application, String... receivers) {
-        ScheduleClient client = lab.node(node).client(application, Codecs.plain()).schedules();
+        ScheduleClient client =
+                lab.node(node)
+                        .client(
+                                application,
+                                Codecs.inEdition(
+                                        new ApplicationCodec.Unbound(Codecs.plain()),
+                                        Edition.of("0.5")))
+                        .schedules();
         Runnable stop =
                 ((ApplicationDeclarer) client).declareReceivers(application, List.of(receivers));
         lab.pass(100);

@@ -2,6 +2,7 @@ package io.mpreg.client.link;
 
 import io.mpreg.api.Attachment;
 import io.mpreg.api.MpregException;
+import io.mpreg.api.edition.Edition;
 import io.mpreg.api.spi.Bridge;
 import io.mpreg.api.spi.BridgePublication;
 import io.mpreg.api.spi.Identity;
@@ -13,8 +14,10 @@ public final class BridgeConnector implements Connector {
 
     private final String application;
     private final Identity identity;
+    private final Edition edition;
 
-    public BridgeConnector(String application, Identity identity) {
+    public BridgeConnector(String application, Identity identity, Edition edition) {
+        this.edition = edition;
         this.identity = identity;
         this.application = application;
     }
@@ -23,7 +26,7 @@ public final class BridgeConnector implements Connector {
     public CompletionStage<Link> open(Link.Inbound inbound) {
         BridgeLink link = new BridgeLink(inbound);
         try {
-            link.open(Bridge.connect(application, identity, link::inbound));
+            link.open(Bridge.connect(application, identity, edition, link::inbound));
             return CompletableFuture.completedFuture(link);
         } catch (MpregException e) {
             return CompletableFuture.failedFuture(e);

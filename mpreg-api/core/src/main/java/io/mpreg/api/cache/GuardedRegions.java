@@ -1,6 +1,10 @@
 package io.mpreg.api.cache;
 
+import io.mpreg.api.MpregException;
 import io.mpreg.wire.name.SegmentEscape;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * The names of guarded regions, which only one application in the server can use.
@@ -24,6 +28,7 @@ import io.mpreg.wire.name.SegmentEscape;
 public final class GuardedRegions {
 
     private static final String START = "mpreg.guarded.";
+    private static final Pattern NAME = Pattern.compile(Pattern.quote(START) + "([^.]+)\\.");
 
     private GuardedRegions() {}
 
@@ -33,6 +38,22 @@ public final class GuardedRegions {
      */
     public static String prefix(String application) {
         return START + SegmentEscape.segment(application) + '.';
+    }
+
+    /**
+     * Returns the application in the name of a guarded region; empty for another name.
+     *
+     * @since 0.5
+     */
+    public static Optional<String> application(String region) {
+        Matcher name = NAME.matcher(region);
+        try {
+            return name.lookingAt()
+                    ? Optional.of(SegmentEscape.text(name.group(1)))
+                    : Optional.empty();
+        } catch (MpregException badEscape) {
+            return Optional.empty();
+        }
     }
 
     /** Returns whether a region is guarded. */

@@ -59,6 +59,13 @@ public enum EditionOption {
     DECLARED_RECEIVERS(false, false, false, true),
 
     /**
+     * The archives {@code shop-1.0.war} and {@code shop-1.1.war} are one application, {@code shop},
+     * which takes over the durable names, outbox rows and rules of all its versions. If false, each
+     * archive name is an application of its own.
+     */
+    VERSIONLESS_NAME(false, false, false, true),
+
+    /**
      * A persistent name that has had no subscriber for a day becomes an orphan. If false, it
      * refuses guaranteed publications for as long as it is full.
      */

@@ -2,6 +2,8 @@ package io.mpreg.api.spi;
 
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
+import io.mpreg.api.edition.Edition;
+import io.mpreg.api.edition.EditionOption;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -73,15 +75,28 @@ public final class Bridge {
     }
 
     /** Opens a session that acts as a user; see {@link MpregNode#as}. */
-    @SuppressWarnings("unchecked") // fixed by the contract of the operation
     public static Consumer<byte[]> connect(
             String application, Identity identity, Consumer<byte[]> inbound) {
+        return connect(application, identity, Edition.DEFAULT, inbound);
+    }
+
+    /**
+     * Opens a session for an application of an edition.
+     *
+     * @since 0.5
+     */
+    @SuppressWarnings("unchecked") // fixed by the contract of the operation
+    public static Consumer<byte[]> connect(
+            String application, Identity identity, Edition edition, Consumer<byte[]> inbound) {
+        boolean versionless = edition.has(EditionOption.VERSIONLESS_NAME);
         try {
             return (Consumer<byte[]>)
                     BridgePublication.server()
                             .invoke(
                                     BridgePublication.name(),
-                                    BridgePublication.CONNECT,
+                                    versionless
+                                            ? BridgePublication.CONNECT_VERSIONLESS
+                                            : BridgePublication.CONNECT,
                                     identity.isNone()
                                             ? new Object[] {application, inbound}
                                             : new Object[] {
@@ -95,7 +110,7 @@ public final class Bridge {
             throw unavailable("no node has published " + BridgePublication.NAME, e);
         } catch (JMException | RuntimeMBeanException e) {
             if (e.getCause() instanceof NoSuchMethodException) {
-                throw noIdentities();
+                throw versionless ? noVersionlessNames() : noIdentities();
             }
             throw unavailable("the node refuses a session: " + e.getCause(), e);
         }
@@ -135,6 +150,14 @@ public final class Bridge {
 
     private static MpregException unavailable(String what, Exception cause) {
         return MpregException.of(ErrorCode.UNAVAILABLE, what, Map.of(), cause);
+    }
+
+    private static MpregException noVersionlessNames() {
+        return MpregException.of(
+                ErrorCode.BAD_CONFIGURATION,
+                "the node is too old for "
+                        + EditionOption.VERSIONLESS_NAME.key()
+                        + "; update mpreg.ear, or set it to false");
     }
 
     static MpregException noIdentities() {

@@ -1,6 +1,8 @@
 package io.mpreg.api.spi;
 
 import io.mpreg.api.codec.Codecs;
+import io.mpreg.api.edition.Edition;
+import io.mpreg.api.edition.EditionOption;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -63,7 +65,8 @@ final class BridgeBean implements DynamicMBean {
     @Override
     public Object invoke(String action, Object[] arguments, String[] signature)
             throws ReflectionException {
-        if (!action.equals(BridgePublication.CONNECT)
+        boolean versionless = action.equals(BridgePublication.CONNECT_VERSIONLESS);
+        if (!(versionless || action.equals(BridgePublication.CONNECT))
                 || (arguments.length != 2 && arguments.length != 4)
                 || !(arguments[0] instanceof String application)
                 || !(arguments[1] instanceof Consumer<?> inbound)) {
@@ -71,11 +74,18 @@ final class BridgeBean implements DynamicMBean {
         }
         @SuppressWarnings("unchecked") // fixed by the contract of the operation
         Consumer<byte[]> frames = (Consumer<byte[]>) inbound;
-        if (arguments.length == 2) {
-            return node.connect(application, frames);
-        }
-        Identity identity = new Identity((String) arguments[2], Set.of((String[]) arguments[3]));
-        return node.as(identity).connect(application, frames);
+        MpregNode target =
+                arguments.length == 2
+                        ? node
+                        : node.as(
+                                new Identity(
+                                        (String) arguments[2], Set.of((String[]) arguments[3])));
+        return versionless
+                ? target.connect(
+                        application,
+                        Edition.DEFAULT.with(EditionOption.VERSIONLESS_NAME, "true"),
+                        frames)
+                : target.connect(application, frames);
     }
 
     @Override

@@ -30,6 +30,12 @@ public final class BridgePublication implements AutoCloseable {
     /** The operation that opens a session. */
     public static final String CONNECT = "connect";
 
+    /**
+     * The same for an application that succeeds its other versions; the description does not list
+     * it.
+     */
+    static final String CONNECT_VERSIONLESS = "connectVersionless";
+
     /** An attribute for clients, which the description of the bean does not list. */
     static final String JOINING = "Joining";
 

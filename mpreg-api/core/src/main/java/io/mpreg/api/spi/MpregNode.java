@@ -3,6 +3,7 @@ package io.mpreg.api.spi;
 import io.mpreg.api.MpregClient;
 import io.mpreg.api.NodeInfo;
 import io.mpreg.api.codec.ValueCodec;
+import io.mpreg.api.edition.Edition;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 
@@ -47,6 +48,17 @@ public interface MpregNode {
      * @return the receiver of frames for the node; an empty array closes the session
      */
     Consumer<byte[]> connect(String application, Consumer<byte[]> inbound);
+
+    /**
+     * Opens a session for an application whose edition decides its identity. That of a direct
+     * client is in its codec.
+     *
+     * @since 0.5
+     */
+    default Consumer<byte[]> connect(
+            String application, Edition edition, Consumer<byte[]> inbound) {
+        return connect(application, inbound);
+    }
 
     /**
      * Notifies the node that an application has stopped and closed its registrations. The node

@@ -67,6 +67,26 @@ public final class Declarations {
      * warns, because the application works all the same.
      */
     public void declare(Caller by, String application, List<String> definitions) {
+        replace(by, application, definitions);
+        if (by.baseName().isPresent()) {
+            statements.values().stream()
+                    .map(stored -> FORM.fromBytes(stored).application)
+                    .filter(other -> !other.equals(application) && isSame(by, application, other))
+                    .toList()
+                    .forEach(former -> replace(by, former, List.of()));
+        }
+    }
+
+    /**
+     * Returns whether a stored name is the one that a caller declares, or that of its other
+     * version.
+     */
+    public static boolean isSame(Caller by, String application, String stored) {
+        return stored.equals(application)
+                || (by.isApplication(application) && by.isApplication(stored));
+    }
+
+    private void replace(Caller by, String application, List<String> definitions) {
         String key = application + " " + by.principal();
         byte[] value =
                 definitions.isEmpty()

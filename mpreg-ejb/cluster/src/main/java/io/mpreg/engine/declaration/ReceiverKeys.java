@@ -4,7 +4,6 @@ import io.mpreg.api.MpregRequestException;
 import io.mpreg.engine.gate.Action;
 import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.gate.Permissions;
-import io.mpreg.wire.name.ArchiveName;
 import java.util.Optional;
 
 /** The keys of durable receivers, and of the applications that declare them. */
@@ -55,19 +54,16 @@ public final class ReceiverKeys {
         };
     }
 
-    /** Returns the key that all versions of an application share, and no other user's. */
+    /** Returns the key of an application, which no other user shares. */
     static String ofApplication(Caller by, String claimed) {
         if (claimed.isEmpty() || claimed.length() > MAX_LENGTH) {
             throw MpregRequestException.field(
                     "application", "it must have 1 to " + MAX_LENGTH + " characters");
         }
-        String name = by.origin() == Caller.Origin.REMOTE ? claimed : by.application();
-        return by.origin()
-                + " "
-                + by.principal().length()
-                + " "
-                + by.principal()
-                + " "
-                + ArchiveName.withoutVersion(name);
+        String name =
+                by.origin() == Caller.Origin.REMOTE
+                        ? claimed
+                        : by.baseName().orElse(by.application());
+        return by.origin() + " " + by.principal().length() + " " + by.principal() + " " + name;
     }
 }

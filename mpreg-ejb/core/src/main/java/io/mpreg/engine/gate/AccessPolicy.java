@@ -27,7 +27,11 @@ import java.util.stream.Stream;
 final class AccessPolicy {
     /** The parts of a caller that rules can see. */
     private record Identity(
-            String application, String principal, Set<String> roles, Caller.Origin origin) {}
+            String application,
+            String principal,
+            Set<String> roles,
+            Caller.Origin origin,
+            Optional<String> baseName) {}
 
     /** The stored access, with the buckets of its rates. */
     private record InForce(StoredAccess stored, Map<String, TokenBucket> rates) {}
@@ -120,7 +124,8 @@ final class AccessPolicy {
                         remote ? "" : caller.application(),
                         caller.principal(),
                         caller.roles(),
-                        caller.origin());
+                        caller.origin(),
+                        caller.baseName());
         UserLimits.Account account =
                 named || page
                         ? accounts.get(

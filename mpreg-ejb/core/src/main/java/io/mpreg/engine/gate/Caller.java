@@ -1,7 +1,10 @@
 package io.mpreg.engine.gate;
 
+import io.mpreg.api.edition.Edition;
+import io.mpreg.api.edition.EditionOption;
 import io.mpreg.engine.traffic.TrafficSource;
 import io.mpreg.wire.form.Form;
+import io.mpreg.wire.name.ArchiveName;
 import java.text.Normalizer;
 import java.util.Collections;
 import java.util.Locale;
@@ -16,8 +19,16 @@ import java.util.Set;
  * @param principal the authenticated user's name; empty if anonymous
  * @param roles that user's roles
  * @param origin the source of the request
+ * @param baseName the name that an application in this process shares with its other versions;
+ *     empty if it takes nothing over from them
  */
-public record Caller(String application, String principal, Set<String> roles, Origin origin) {
+public record Caller(
+        String application,
+        String principal,
+        Set<String> roles,
+        Origin origin,
+        Optional<String> baseName) {
+    private static final String APPLICATION = "app ";
 
     /** The source of a request. */
     public enum Origin {
@@ -45,6 +56,32 @@ public record Caller(String application, String principal, Set<String> roles, Or
         Objects.requireNonNull(origin, "origin");
     }
 
+    public Caller(String application, String principal, Set<String> roles, Origin origin) {
+        this(application, principal, roles, origin, Optional.empty());
+    }
+
+    /** Returns this application with the identity that its edition gives it. */
+    public Caller inEdition(Edition edition) {
+        return edition.has(EditionOption.VERSIONLESS_NAME)
+                ? new Caller(
+                        application,
+                        principal,
+                        roles,
+                        origin,
+                        Optional.of(ArchiveName.withoutVersion(application)))
+                : this;
+    }
+
+    /**
+     * Returns whether the caller is the application in this process with a name, or succeeds it.
+     */
+    public boolean isApplication(String name) {
+        return origin == Origin.LOCAL
+                && (name.equals(application)
+                        || (baseName.isPresent()
+                                && baseName.get().equals(ArchiveName.withoutVersion(name))));
+    }
+
     /** Returns whether the caller is a client over a connection that has no user. */
     public boolean isAnonymous() {
         return origin == Origin.REMOTE && principal.isEmpty();
@@ -63,7 +100,20 @@ public record Caller(String application, String principal, Set<String> roles, Or
         if (!principal.isEmpty()) {
             return "user " + principal;
         }
-        return origin == Origin.REMOTE ? "" : "app " + application;
+        return origin == Origin.REMOTE ? "" : APPLICATION + baseName.orElse(application);
+    }
+
+    /** Returns whether a stored owner is the caller, or a version that it succeeds. */
+    public boolean isOwner(String stored) {
+        return stored.equals(owner())
+                || (baseName.isPresent() && baseOwner(stored).equals(owner()));
+    }
+
+    /** Returns a stored owner without the version of its application. */
+    public static String baseOwner(String stored) {
+        return stored.startsWith(APPLICATION)
+                ? APPLICATION + ArchiveName.withoutVersion(stored.substring(APPLICATION.length()))
+                : stored;
     }
 
     /**

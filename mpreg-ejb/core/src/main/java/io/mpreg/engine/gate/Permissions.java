@@ -197,7 +197,13 @@ public final class Permissions {
     public boolean passesGuard(String region) {
         return !GuardedRegions.isGuarded(region)
                 || (caller.origin() == Caller.Origin.LOCAL
-                        && region.startsWith(GuardedRegions.prefix(caller.application())));
+                        && (region.startsWith(GuardedRegions.prefix(caller.application()))
+                                || isOfOtherVersion(region)));
+    }
+
+    private boolean isOfOtherVersion(String region) {
+        return caller.baseName().isPresent()
+                && GuardedRegions.application(region).filter(caller::isApplication).isPresent();
     }
 
     /** Checks {@link #passesGuard}, which no role or rule can overrule. */
@@ -272,7 +278,7 @@ public final class Permissions {
 
     /** Returns whether a thing is the caller's, or has no owner and so is open to all clients. */
     public boolean owns(String owner) {
-        return owner.isEmpty() ? !isPage() : owner.equals(caller.owner());
+        return owner.isEmpty() ? !isPage() : caller.isOwner(owner);
     }
 
     /** Returns whether the caller may see the progress and the result of a call. */
@@ -306,7 +312,7 @@ public final class Permissions {
     /* Each message in the queue of a scheduled method runs that method. */
     private void authorizeRun(String schedule) {
         Optional<String> owner = policy.scheduleOwners.apply(schedule);
-        if (owner.filter(caller.owner()::equals).isEmpty()) {
+        if (owner.filter(caller::isOwner).isEmpty()) {
             authorize(Action.SCHEDULE, schedule);
             authorizeOwned(Action.ADMINISTER, schedule, owner.orElse(""), true);
         }

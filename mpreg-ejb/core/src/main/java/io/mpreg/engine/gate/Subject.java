@@ -37,8 +37,7 @@ public record Subject(Kind kind, String name) {
                             ? name.equals(caller.principal())
                             : Caller.folded(name).equals(Caller.folded(caller.principal()));
             case ROLE -> caller.hasRole(name);
-            case APPLICATION ->
-                    caller.origin() == Caller.Origin.LOCAL && name.equals(caller.application());
+            case APPLICATION -> caller.isApplication(name);
             case ANONYMOUS -> caller.isAnonymous();
             case EVERYONE -> true;
         };

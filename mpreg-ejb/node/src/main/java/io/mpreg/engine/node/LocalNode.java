@@ -6,6 +6,7 @@ import io.mpreg.api.MpregException;
 import io.mpreg.api.NodeInfo;
 import io.mpreg.api.Ulid;
 import io.mpreg.api.codec.ValueCodec;
+import io.mpreg.api.edition.Edition;
 import io.mpreg.api.spi.Identity;
 import io.mpreg.api.spi.MpregNode;
 import io.mpreg.engine.access.AccessRules;
@@ -172,12 +173,20 @@ public final class LocalNode implements MpregNode, AutoCloseable {
         Executor own = task -> callbacks.execute(() -> AwaitedCallback.runIn(context, task));
         TrafficMeter meter = traffic().shared(caller.source());
         return client(
-                new ClientContext(caller, codec, systems.gate(), own).countedBy(meter), own, own);
+                new ClientContext(caller.inEdition(codec.edition()), codec, systems.gate(), own)
+                        .countedBy(meter),
+                own,
+                own);
     }
 
     @Override
     public Consumer<byte[]> connect(String application, Consumer<byte[]> inbound) {
         return connect(Caller.local(application), inbound);
+    }
+
+    @Override
+    public Consumer<byte[]> connect(String application, Edition edition, Consumer<byte[]> inbound) {
+        return connect(Caller.local(application).inEdition(edition), inbound);
     }
 
     Consumer<byte[]> connect(Caller caller, Consumer<byte[]> inbound) {

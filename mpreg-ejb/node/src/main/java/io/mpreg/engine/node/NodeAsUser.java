@@ -3,6 +3,7 @@ package io.mpreg.engine.node;
 import io.mpreg.api.MpregClient;
 import io.mpreg.api.NodeInfo;
 import io.mpreg.api.codec.ValueCodec;
+import io.mpreg.api.edition.Edition;
 import io.mpreg.api.spi.Identity;
 import io.mpreg.api.spi.MpregNode;
 import io.mpreg.engine.gate.Caller;
@@ -29,6 +30,11 @@ record NodeAsUser(LocalNode node, Identity identity) implements MpregNode {
     @Override
     public Consumer<byte[]> connect(String application, Consumer<byte[]> inbound) {
         return node.connect(caller(application), inbound);
+    }
+
+    @Override
+    public Consumer<byte[]> connect(String application, Edition edition, Consumer<byte[]> inbound) {
+        return node.connect(caller(application).inEdition(edition), inbound);
     }
 
     @Override

@@ -27,6 +27,7 @@ import io.mpreg.engine.pubsub.spi.LocalSubscription;
 import io.mpreg.engine.pubsub.spi.SubscriptionTerms;
 import io.mpreg.engine.route.Router;
 import io.mpreg.engine.route.UnifiedMessage;
+import io.mpreg.wire.name.ArchiveName;
 import java.lang.reflect.Type;
 import java.util.List;
 import java.util.Optional;
@@ -85,6 +86,7 @@ final class Subscribing {
         SubscribeRequest request =
                 new SubscribeRequest(
                         context.caller(),
+                        owner(context.caller(), spec, terms),
                         spec,
                         terms,
                         new ListenerAdapter(shared, context, id, type, listener));
@@ -104,7 +106,24 @@ final class Subscribing {
 
     /** Creates a persistent name without a subscriber, unless it exists. */
     void declare(ClientContext context, SubscriptionSpec spec, SubscriptionTerms terms) {
-        names().declare(new SubscribeRequest(context.caller(), spec, terms, deaf(context)));
+        Caller caller = context.caller();
+        names().declare(
+                        new SubscribeRequest(
+                                caller, owner(caller, spec, terms), spec, terms, deaf(context)));
+    }
+
+    private String owner(Caller caller, SubscriptionSpec spec, SubscriptionTerms terms) {
+        if (caller.baseName().isEmpty() || spec.durable().isEmpty()) {
+            return caller.owner();
+        }
+        return persistent
+                .flatMap(names -> names.succession().owner(caller, spec, terms))
+                .or(
+                        () ->
+                                durables.owners(spec.durable().get())
+                                        .filter(caller::isOwner)
+                                        .max(ArchiveName.BY_VERSION))
+                .orElseGet(caller::owner);
     }
 
     private ListenerAdapter deaf(ClientContext context) {
@@ -156,7 +175,11 @@ final class Subscribing {
         SubscriptionHandle collector =
                 open(
                         new SubscribeRequest(
-                                of.caller(), spec, SubscriptionTerms.stored(spec), deaf(context)),
+                                of.caller(),
+                                of.owner(),
+                                spec,
+                                SubscriptionTerms.stored(spec),
+                                deaf(context)),
                         replaced,
                         replays,
                         false);
@@ -204,8 +227,7 @@ final class Subscribing {
     }
 
     private static String name(SubscribeRequest request) {
-        return DurableNames.scoped(
-                request.caller().owner(), request.spec().durable().orElseThrow());
+        return DurableNames.scoped(request.owner(), request.spec().durable().orElseThrow());
     }
 
     private boolean isElsewhere(SubscribeRequest request) {

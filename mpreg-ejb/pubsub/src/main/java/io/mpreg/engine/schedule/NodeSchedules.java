@@ -211,7 +211,7 @@ public final class NodeSchedules implements ScheduleClient, ApplicationDeclarer 
         declared.values().forEach(spec -> declare(application, spec));
         List<String> undeclared =
                 node.book.after("").stream()
-                        .filter(one -> one.application().equals(Optional.of(application)))
+                        .filter(one -> isOf(application, one))
                         .filter(one -> !declared.containsKey(one.name()) && rights.mayChange(one))
                         .map(StoredSchedule::name)
                         .toList();
@@ -223,8 +223,9 @@ public final class NodeSchedules implements ScheduleClient, ApplicationDeclarer 
         node.registry
                 .await(store(spec, Optional.of(application)))
                 .before()
-                .flatMap(before -> StoredSchedule.of(before).application())
-                .filter(other -> !other.equals(application))
+                .map(StoredSchedule::of)
+                .filter(before -> !isOf(application, before))
+                .flatMap(StoredSchedule::application)
                 .ifPresent(
                         other ->
                                 LOG.log(
@@ -235,14 +236,15 @@ public final class NodeSchedules implements ScheduleClient, ApplicationDeclarer 
                                         LogText.of(other)));
     }
 
+    private boolean isOf(String application, StoredSchedule schedule) {
+        return schedule.application()
+                .filter(other -> Declarations.isSame(context.caller(), application, other))
+                .isPresent();
+    }
+
     private void markUndeclared(String application, String name) {
         long now = node.clock.millis();
-        change(
-                name,
-                old ->
-                        old.application().equals(Optional.of(application))
-                                ? old.markedUndeclared(now)
-                                : old);
+        change(name, old -> isOf(application, old) ? old.markedUndeclared(now) : old);
         LOG.log(
                 Logger.Level.WARNING,
                 "application ''{0}'' no longer declares the schedule ''{1}'', which goes on until it is removed",

@@ -2,6 +2,7 @@ package io.mpreg.engine.queue;
 
 import io.mpreg.engine.cluster.Cluster;
 import io.mpreg.engine.declaration.DeclaredReceivers;
+import io.mpreg.engine.declaration.InheritedNames;
 import io.mpreg.engine.declaration.ReceiverKeys;
 import io.mpreg.engine.queue.live.LiveQueue;
 import io.mpreg.engine.queue.live.QueueContext;
@@ -17,6 +18,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
@@ -27,6 +29,7 @@ import java.util.stream.Collectors;
  * <pre>
  * the receiver                  is an orphan
  * has a consumer                no; if it was given up, it now counts as never declared
+ * is a superseded version's     yes
  * is declared                   no, and no default time removes it
  * was given up                  yes
  * is a function                 after five minutes without a consumer, in which no node was away
@@ -51,6 +54,7 @@ public final class Orphans implements NameStanding {
     private final Registry registry;
     private final DeclaredReceivers declared;
     private final OrphanRecords records;
+    private final InheritedNames inherited;
     private volatile List<Report> reports = List.of();
 
     // The monotonic times at which a round has last missed a node, and has last swept.
@@ -67,6 +71,7 @@ public final class Orphans implements NameStanding {
         this.registry = registry;
         this.declared = declared;
         this.records = new OrphanRecords(registry, cluster, shared.ulids);
+        this.inherited = new InheritedNames(registry, cluster);
         this.incompleteAt = shared.now();
         this.sweptAt = incompleteAt;
     }
@@ -142,6 +147,9 @@ public final class Orphans implements NameStanding {
             declared.adopt(receiver);
             return false;
         }
+        if (queue.definition().subscription().filter(this::isSuperseded).isPresent()) {
+            return true;
+        }
         if (declared.isDeclared(receiver)) {
             return false;
         }
@@ -185,25 +193,35 @@ public final class Orphans implements NameStanding {
         }
     }
 
-    private static String receiver(LiveQueue queue, String group) {
+    private String receiver(LiveQueue queue, String group) {
         return queue.definition()
                 .subscription()
-                .map(Orphans::receiver)
+                .map(this::receiver)
                 .orElseGet(() -> ReceiverKeys.ofGroup(queue.name(), group));
     }
 
-    private static String receiver(QueueSubscription of) {
-        return ReceiverKeys.ofName(of.owner(), of.name());
+    private String receiver(QueueSubscription of) {
+        return inherited.receiver(of.owner(), of.name());
+    }
+
+    private boolean isSuperseded(QueueSubscription name) {
+        return inherited.isSuperseded(name.owner(), name.name());
+    }
+
+    @Override
+    public String inherit(String heir, String name, Supplier<String> choice) {
+        return inherited.owner(heir, name, choice);
     }
 
     /** Removes the records of deleted receivers. */
     private void sweep() {
-        Set<String> names =
-                placement
-                        .names()
-                        .flatMap(queue -> placement.subscription(queue).stream())
-                        .map(Orphans::receiver)
-                        .collect(Collectors.toSet());
+        List<QueueSubscription> all =
+                placement.names().flatMap(queue -> placement.subscription(queue).stream()).toList();
+        inherited.retain(
+                all.stream()
+                        .map(one -> InheritedNames.baseKey(one.owner(), one.name()))
+                        .collect(Collectors.toSet()));
+        Set<String> names = all.stream().map(this::receiver).collect(Collectors.toSet());
         Predicate<String> isDeleted =
                 key ->
                         ReceiverKeys.queueOf(key)
@@ -241,7 +259,7 @@ public final class Orphans implements NameStanding {
 
     @Override
     public boolean isDeclared(QueueSubscription name) {
-        return declared.isDeclared(receiver(name));
+        return declared.isDeclared(receiver(name)) && !isSuperseded(name);
     }
 
     @Override
@@ -262,7 +280,7 @@ public final class Orphans implements NameStanding {
     @Override
     public boolean subscribed(String queue, boolean yields) {
         String key = ReceiverKeys.ofGroup(queue, "");
-        placement.subscription(queue).map(Orphans::receiver).ifPresent(declared::adopt);
+        placement.subscription(queue).map(this::receiver).ifPresent(declared::adopt);
         if (records.of(key).orphan()) {
             // Publishers must stop passing the name over before its misses are read.
             registry.await(records.setOrphan(key, false));

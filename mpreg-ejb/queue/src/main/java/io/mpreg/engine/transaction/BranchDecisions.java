@@ -42,9 +42,11 @@ final class BranchDecisions {
     /** The state after a commit or a rollback, or the state that was forgotten. */
     record Result(BranchState state) {}
 
-    record Listing(String owner, Optional<Ulid> after) {
+    /** A node of 0.4.0 sends and reads no caller. */
+    record Listing(String owner, Optional<Ulid> after, Optional<Caller> caller) {
         boolean includes(Ulid id, Caller sender) {
-            return sender.owner().equals(owner) && after.map(id::compareTo).orElse(1) > 0;
+            return caller.map(by -> by.isOwner(sender.owner())).orElse(sender.owner().equals(owner))
+                    && after.map(id::compareTo).orElse(1) > 0;
         }
     }
 
@@ -119,7 +121,7 @@ final class BranchDecisions {
     }
 
     private void authorize(Decision decision, Caller sender) {
-        if (!sender.owner().equals(decision.caller.owner())) {
+        if (!decision.caller.isOwner(sender.owner())) {
             runner.context(decision.caller)
                     .permissions()
                     .authorize(
@@ -162,7 +164,7 @@ final class BranchDecisions {
 
     /** Returns some of a caller's branches, in the order of their transaction ids. */
     BranchForms.Page page(Caller caller, BranchForms.Recovery request) {
-        Listing listing = new Listing(caller.owner(), request.after());
+        Listing listing = new Listing(caller.owner(), request.after(), Optional.of(caller));
         List<Branch> page = request.local() ? pageHere(listing, false) : pageOfAll(listing);
         return new BranchForms.Page(page, page.size() == PAGE);
     }

@@ -232,7 +232,7 @@ public final class LocalTransactions implements TransactionClient, EarlyDeclarer
     }
 
     private boolean owns(PreparedTransaction transaction) {
-        return transaction.sender.owner().equals(caller.owner());
+        return caller.isOwner(transaction.sender.owner());
     }
 
     /** Checks that the caller could also read the operation's content where it is going. */

@@ -84,7 +84,7 @@ final class TransactionTable {
         while (true) {
             Open entry = open.computeIfAbsent(id, any -> begin(id, sender));
             PreparedTransaction transaction = entry.transaction;
-            if (!transaction.sender.owner().equals(sender.owner())) {
+            if (!sender.isOwner(transaction.sender.owner())) {
                 throw TransactionMessages.foreign(id);
             }
             synchronized (transaction) {

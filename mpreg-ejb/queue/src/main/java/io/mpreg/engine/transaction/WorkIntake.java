@@ -92,7 +92,7 @@ final class WorkIntake {
         if (first == null) {
             return table.outcome(id).orElseThrow(() -> TransactionMessages.underWay(id));
         }
-        if (!first.sender.owner().equals(head.sender().owner())) {
+        if (!head.sender().isOwner(first.sender.owner())) {
             throw TransactionMessages.foreign(id);
         }
         if (first.head.filter(one -> one.isRepeatedBy(head)).isEmpty()) {

@@ -325,6 +325,6 @@ final class CachedCalls {
     /* In development, the results of an earlier deployment are those of other code. */
     private String author() {
         Application application = node.application();
-        return application.settings().dev() ? deployment : application.name();
+        return application.settings().dev() ? deployment : application.identity();
     }
 }

@@ -157,7 +157,7 @@ public final class ServedMethods {
         List<TrackedRegistration<?>> all = new ArrayList<>();
         if (node.application().settings().edition().has(EditionOption.DECLARED_RECEIVERS)) {
             // It ends with the client, so the node never sees these methods without it.
-            all.add(ReceiverAnnouncement.tracked(node.application().name(), found));
+            all.add(ReceiverAnnouncement.tracked(node.application().identity(), found));
         }
         for (TopicObserver observer : observers) {
             Class<?> type = observer.observer().getBeanClass();

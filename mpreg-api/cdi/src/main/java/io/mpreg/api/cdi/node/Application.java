@@ -11,6 +11,7 @@ import io.mpreg.client.MpregClients;
 import io.mpreg.client.Receiver;
 import io.mpreg.client.RemoteMpregClient;
 import io.mpreg.client.RemoteOptions;
+import io.mpreg.wire.name.ArchiveName;
 import java.lang.reflect.Method;
 import java.net.URI;
 import java.time.Duration;
@@ -87,6 +88,11 @@ public record Application(
                 new ApplicationThreads(own, context),
                 context,
                 Codecs.standard(loader));
+    }
+
+    /** Returns the name under which it owns what it stores. */
+    public String identity() {
+        return ArchiveName.identity(name, settings.edition());
     }
 
     /** Creates the rule for the failures of a receiver, in the application's edition. */

@@ -27,7 +27,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class OutboxMonitor implements MonitorLoop.Source {
 
-    private static final String OWN = " FROM MPREG_OUTBOX WHERE APPLICATION = ? AND REFUSAL IS ";
     private static final String FURTHER_ORIGINS = "(other)";
 
     private final Database database;
@@ -76,9 +75,10 @@ final class OutboxMonitor implements MonitorLoop.Source {
             throws SQLException {
         long last = Long.MAX_VALUE;
         List<List<Long>> chosen = new ArrayList<>();
-        String sql = "SELECT SEQ, ID" + OWN + "NOT NULL AND SEQ > ?";
-        try (PreparedStatement query = first(connection, sql, OutboxTable.BATCH_ROWS)) {
-            query.setLong(2, after);
+        List<Object> values = new ArrayList<>();
+        String sql = "SELECT SEQ, ID" + own(true, values) + " AND SEQ > ?";
+        values.add(after);
+        try (PreparedStatement query = first(connection, sql, values, OutboxTable.BATCH_ROWS)) {
             try (ResultSet result = query.executeQuery()) {
                 while (result.next()) {
                     last = result.getLong(1);
@@ -102,10 +102,11 @@ final class OutboxMonitor implements MonitorLoop.Source {
 
     private void count(Connection connection, boolean refused, Map<String, Origin> into)
             throws SQLException {
-        String sql = "SELECT ORIGIN, COUNT(*), MIN(ID)" + OWN + (refused ? "NOT NULL" : "NULL");
+        List<Object> values = new ArrayList<>();
+        String sql = "SELECT ORIGIN, COUNT(*), MIN(ID)" + own(refused, values);
         try (PreparedStatement query =
                 connection.prepareStatement(sql + " GROUP BY ORIGIN ORDER BY ORIGIN")) {
-            query.setString(1, table.owner().application());
+            OutboxTable.bind(query, values);
             try (ResultSet result = query.executeQuery()) {
                 while (result.next()) {
                     String origin = result.getString(1).strip();
@@ -130,8 +131,9 @@ final class OutboxMonitor implements MonitorLoop.Source {
     }
 
     private List<RefusedRow> refusals(Connection connection) throws SQLException {
-        String sql = "SELECT ID, DESTINATION, REFUSAL" + OWN + "NOT NULL";
-        try (PreparedStatement query = first(connection, sql, OutboxState.MAX_ITEMS);
+        List<Object> values = new ArrayList<>();
+        String sql = "SELECT ID, DESTINATION, REFUSAL" + own(true, values);
+        try (PreparedStatement query = first(connection, sql, values, OutboxState.MAX_ITEMS);
                 ResultSet result = query.executeQuery()) {
             List<RefusedRow> rows = new ArrayList<>();
             while (result.next()) {
@@ -143,13 +145,20 @@ final class OutboxMonitor implements MonitorLoop.Source {
         }
     }
 
+    private String own(boolean refused, List<Object> values) {
+        return " FROM MPREG_OUTBOX WHERE "
+                + table.ofApplication(values)
+                + " AND REFUSAL IS "
+                + (refused ? "NOT NULL" : "NULL");
+    }
+
     /** Prepares a query for the application's oldest rows. */
-    private PreparedStatement first(Connection connection, String sql, int rows)
-            throws SQLException {
+    private PreparedStatement first(
+            Connection connection, String sql, List<Object> values, int rows) throws SQLException {
         PreparedStatement query =
                 connection.prepareStatement(sql + " ORDER BY SEQ" + database.dialect().limit(rows));
         query.setMaxRows(rows);
-        query.setString(1, table.owner().application());
+        OutboxTable.bind(query, values);
         return query;
     }
 }

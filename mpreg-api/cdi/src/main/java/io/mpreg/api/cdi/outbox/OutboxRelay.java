@@ -116,6 +116,9 @@ final class OutboxRelay {
         pauseMs = due.nextMs(now);
         try {
             if (now >= nextRenewal) {
+                if (edition.has(EditionOption.VERSIONLESS_NAME)) {
+                    database.local(table.names()::refresh);
+                }
                 if (!parked.isEmpty()) {
                     database.local(connection -> table.renew(connection, List.copyOf(parked)))
                             .forEach(parked::remove);

@@ -36,8 +36,9 @@ import org.jspecify.annotations.Nullable;
  * @param owner the writer of new rows
  * @param clock the wall clock
  * @param takeover the age at which rows of the same application or origin count as its own
+ * @param names the names of the same application
  */
-record OutboxTable(RowOwner owner, InstantSource clock, Duration takeover) {
+record OutboxTable(RowOwner owner, InstantSource clock, Duration takeover, ApplicationNames names) {
 
     static final int BATCH_ROWS = 200;
 
@@ -47,7 +48,15 @@ record OutboxTable(RowOwner owner, InstantSource clock, Duration takeover) {
     private static final int REFUSAL_BYTES = 1000;
     private static final String INSERT =
             "INSERT INTO MPREG_OUTBOX (ID, APPLICATION, ORIGIN, DESTINATION, CREATED, CALLER, BODY) VALUES (?, ?, ?, ?, ?, ?, ?)";
-    private static final String DUE = "(APPLICATION = ? AND ORIGIN = ? OR CREATED < ?)";
+
+    OutboxTable(RowOwner owner, InstantSource clock, Duration takeover) {
+        this(owner, clock, takeover, new ApplicationNames(owner.application()));
+    }
+
+    /** Returns the condition for the rows of this application, and adds its values. */
+    String ofApplication(List<Object> values) {
+        return "APPLICATION " + in(names.all(), values);
+    }
 
     static String fitName(String name) {
         return name.substring(0, Math.min(NAME_LENGTH, name.length())).replace('\0', ' ');
@@ -120,7 +129,8 @@ record OutboxTable(RowOwner owner, InstantSource clock, Duration takeover) {
             Set<String> except,
             int limit)
             throws SQLException {
-        return heads(connection, dialect, DUE, dueValues(takesOver), except, limit);
+        List<Object> values = new ArrayList<>();
+        return heads(connection, dialect, isDue(takesOver, values), values, except, limit);
     }
 
     /** Returns one batch of the {@link #due} rows that follow a row. */
@@ -131,9 +141,10 @@ record OutboxTable(RowOwner owner, InstantSource clock, Duration takeover) {
             long sequence,
             Set<String> except)
             throws SQLException {
-        List<Object> values = dueValues(takesOver);
+        List<Object> values = new ArrayList<>();
+        String due = isDue(takesOver, values);
         values.add(sequence);
-        return heads(connection, dialect, DUE + " AND SEQ > ?", values, except, BATCH_ROWS);
+        return heads(connection, dialect, due + " AND SEQ > ?", values, except, BATCH_ROWS);
     }
 
     /** Returns the {@link #due} rows that were never locked, or are for some destinations. */
@@ -145,7 +156,8 @@ record OutboxTable(RowOwner owner, InstantSource clock, Duration takeover) {
             Set<String> except,
             int limit)
             throws SQLException {
-        List<Object> values = dueValues(takesOver);
+        List<Object> values = new ArrayList<>();
+        String due = isDue(takesOver, values);
         String named =
                 destinations.isEmpty()
                         ? ""
@@ -153,18 +165,17 @@ record OutboxTable(RowOwner owner, InstantSource clock, Duration takeover) {
         return heads(
                 connection,
                 dialect,
-                DUE + " AND (ATTEMPTS = 0" + named + ")",
+                due + " AND (ATTEMPTS = 0" + named + ")",
                 values,
                 except,
                 limit);
     }
 
-    private List<Object> dueValues(boolean takesOver) {
-        return new ArrayList<>(
-                List.of(
-                        owner.application(),
-                        owner.origin(),
-                        takesOver ? clock.millis() - Millis.of(takeover) : 0L));
+    private String isDue(boolean takesOver, List<Object> values) {
+        String application = ofApplication(values);
+        values.add(owner.origin());
+        values.add(takesOver ? clock.millis() - Millis.of(takeover) : 0L);
+        return "(" + application + " AND ORIGIN = ? OR CREATED < ?)";
     }
 
     /**
@@ -198,12 +209,16 @@ record OutboxTable(RowOwner owner, InstantSource clock, Duration takeover) {
             Set<String> except,
             int limit)
             throws SQLException {
-        List<Object> values = new ArrayList<>(List.of(owner.application(), owner.origin()));
+        List<Object> values = new ArrayList<>();
+        String application = ofApplication(values);
+        values.add(owner.origin());
         values.addAll(arguments);
         String sql =
                 "SELECT SEQ, DESTINATION, CREATED, "
                         + dialect.size("BODY")
-                        + " FROM MPREG_OUTBOX WHERE REFUSAL IS NULL AND (APPLICATION = ? OR ORIGIN = ?) AND "
+                        + " FROM MPREG_OUTBOX WHERE REFUSAL IS NULL AND ("
+                        + application
+                        + " OR ORIGIN = ?) AND "
                         + condition
                         + (except.isEmpty()
                                 ? ""
@@ -400,7 +415,7 @@ record OutboxTable(RowOwner owner, InstantSource clock, Duration takeover) {
         return "IN (?" + ", ?".repeat(length - 1) + ")";
     }
 
-    private static void bind(PreparedStatement statement, List<?> values) throws SQLException {
+    static void bind(PreparedStatement statement, List<?> values) throws SQLException {
         for (int i = 0; i < values.size(); i++) {
             if (values.get(i) instanceof Long number) {
                 statement.setLong(i + 1, number);

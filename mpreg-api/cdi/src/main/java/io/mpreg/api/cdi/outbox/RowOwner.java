@@ -24,7 +24,7 @@ record RowOwner(String application, String origin) {
                         .map(remote -> remote.urls().toString())
                         .orElseGet(() -> host() + " " + server);
         return new RowOwner(
-                OutboxTable.fitName(application.name()),
+                OutboxTable.fitName(application.identity()),
                 UUID.nameUUIDFromBytes(way.getBytes(StandardCharsets.UTF_8)).toString());
     }
 

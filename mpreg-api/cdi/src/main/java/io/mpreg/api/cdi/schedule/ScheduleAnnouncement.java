@@ -64,7 +64,7 @@ public final class ScheduleAnnouncement implements Registration {
     }
 
     private void declare(List<ScheduleSpec> specs) {
-        String application = node.application().name();
+        String application = node.application().identity();
         ScheduleClient schedules = client.schedules();
         List<String> dropped =
                 schedules instanceof ApplicationDeclarer whole

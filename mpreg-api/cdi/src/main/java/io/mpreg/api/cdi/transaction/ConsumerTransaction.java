@@ -11,7 +11,6 @@ import io.mpreg.api.queue.Delivery;
 import io.mpreg.api.queue.DeliveryListener;
 import io.mpreg.api.queue.Refusal;
 import io.mpreg.api.topic.Publication;
-import io.mpreg.wire.name.ArchiveName;
 import io.mpreg.wire.text.LogText;
 import jakarta.enterprise.inject.spi.AnnotatedMethod;
 import jakarta.enterprise.inject.spi.AnnotatedType;
@@ -207,10 +206,7 @@ public final class ConsumerTransaction {
     public boolean run(String receiver, Ulid message, Duration timeout, Callable<?> body)
             throws Exception {
         return transact(
-                new InboxKey(
-                        receiver,
-                        ArchiveName.withoutVersion(transactions.application().name()),
-                        message),
+                new InboxKey(receiver, transactions.application().identity(), message),
                 timeout,
                 () -> {
                     body.call();

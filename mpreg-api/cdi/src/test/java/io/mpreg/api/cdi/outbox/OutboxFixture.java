@@ -68,12 +68,12 @@ abstract class OutboxFixture {
     }
 
     final OutboxRelay relay(OutboxTable of) {
+        return relay(of, Edition.DEFAULT);
+    }
+
+    final OutboxRelay relay(OutboxTable of, Edition edition) {
         return new OutboxRelay(
-                database,
-                of,
-                () -> Partial.of(MpregClient.class, routes),
-                now::get,
-                Edition.DEFAULT);
+                database, of, () -> Partial.of(MpregClient.class, routes), now::get, edition);
     }
 
     /** The queues of some topics. The node refuses to explain other topics. */

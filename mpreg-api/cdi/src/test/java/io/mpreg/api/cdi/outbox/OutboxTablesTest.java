@@ -7,6 +7,7 @@ import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregStorageException;
 import io.mpreg.api.MpregUnavailableException;
 import io.mpreg.api.Ulid;
+import io.mpreg.api.edition.Edition;
 import io.mpreg.api.queue.QueueMessage;
 import io.mpreg.api.spi.Identity;
 import io.mpreg.api.topic.Publication;
@@ -144,6 +145,27 @@ class OutboxTablesTest extends OutboxFixture {
         now.addAndGet(PAST_TAKEOVER_MS);
         drain(relay);
         assertThat(node.delivered).containsExactly("q 1", "q 2");
+    }
+
+    @Test
+    void theRowsOfAFormerVersionCountAsTheApplicationsOwn() throws Exception {
+        OutboxRelay heir = relay(table, Edition.of("0.5"));
+        write(table("shop-1.0", "there"), "q", 1);
+        write(table("shop-admin-1.0", "there"), "q", 2);
+        write(table("shop-1.0", "here"), "q", 3);
+        write(table("shop-0.9", "here"), "secret", 4);
+        write(table, "q", 5);
+        node.refusals.put("secret", ErrorCode.FORBIDDEN);
+        drain(heir);
+        assertThat(node.delivered).containsExactly("q 3", "q 5");
+
+        now.addAndGet(PAST_TAKEOVER_MS);
+        drain(heir);
+        assertThat(node.delivered).containsExactly("q 3", "q 5", "q 1");
+
+        OutboxMonitor monitor = new OutboxMonitor(database, table);
+        monitor.read();
+        assertThat(monitor.outbox().orElseThrow().refusals()).hasSize(1);
     }
 
     @Test

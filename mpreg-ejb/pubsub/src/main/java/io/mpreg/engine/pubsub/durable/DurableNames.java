@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -41,6 +42,14 @@ public final class DurableNames {
     public DurableNames(ExchangeContext shared, Subscriptions subscriptions) {
         this.shared = shared;
         this.subscriptions = subscriptions;
+    }
+
+    /** Returns the owners that have a name on this node. */
+    public Stream<String> owners(String name) {
+        String end = scoped("", name);
+        return names.keySet().stream()
+                .filter(key -> key.endsWith(end))
+                .map(key -> key.substring(0, key.length() - end.length()));
     }
 
     /**

@@ -1,5 +1,6 @@
 package io.mpreg.engine.pubsub.persistent;
 
+import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.pubsub.deliver.ExchangeContext;
 import io.mpreg.engine.pubsub.deliver.ListenerAdapter;
 import io.mpreg.engine.pubsub.deliver.Subscriptions;
@@ -47,6 +48,7 @@ final class NameDirectory implements SubscriptionQueues.Watcher {
     // Changed under the lock of this.
     private final Map<String, NameReceiver> byQueue = new ConcurrentHashMap<>();
     private final Map<PersistentName, List<NameReceiver>> byName = new ConcurrentHashMap<>();
+    private final Map<PersistentName, List<NameReceiver>> byBaseName = new ConcurrentHashMap<>();
     private final Set<String> served = ConcurrentHashMap.newKeySet();
     private final Map<String, Timers.Timer> checks = new HashMap<>();
 
@@ -85,6 +87,10 @@ final class NameDirectory implements SubscriptionQueues.Watcher {
     private void add(NameReceiver receiver) {
         subscriptions.forceSlot();
         byQueue.put(receiver.queue(), receiver);
+        byBaseName.merge(
+                receiver.name.withoutVersion(),
+                List.of(receiver),
+                (some, one) -> Stream.concat(some.stream(), one.stream()).toList());
         byName.put(
                 receiver.name,
                 Stream.concat(of(receiver.name).stream(), Stream.of(receiver))
@@ -177,6 +183,8 @@ final class NameDirectory implements SubscriptionQueues.Watcher {
         cancelCheck(receiver);
         patterns(receiver).forEach(pattern -> shared.router.remove(pattern, receiver));
         byName.computeIfPresent(receiver.name, (same, all) -> without(all, receiver));
+        byBaseName.computeIfPresent(
+                receiver.name.withoutVersion(), (same, all) -> without(all, receiver));
         byQueue.remove(receiver.queue());
         subscriptions.releaseSlot();
     }
@@ -202,6 +210,12 @@ final class NameDirectory implements SubscriptionQueues.Watcher {
     /** Returns the queues of a name, sorted; its first queue, if there is one, leads. */
     List<NameReceiver> of(PersistentName name) {
         return byName.getOrDefault(name, List.of());
+    }
+
+    /** Returns the queues of a caller's name, with those of the versions that it succeeds. */
+    List<NameReceiver> of(Caller caller, String durable) {
+        return (caller.baseName().isPresent() ? byBaseName : byName)
+                .getOrDefault(new PersistentName(caller.owner(), durable), List.of());
     }
 
     Collection<NameReceiver> all() {
@@ -234,7 +248,7 @@ final class NameDirectory implements SubscriptionQueues.Watcher {
         queues.standing().missed(receiver.queue());
     }
 
-    private boolean isInstanceAway(NameReceiver receiver) {
+    boolean isInstanceAway(NameReceiver receiver) {
         String node = receiver.definition().node();
         return of(receiver.name).size() > 1 && !node.isEmpty() && !queues.isPresent(node);
     }

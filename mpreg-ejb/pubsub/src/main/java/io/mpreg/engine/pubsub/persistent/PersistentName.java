@@ -1,5 +1,6 @@
 package io.mpreg.engine.pubsub.persistent;
 
+import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.queue.spi.QueueSubscription;
 import io.mpreg.wire.Sha256;
 import io.mpreg.wire.name.SegmentEscape;
@@ -20,6 +21,10 @@ record PersistentName(String owner, String name) {
 
     static PersistentName of(QueueSubscription subscription) {
         return new PersistentName(subscription.owner(), subscription.name());
+    }
+
+    PersistentName withoutVersion() {
+        return new PersistentName(Caller.baseOwner(owner), name);
     }
 
     /** Returns the name of its first queue. */

@@ -343,14 +343,14 @@ public final class PersistentNames implements AutoCloseable {
      * effect.
      */
     public void acknowledge(Caller caller, String durable, long mark) {
-        for (NameReceiver receiver : directory.of(new PersistentName(caller.owner(), durable))) {
+        for (NameReceiver receiver : directory.of(caller, durable)) {
             directory.feeds(receiver.queue()).forEach(feed -> feed.acknowledge(mark));
         }
     }
 
     /** Rejects the message with a mark, and returns the last mark that is void now; 0 for none. */
     public long reject(Caller caller, String durable, long mark, Rejection rejection) {
-        return directory.of(new PersistentName(caller.owner(), durable)).stream()
+        return directory.of(caller, durable).stream()
                 .flatMap(receiver -> directory.feeds(receiver.queue()).stream())
                 .mapToLong(feed -> feed.reject(mark, rejection))
                 .max()
@@ -359,16 +359,21 @@ public final class PersistentNames implements AutoCloseable {
 
     /** Keeps the message with a mark for a subscriber that can decode it. */
     public void unreadable(Caller caller, String durable, long mark, String error) {
-        for (NameReceiver receiver : directory.of(new PersistentName(caller.owner(), durable))) {
+        for (NameReceiver receiver : directory.of(caller, durable)) {
             directory.feeds(receiver.queue()).forEach(feed -> feed.unreadable(mark, error));
         }
     }
 
     /** Returns whether a caller's name is known to this node alone. */
     public boolean isProvisional(Caller caller, String durable) {
-        return directory.of(new PersistentName(caller.owner(), durable)).stream()
+        return directory.of(caller, durable).stream()
                 .map(NameReceiver::queue)
                 .anyMatch(queues::isProvisional);
+    }
+
+    /** Returns the choice among the names of an application's versions. */
+    public NameSuccession succession() {
+        return new NameSuccession(queues, directory);
     }
 
     /** Returns the names as fan-outs and commits use them. */

@@ -6,12 +6,20 @@ import io.mpreg.engine.pubsub.deliver.ListenerAdapter;
 import io.mpreg.engine.pubsub.spi.SubscriptionTerms;
 import io.mpreg.engine.queue.spi.ConsumerSharing;
 
-/** A checked request to subscribe. */
+/**
+ * A checked request to subscribe.
+ *
+ * @param owner the owner of its durable name: the caller, or a version that it succeeds
+ */
 public record SubscribeRequest(
-        Caller caller, SubscriptionSpec spec, SubscriptionTerms terms, ListenerAdapter listener) {
+        Caller caller,
+        String owner,
+        SubscriptionSpec spec,
+        SubscriptionTerms terms,
+        ListenerAdapter listener) {
 
     PersistentName name() {
-        return new PersistentName(caller.owner(), spec.durable().orElseThrow());
+        return new PersistentName(owner, spec.durable().orElseThrow());
     }
 
     ConsumerSharing tenancy() {

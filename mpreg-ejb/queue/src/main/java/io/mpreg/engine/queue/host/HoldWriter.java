@@ -121,8 +121,7 @@ public final class HoldWriter {
     }
 
     private static Predicate<DeliveryState> of(Caller caller) {
-        String owner = caller.owner();
-        return delivery -> LiveQueue.local(delivery).consumer().caller().owner().equals(owner);
+        return delivery -> caller.isOwner(LiveQueue.local(delivery).consumer().caller().owner());
     }
 
     private static WriteResult write(Consumer<WriteResult> write) {

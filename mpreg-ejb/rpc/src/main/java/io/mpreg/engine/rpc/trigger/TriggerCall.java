@@ -78,7 +78,8 @@ final class TriggerCall {
                         provider.caller().application(),
                         message.headers().principal().orElse(""),
                         message.headers().roles(),
-                        provider.caller().origin());
+                        provider.caller().origin(),
+                        provider.caller().baseName());
         ClientContext known = lastCaller;
         if (known == null || !known.caller().equals(caller)) {
             known = triggers.context(caller);

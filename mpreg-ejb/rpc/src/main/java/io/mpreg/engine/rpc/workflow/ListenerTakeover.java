@@ -24,7 +24,7 @@ record ListenerTakeover(Activations activations, WorkflowHandle listener) {
                         one ->
                                 one.ref != 0
                                         && !one.state.isFinal()
-                                        && one.origin.owner().equals(call.caller().owner()))
+                                        && call.caller().isOwner(one.origin.owner()))
                 .map(one -> new ListenerTakeover(activations, one));
     }
 

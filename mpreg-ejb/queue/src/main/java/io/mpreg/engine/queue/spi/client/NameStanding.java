@@ -1,18 +1,26 @@
 package io.mpreg.engine.queue.spi.client;
 
 import io.mpreg.engine.queue.spi.QueueSubscription;
+import java.util.function.Supplier;
 
 /**
  * The cluster's knowledge of whether the receiver of a subscription queue will return. The defaults
  * are those of queues without a registry.
  *
- * <p><b>Threads.</b> Thread-safe. Only {@link #subscribed} blocks.
+ * <p><b>Threads.</b> Thread-safe. Only {@link #subscribed} and {@link #inherit} block.
  */
 public interface NameStanding {
 
     /** Returns whether an application declares a name, so that no default time removes it. */
     default boolean isDeclared(QueueSubscription name) {
         return false;
+    }
+
+    /**
+     * Returns the owner whose name an application takes over, by the first choice that was stored.
+     */
+    default String inherit(String heir, String name, Supplier<String> choice) {
+        return choice.get();
     }
 
     /** Returns whether nobody is expected to read a queue again. */
