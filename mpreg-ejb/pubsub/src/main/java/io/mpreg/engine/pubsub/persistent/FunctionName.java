@@ -10,6 +10,7 @@ import io.mpreg.engine.pubsub.deliver.ExchangeContext;
 import io.mpreg.engine.pubsub.spi.FunctionQueue;
 import io.mpreg.engine.queue.spi.ConsumerSharing;
 import io.mpreg.engine.queue.spi.DeliveryTerms;
+import io.mpreg.engine.queue.spi.FunctionTerms;
 import io.mpreg.engine.queue.spi.MessageContent;
 import io.mpreg.engine.queue.spi.QueueSubscription;
 import io.mpreg.engine.queue.spi.SubscriptionLimits;
@@ -43,12 +44,6 @@ record FunctionName(
 
     private static final List<Priority> URGENT_FIRST = List.of(Priority.values());
 
-    /**
-     * The pattern of a queue whose function has no topics left. A name needs one, and no guaranteed
-     * publication has this topic.
-     */
-    private static final String NO_TOPIC = "mpreg.durable.function";
-
     /** Returns a publication as the queue of a function gets it. */
     static SubscriptionQueues.Entry entry(UnifiedMessage message, String node) {
         return QueuedPublication.ordered(
@@ -73,7 +68,10 @@ record FunctionName(
         shared.checkOpen();
         if (!exists()) {
             queues.awaitDefinition(name.queue());
-            queues.create(name.queue(), definition(patterns.stream(), resultTopic, ownLimits()), 1);
+            queues.create(
+                    name.queue(),
+                    definition(patterns.stream(), resultTopic, of(limits), limits.perUser()),
+                    1);
         }
         queues.change(
                 name.queue(),
@@ -83,12 +81,18 @@ record FunctionName(
                                         patterns.stream(),
                                         present.patterns().stream().filter(this::mayBeInUse)),
                                 resultTopic,
-                                queues.isServed(name.queue()) ? ownLimits() : present.limits()));
+                                present.limits(),
+                                present.function().orElseThrow().perUser()));
+        if (queues.isServed(name.queue())) {
+            queues.change(name.queue(), present -> limited(present, limits));
+        }
     }
 
     @Override
     public Optional<String> resultTopic() {
-        return queues.find(name.queue()).flatMap(QueueSubscription::keyHeader);
+        return queues.find(name.queue())
+                .flatMap(QueueSubscription::function)
+                .flatMap(FunctionTerms::resultTopic);
     }
 
     @Override
@@ -113,7 +117,10 @@ record FunctionName(
     }
 
     private QueueSubscription definition(
-            Stream<String> patterns, Optional<String> resultTopic, SubscriptionLimits limited) {
+            Stream<String> patterns,
+            Optional<String> resultTopic,
+            SubscriptionLimits limited,
+            int perUser) {
         List<String> all = patterns.distinct().sorted().toList();
         return new QueueSubscription(
                 name.owner(),
@@ -122,19 +129,23 @@ record FunctionName(
                 Map.of(),
                 "",
                 SlowConsumerPolicy.DROP_OLDEST,
-                resultTopic,
+                Optional.empty(),
                 "",
-                limited);
+                limited,
+                Optional.of(new FunctionTerms(resultTopic, perUser)));
     }
 
-    private SubscriptionLimits ownLimits() {
+    /** Returns the definition of a function's queue with other limits. */
+    static QueueSubscription limited(QueueSubscription present, FunctionQueue.Limits limits) {
+        return present.with(of(limits))
+                .with(
+                        new FunctionTerms(
+                                present.function().orElseThrow().resultTopic(), limits.perUser()));
+    }
+
+    private static SubscriptionLimits of(FunctionQueue.Limits limits) {
         return new SubscriptionLimits(
-                limits.messages(),
-                limits.bytes(),
-                limits.perUser(),
-                0,
-                Durability.DISK,
-                limits.dedupeWindow());
+                limits.messages(), limits.bytes(), 0, 0, Durability.DISK, limits.dedupeWindow());
     }
 
     @Override
@@ -160,6 +171,12 @@ record FunctionName(
         } else {
             listener.onCall(message, delivery);
         }
+    }
+
+    @Override
+    public CompletableFuture<?> add(UnifiedMessage call) {
+        return queues.send(
+                name.queue(), entry(call, shared.node.node()), SubscriptionQueues.WhenFull.EXCEED);
     }
 
     @Override

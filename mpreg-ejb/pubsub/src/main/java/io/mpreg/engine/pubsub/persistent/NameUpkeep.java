@@ -2,6 +2,7 @@ package io.mpreg.engine.pubsub.persistent;
 
 import io.mpreg.api.MpregException;
 import io.mpreg.engine.pubsub.deliver.ExchangeContext;
+import io.mpreg.engine.pubsub.spi.FunctionQueue;
 import io.mpreg.engine.queue.spi.SubscriptionLimits;
 import io.mpreg.engine.queue.spi.client.SubscriptionQueues;
 import io.mpreg.engine.time.Deadlines;
@@ -44,7 +45,7 @@ final class NameUpkeep {
     /** The monotonic time of the last round that has missed a node; null if none has. */
     private @Nullable Long missedAt;
 
-    private volatile Optional<Duration> callLifetime = Optional.empty();
+    private volatile Optional<FunctionQueue.Limits> callLimits = Optional.empty();
 
     NameUpkeep(ExchangeContext shared, SubscriptionQueues queues, NameDirectory directory) {
         this.shared = shared;
@@ -54,11 +55,9 @@ final class NameUpkeep {
         this.lifetime = Math.max(MIN_PAUSE_MS, Deadlines.millis(shared.settings.durableTime()));
     }
 
-    /**
-     * Sets the time without a provider after which the queue of a function goes with its messages.
-     */
-    void dropCallsAfter(Optional<Duration> time) {
-        callLifetime = time;
+    /** Sets the limits of the queues of functions. */
+    void limitCalls(FunctionQueue.Limits limits) {
+        callLimits = Optional.of(limits);
     }
 
     /** Runs a round now, and further ones until the exchange closes. */
@@ -93,6 +92,7 @@ final class NameUpkeep {
         boolean internal = QueueKind.of(receiver.queue()) == QueueKind.AWAITED_EVENTS;
         long allowed = internal ? Math.max(lifetime, INTERNAL_LIFETIME.toMillis()) : lifetime;
         boolean function = receiver.definition().ofFunction();
+        Optional<Duration> callLifetime = callLimits.flatMap(FunctionQueue.Limits::lifetime);
         boolean drops = function ? callLifetime.isPresent() : shared.settings.dropsNames();
         if (function) {
             allowed = Math.max(MIN_PAUSE_MS, callLifetime.orElse(UNUSED_FUNCTION).toMillis());
@@ -121,7 +121,13 @@ final class NameUpkeep {
                 internal
                         ? NameAttachments.internalLimits(shared.settings)
                         : NameAttachments.limits(shared.settings);
-        if (!function) {
+        if (function) {
+            callLimits.ifPresent(
+                    calls ->
+                            queues.change(
+                                    receiver.queue(),
+                                    present -> FunctionName.limited(present, calls)));
+        } else {
             queues.change(receiver.queue(), present -> present.with(limits));
         }
         return allowed - idle;

@@ -86,7 +86,7 @@ public final class PersistentNames implements AutoCloseable {
 
     /** Returns the queues of functions by their names, whether they exist or not. */
     public Function<String, FunctionQueue> functions(FunctionQueue.Limits limits) {
-        upkeep.dropCallsAfter(limits.lifetime());
+        upkeep.limitCalls(limits);
         return function ->
                 new FunctionName(
                         shared,

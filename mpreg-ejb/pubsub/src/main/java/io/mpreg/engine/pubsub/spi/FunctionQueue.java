@@ -17,6 +17,12 @@ import java.util.concurrent.CompletableFuture;
 public interface FunctionQueue {
 
     /**
+     * A topic that no guaranteed publication has. It is the pattern of a queue whose function has
+     * no topics left, and the topic of a call that was stored without one.
+     */
+    String NO_TOPIC = "mpreg.durable.function";
+
+    /**
      * The limits of each function's queue.
      *
      * @param perUser the most messages of one authenticated publisher
@@ -65,6 +71,9 @@ public interface FunctionQueue {
 
     /** Attaches a consumer without credit. */
     NodeConsumer attach(String id, boolean longRetries, Listener listener);
+
+    /** Stores a call that was admitted without this queue, so no limit refuses it. */
+    CompletableFuture<?> add(UnifiedMessage call);
 
     /**
      * Stores a result that cannot be published yet. It takes the place of its call, so no limit

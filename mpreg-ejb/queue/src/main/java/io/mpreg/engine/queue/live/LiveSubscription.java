@@ -11,6 +11,7 @@ import io.mpreg.engine.queue.capacity.QueueCapacity;
 import io.mpreg.engine.queue.spi.DeliveryTerms;
 import io.mpreg.engine.queue.spi.DroppedMessage;
 import io.mpreg.engine.queue.spi.QueueSubscription;
+import io.mpreg.engine.queue.state.CallLimits;
 import io.mpreg.engine.queue.state.QueueEffects;
 import java.util.Collections;
 import java.util.HashMap;
@@ -61,7 +62,9 @@ final class LiveSubscription {
     /** Returns whether the queue is below all its limits, without taking its lock. */
     boolean hasRoom() {
         return capacity.messages().taken()
-                        < (terms.ofFunction() ? terms.limits().buffer() : terms.limits().messages())
+                        < (terms.ofFunction()
+                                ? terms.function().orElseThrow().perUser()
+                                : terms.limits().messages())
                 && capacity.bytes().taken() < terms.limits().bytes()
                 && capacity.hasMemory(unreserved.get() + 1);
     }
@@ -103,6 +106,10 @@ final class LiveSubscription {
                         }
                     });
         }
+        if (terms.ofFunction()) {
+            CallLimits.user(send.message.content().headers())
+                    .ifPresent(user -> countWrite(send, user));
+        }
         if (send.message.origin().repeat() && queue.settings().replicas() == 1) {
             send.outcome.thenAccept(receipt -> repeats.add(receipt.messageId()));
         }
@@ -110,6 +117,14 @@ final class LiveSubscription {
             unreserved.incrementAndGet();
             send.outcome.whenComplete((receipt, failure) -> unreserved.decrementAndGet());
         }
+    }
+
+    private void countWrite(PendingSend send, String user) {
+        Ulid id = send.message.head().id();
+        queue.run(state -> state.subscription().calls().writeBegins(id, user));
+        send.outcome.whenComplete(
+                (receipt, failure) ->
+                        queue.run(state -> state.subscription().calls().writeEnded(id)));
     }
 
     boolean hasStoredRepeat(Ulid id) {

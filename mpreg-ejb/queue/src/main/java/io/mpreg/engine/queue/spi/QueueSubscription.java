@@ -18,9 +18,9 @@ import java.util.stream.Stream;
  *
  * @param owner the user or application whose name it is; empty for an anonymous client
  * @param selector the text of its selector; empty for none
- * @param keyHeader the header by which COALESCE replaces messages; empty for another policy. The
- *     queue of a function has the topic of its results here
+ * @param keyHeader the header by which COALESCE replaces messages; empty for another policy
  * @param node the node in whose JVM its listener was last; empty for a remote or shared one
+ * @param function present if it collects for a function
  */
 public record QueueSubscription(
         String owner,
@@ -31,7 +31,8 @@ public record QueueSubscription(
         SlowConsumerPolicy onSlow,
         Optional<String> keyHeader,
         String node,
-        SubscriptionLimits limits) {
+        SubscriptionLimits limits,
+        Optional<FunctionTerms> function) {
 
     /** The prefix of the names of all subscription queues. */
     public static final String QUEUES = QueueKind.PERSISTENT_NAME.prefixes().get(0);
@@ -62,19 +63,58 @@ public record QueueSubscription(
         filter = Map.copyOf(filter);
     }
 
+    /** Creates that of a subscriber. */
+    public QueueSubscription(
+            String owner,
+            String name,
+            List<String> patterns,
+            Map<String, String> filter,
+            String selector,
+            SlowConsumerPolicy onSlow,
+            Optional<String> keyHeader,
+            String node,
+            SubscriptionLimits limits) {
+        this(
+                owner,
+                name,
+                patterns,
+                filter,
+                selector,
+                onSlow,
+                keyHeader,
+                node,
+                limits,
+                Optional.empty());
+    }
+
     /** Returns whether it collects for a function, whose calls run in parallel. */
     public boolean ofFunction() {
-        return owner.equals(FUNCTION);
+        return function.isPresent();
     }
 
     public QueueSubscription onNode(String other) {
         return new QueueSubscription(
-                owner, name, patterns, filter, selector, onSlow, keyHeader, other, limits);
+                owner, name, patterns, filter, selector, onSlow, keyHeader, other, limits,
+                function);
     }
 
     public QueueSubscription with(SubscriptionLimits other) {
         return new QueueSubscription(
-                owner, name, patterns, filter, selector, onSlow, keyHeader, node, other);
+                owner, name, patterns, filter, selector, onSlow, keyHeader, node, other, function);
+    }
+
+    public QueueSubscription with(FunctionTerms other) {
+        return new QueueSubscription(
+                owner,
+                name,
+                patterns,
+                filter,
+                selector,
+                onSlow,
+                keyHeader,
+                node,
+                limits,
+                Optional.of(other));
     }
 
     /**
@@ -94,7 +134,8 @@ public record QueueSubscription(
                 alike ? onSlow : SlowConsumerPolicy.DROP_OLDEST,
                 alike ? keyHeader : Optional.empty(),
                 node,
-                limits);
+                limits,
+                function);
     }
 
     /** Returns the settings of its queue, which depend on nothing else. */

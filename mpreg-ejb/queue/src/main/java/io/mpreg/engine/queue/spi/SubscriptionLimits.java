@@ -9,8 +9,7 @@ import java.time.Duration;
  *
  * @param messages the most guaranteed messages, and the most of any kind without a consumer
  * @param bytes the size at which these messages are too many as well
- * @param buffer the further messages without a guarantee that wait for a consumer. The queue of a
- *     function has none, and here the most calls of one user
+ * @param buffer the further messages without a guarantee that wait for a consumer
  * @param bufferBytes the same for their size
  * @param durability the level at which a message without a guarantee is stored
  */

@@ -2,6 +2,7 @@ package io.mpreg.engine.queue.state;
 
 import io.mpreg.api.Headers;
 import io.mpreg.api.MpregLimitException;
+import io.mpreg.api.Ulid;
 import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.queue.capacity.QueueCapacity;
 import io.mpreg.engine.queue.spi.QueueSubscription;
@@ -10,6 +11,9 @@ import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The room in the queue of a function. Guarded by the queue's lock.
@@ -18,7 +22,7 @@ import java.util.Optional;
  * chain could never drain. Such messages have a reserve beyond the limits, and count against no
  * user's share.
  */
-final class CallLimits {
+public final class CallLimits {
     /** The reserve: this number of messages, and half the limit of bytes. */
     private static final int CHAINED_MESSAGES = 100_000;
 
@@ -29,6 +33,9 @@ final class CallLimits {
     // A restart or a move of the queue forgets whose messages it has.
     private final IdentityHashMap<Copy, Share> shareOf = new IdentityHashMap<>(0);
     private final Map<String, Share> shares = new HashMap<>(0);
+
+    /** The admitted messages that are not stored yet. */
+    private final Map<Ulid, Share> writing = new HashMap<>(0);
 
     private static final class Share {
         final String user;
@@ -57,33 +64,63 @@ final class CallLimits {
                     RETRY_AFTER_MS);
         }
         Share share = user(headers).map(shares::get).orElse(null);
-        if (share != null && share.messages >= limits.buffer()) {
+        int perUser = function.function().orElseThrow().perUser();
+        if (share != null && share.messages >= perUser) {
             throw MpregLimitException.refusal(
                     "function '%s' has %s waiting calls of this user, which is the limit for one (mpreg.security.user-share)"
-                            .formatted(function.name(), limits.buffer()),
-                    limits.buffer(),
+                            .formatted(function.name(), perUser),
+                    perUser,
                     RETRY_AFTER_MS);
         }
+    }
+
+    /** Returns the users who have used up a share of this size. */
+    public Set<String> usersAt(int perUser) {
+        return shares.values().stream()
+                .filter(share -> share.messages >= perUser)
+                .map(share -> share.user)
+                .collect(Collectors.toUnmodifiableSet());
+    }
+
+    /**
+     * Counts a message from its admission on, because its publisher need not wait for the write.
+     */
+    public void writeBegins(Ulid id, String user) {
+        writing.computeIfAbsent(id, any -> take(user));
+    }
+
+    /** Ends that count. */
+    public void writeEnded(Ulid id) {
+        release(writing.remove(id));
     }
 
     void added(Copy copy, Headers headers) {
         user(headers)
                 .ifPresent(
                         user -> {
-                            Share share = shares.computeIfAbsent(user, Share::new);
-                            share.messages++;
-                            shareOf.put(copy, share);
+                            shareOf.put(copy, take(user));
+                            writeEnded(copy.id());
                         });
     }
 
     void ended(Copy copy) {
-        Share share = shareOf.isEmpty() ? null : shareOf.remove(copy);
+        release(shareOf.isEmpty() ? null : shareOf.remove(copy));
+    }
+
+    private Share take(String user) {
+        Share share = shares.computeIfAbsent(user, Share::new);
+        share.messages++;
+        return share;
+    }
+
+    private void release(@Nullable Share share) {
         if (share != null && --share.messages == 0) {
             shares.remove(share.user);
         }
     }
 
-    private static Optional<String> user(Headers headers) {
+    /** Returns the user against whose share a message counts. */
+    public static Optional<String> user(Headers headers) {
         return isChained(headers) ? Optional.empty() : headers.principal().map(Caller::folded);
     }
 

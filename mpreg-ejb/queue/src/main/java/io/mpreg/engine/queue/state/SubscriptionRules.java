@@ -118,6 +118,10 @@ public final class SubscriptionRules {
         this.calls = new CallLimits(capacity);
     }
 
+    public CallLimits calls() {
+        return calls;
+    }
+
     public void configure(QueueSubscription changed) {
         terms = changed;
     }

@@ -7,6 +7,7 @@ import io.mpreg.api.queue.QueueBinding;
 import io.mpreg.api.queue.QueueSettings;
 import io.mpreg.api.queue.QueueType;
 import io.mpreg.api.topic.SlowConsumerPolicy;
+import io.mpreg.engine.queue.spi.FunctionTerms;
 import io.mpreg.engine.queue.spi.QueueSubscription;
 import io.mpreg.engine.queue.spi.StoredQueue;
 import io.mpreg.engine.queue.spi.SubscriptionLimits;
@@ -24,6 +25,8 @@ import java.util.TreeMap;
 
 /** The record format of a queue definition. */
 final class QueueRecord {
+    /** The version of a function's queue. It has the fields of {@link #SUBSCRIPTION} too. */
+    private static final int FUNCTION = 9;
 
     /**
      * The version of a queue that ends when it is unused, which an older node must not ignore. It
@@ -134,8 +137,8 @@ final class QueueRecord {
     static StoredQueue read(ByteBuffer record) {
         FieldReader in = new FieldReader(record);
         int version = in.bits8();
-        if (version < EARLIER || version > ENDING) {
-            FieldReader.checkVersion("queue", version, ENDING);
+        if (version < EARLIER || version > FUNCTION) {
+            FieldReader.checkVersion("queue", version, FUNCTION);
         }
         int number = (int) in.number();
         String name = in.text();
@@ -179,7 +182,7 @@ final class QueueRecord {
             settings = settings.withUnusedTimeout(Optional.of(Duration.ofMillis(in.number())));
         }
         Optional<QueueSubscription> subscription =
-                version == SUBSCRIPTION || version == SELECTING_SUBSCRIPTION
+                version == SUBSCRIPTION || version == FUNCTION || version == SELECTING_SUBSCRIPTION
                         ? Optional.of(subscription(in, version, settings))
                         : Optional.empty();
         List<StoredQueue.StoredGroup> groups = new ArrayList<>();
@@ -235,6 +238,9 @@ final class QueueRecord {
     }
 
     private static int version(StoredQueue queue) {
+        if (queue.subscription().filter(QueueSubscription::ofFunction).isPresent()) {
+            return FUNCTION;
+        }
         if (queue.subscription().isPresent()) {
             return queue.subscription().get().selector().isEmpty()
                     ? SUBSCRIPTION
@@ -271,6 +277,9 @@ final class QueueRecord {
                 .number(limits.buffer())
                 .number(limits.bufferBytes())
                 .text(limits.durability().name());
+        subscription
+                .function()
+                .ifPresent(terms -> out.text(terms.resultTopic()).number(terms.perUser()));
     }
 
     private static QueueSubscription subscription(
@@ -300,6 +309,9 @@ final class QueueRecord {
                         (int) in.number(),
                         in.number(),
                         Durability.valueOf(in.text()),
-                        settings.dedupeWindow()));
+                        settings.dedupeWindow()),
+                version == FUNCTION
+                        ? Optional.of(new FunctionTerms(in.optionalText(), (int) in.number()))
+                        : Optional.empty());
     }
 }

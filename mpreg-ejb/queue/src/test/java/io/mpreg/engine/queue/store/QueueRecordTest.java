@@ -6,6 +6,7 @@ import io.mpreg.api.queue.Durability;
 import io.mpreg.api.queue.QueueBinding;
 import io.mpreg.api.queue.QueueSettings;
 import io.mpreg.api.topic.SlowConsumerPolicy;
+import io.mpreg.engine.queue.spi.FunctionTerms;
 import io.mpreg.engine.queue.spi.QueueEngineSettings;
 import io.mpreg.engine.queue.spi.QueueSubscription;
 import io.mpreg.engine.queue.spi.StoredQueue;
@@ -70,6 +71,31 @@ class QueueRecordTest {
             assertThat(record[0]).isEqualTo((byte) 6);
             assertThat(QueueRecord.read(ByteBuffer.wrap(record))).isEqualTo(queue);
         }
+    }
+
+    @Test
+    void theQueueOfAFunctionKeepsItsTermsInAVersionOfItsOwn() {
+        QueueSubscription function =
+                new QueueSubscription(
+                        QueueSubscription.FUNCTION,
+                        "bill",
+                        List.of("a"),
+                        Map.of(),
+                        "",
+                        SlowConsumerPolicy.DROP_OLDEST,
+                        Optional.empty(),
+                        "",
+                        new SubscriptionLimits(
+                                10, 2000, 0, 0, Durability.DISK, Duration.ofSeconds(5)),
+                        Optional.of(new FunctionTerms(Optional.of("billed"), 8)));
+        StoredQueue queue =
+                StoredQueue.fresh("mpreg.durable.function.bill", function, 1)
+                        .numbered(3)
+                        .identified(9);
+        byte[] record = QueueRecord.write(queue);
+
+        assertThat(record[0]).isEqualTo((byte) 9);
+        assertThat(QueueRecord.read(ByteBuffer.wrap(record))).isEqualTo(queue);
     }
 
     @ParameterizedTest

@@ -14,6 +14,8 @@ import io.mpreg.engine.queue.live.LiveQueue;
 import io.mpreg.engine.queue.live.QueueSend;
 import io.mpreg.engine.queue.spi.DeliveryTerms;
 import io.mpreg.engine.queue.spi.MessageContent;
+import io.mpreg.engine.queue.spi.QueueSubscription;
+import io.mpreg.engine.queue.state.CallLimits;
 import io.mpreg.engine.topic.QueueKind;
 import io.mpreg.wire.bin.BinaryReader;
 import io.mpreg.wire.bin.BinaryWriter;
@@ -21,6 +23,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 
@@ -49,17 +52,30 @@ public final class FullQueues {
 
     private record Place(Member owner, String queue) {}
 
-    /** The refusal of a queue, and whether it still has a reserve for messages of a chain. */
-    private record Verdict(MpregException refusal, boolean takesChains) {
+    /**
+     * The refusal of a queue.
+     *
+     * @param takesChains whether it still has a reserve for messages of a chain
+     * @param users the users whose shares of a function are full; empty if it refuses everybody
+     */
+    private record Verdict(MpregException refusal, boolean takesChains, Set<String> users) {
 
         static Verdict read(byte[] bytes) {
             BinaryReader in = BinaryReader.record(bytes);
-            return new Verdict(ErrorCodec.read(in), in.flag());
+            return new Verdict(
+                    ErrorCodec.read(in), in.flag(), Set.copyOf(in.list(BinaryReader::text)));
         }
 
         void write(BinaryWriter out) {
             ErrorCodec.write(out, refusal);
             out.flag(takesChains);
+            out.texts(users);
+        }
+
+        boolean refuses(Headers headers) {
+            return users.isEmpty()
+                    ? !(takesChains && headers.get(Headers.CHAIN).isPresent())
+                    : CallLimits.user(headers).filter(users::contains).isPresent();
         }
     }
 
@@ -105,8 +121,7 @@ public final class FullQueues {
         }
         QueueSend send = lazy.get();
         if (send.terms().guarantee() != Guarantee.FIRE_AND_FORGET
-                && !(verdict.takesChains
-                        && send.content().headers().get(Headers.CHAIN).isPresent())) {
+                && verdict.refuses(send.content().headers())) {
             throw verdict.refusal;
         }
     }
@@ -133,30 +148,51 @@ public final class FullQueues {
 
     private synchronized boolean announce(String name) {
         LiveQueue queue = directory.served(name);
-        if (queue != null && refusal(queue, PLAIN).isPresent()) {
+        if (queue != null && verdict(queue).isPresent()) {
             queue.writer()
                     .onNextRelease(
                             () -> context.workers().after(AFTER_RELEASE, () -> review(name)));
         }
         // The queue is asked again, because its last release may have come before that action.
-        MpregException refusal = queue == null ? null : refusal(queue, PLAIN).orElse(null);
-        if (queue == null || refusal == null) {
+        Verdict verdict = queue == null ? null : verdict(queue).orElse(null);
+        if (verdict == null) {
             own.remove(name);
             catalog.remove(KIND, name);
             return false;
         }
-        Verdict verdict = new Verdict(refusal, refusal(queue, CHAINED).isEmpty());
+
         Verdict before = own.put(name, verdict);
         boolean isNew =
                 before == null
                         || before.takesChains != verdict.takesChains
+                        || !before.users.equals(verdict.users)
                         || !Objects.equals(
                                 before.refusal.details().get("limit"),
-                                refusal.details().get("limit"));
+                                verdict.refusal.details().get("limit"));
         if (isNew) {
             catalog.put(KIND, name, BinaryWriter.record(verdict::write));
         }
         return isNew;
+    }
+
+    private static Optional<Verdict> verdict(LiveQueue queue) {
+        return refusal(queue, PLAIN)
+                .map(why -> new Verdict(why, refusal(queue, CHAINED).isEmpty(), Set.of()))
+                .or(
+                        () ->
+                                queue.definition()
+                                        .subscription()
+                                        .flatMap(QueueSubscription::function)
+                                        .flatMap(terms -> ofShares(queue, terms.perUser())));
+    }
+
+    private static Optional<Verdict> ofShares(LiveQueue queue, int perUser) {
+        Set<String> users = queue.call(state -> state.subscription().calls().usersAt(perUser));
+        return users.stream()
+                .flatMap(
+                        user -> refusal(queue, probe(Headers.of(Headers.PRINCIPAL, user))).stream())
+                .findAny()
+                .map(why -> new Verdict(why, true, users));
     }
 
     private static Optional<MpregException> refusal(LiveQueue queue, QueueSend probe) {
