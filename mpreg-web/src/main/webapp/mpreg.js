@@ -2831,7 +2831,9 @@ export class Mpreg {
       const value = await scoped(frame.correlationId, frame.headers, () => provided.handler(invocation));
       answer({ value: value ?? null });
     } catch (failure) {
-      answer({ error: errorOf(failure) });
+      // The dead letter of a call by topic keeps the stack.
+      const exception = provided.fields.topics?.length ? exceptionOf(failure) : undefined;
+      answer({ error: errorOf(failure), exception });
     }
   }
 }

@@ -235,6 +235,21 @@ test("reconnects and restores all registrations", async () => {
   mpreg.close();
 });
 
+test("reports the stack of a function by topic", async () => {
+  const it = node({ "rpc.register": () => ({ provider: "p" }) });
+  const mpreg = await it.connect();
+  const bill = () => {
+    throw new TypeError("no");
+  };
+  await mpreg.register("bill", bill, { topics: ["orders"] });
+  it.last().push({ op: "rpc.invoke", invocation: "i", provider: "p", args: [] });
+  await tick();
+  const { exception } = it.of("rpc.return")[0];
+  mpreg.close();
+  assert.equal(exception.type, "TypeError");
+  assert.match(exception.stack, /bill/);
+});
+
 test("sends a new ticket for each connection", async () => {
   let tickets = 0;
   const it = node();

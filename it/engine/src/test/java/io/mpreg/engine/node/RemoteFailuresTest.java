@@ -14,11 +14,13 @@ import io.mpreg.api.codec.Codecs;
 import io.mpreg.api.edition.Edition;
 import io.mpreg.api.queue.ConsumerSpec;
 import io.mpreg.api.queue.Delivery;
+import io.mpreg.api.queue.ExceptionText;
 import io.mpreg.api.queue.QueueClient;
 import io.mpreg.api.queue.QueueSpec;
 import io.mpreg.api.queue.Refusal;
 import io.mpreg.api.queue.pull.PullConsumer;
 import io.mpreg.api.rpc.FunctionSpec;
+import io.mpreg.api.spi.WaitingCall;
 import io.mpreg.api.topic.Publication;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -95,8 +97,34 @@ class RemoteFailuresTest {
             await().until(() -> shop.queues().deadLetter(queue, id).isPresent());
 
             assertThat(calls).hasValue(2);
-            assertThat(shop.queues().deadLetterException(queue, id).orElseThrow().type())
-                    .isEqualTo("unknown-customer");
+            ExceptionText thrown = shop.queues().deadLetterException(queue, id).orElseThrow();
+            assertThat(thrown.type()).isEqualTo(MpregRefusalException.class.getName());
+            assertThat(thrown.stack()).contains("RemoteFailuresTest");
+        }
+    }
+
+    @Test
+    void aFunctionThatWaitsTellsItsNode() {
+        try (ThreadedNode lab = new ThreadedNode(data)) {
+            List<String> frames = new CopyOnWriteArrayList<>();
+            MpregClient shop =
+                    client(
+                            lab,
+                            frame -> {
+                                frames.add(frame);
+                                return frame;
+                            });
+            shop.rpc()
+                    .register(
+                            FunctionSpec.named("bill").topics("orders"),
+                            call -> {
+                                ((WaitingCall) call).renew();
+                                return 0;
+                            });
+            shop.topics().publish(Publication.on("orders").guarantee(Guarantee.AT_LEAST_ONCE));
+
+            await().until(() -> frames.toString().contains("rpc.return"));
+            assertThat(frames.toString()).contains("rpc.progress", "\"waiting\":true");
         }
     }
 

@@ -112,7 +112,7 @@ class WorkflowRightsTest {
     @Test
     void aWorkflowCannotPassForTheCallOfATopic() {
         RpcRequest request =
-                RpcRequest.of(Command.of("pay", "payroll.pay"))
+                RpcRequest.of(Command.of("pay", "payroll.pay"), Command.of("x", "mpreg.echo", 1))
                         .requestId(
                                 TriggeredCalls.id(
                                         Ulid.parse("01ARZ3NDEKTSV4RRFFQ69G5FAV"), "payroll.pay"));

@@ -8,10 +8,12 @@ import io.mpreg.api.MpregRequestException;
 import io.mpreg.api.Payload;
 import io.mpreg.api.Value;
 import io.mpreg.api.codec.ValueCodec;
+import io.mpreg.api.queue.ExceptionText;
 import io.mpreg.api.rpc.CommandOutcome;
 import io.mpreg.api.rpc.FunctionHandler;
 import io.mpreg.api.rpc.FunctionSpec;
 import io.mpreg.api.rpc.RpcContext;
+import io.mpreg.api.spi.WaitingCall;
 import io.mpreg.client.connection.Connection;
 import io.mpreg.client.request.ClientFailures;
 import io.mpreg.client.request.Request;
@@ -24,6 +26,7 @@ import io.mpreg.wire.rpc.FunctionFailure;
 import io.mpreg.wire.rpc.RpcForms;
 import io.mpreg.wire.rpc.ThreadUsage;
 import io.mpreg.wire.rpc.ThrownFailures;
+import io.mpreg.wire.rpc.TriggeredCalls;
 import io.mpreg.wire.text.LogText;
 import java.lang.reflect.Type;
 import java.time.Duration;
@@ -39,7 +42,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** An invocation that came over a connection. */
-final class RemoteInvocation implements RpcContext {
+final class RemoteInvocation implements RpcContext, WaitingCall {
 
     private static final System.Logger LOG = System.getLogger(RemoteInvocation.class.getName());
     private static final String RETURN = "rpc.return";
@@ -51,7 +54,7 @@ final class RemoteInvocation implements RpcContext {
     private final String id;
     private final boolean compact;
     private final ValueCodec codec;
-    private final long deadline;
+    private volatile long deadline;
     private final List<Runnable> onCancel = new ArrayList<>(0);
     private boolean cancelled;
 
@@ -175,9 +178,31 @@ final class RemoteInvocation implements RpcContext {
         } else if (thrown instanceof MpregException typed
                 && typed.code() == ErrorCode.PROVIDER_UNREACHABLE) {
             refuse(typed.code(), ThrownFailures.message(thrown));
+        } else if (isOfMessage()) {
+            FunctionFailure failure = ThrownFailures.of(thrown);
+            ExceptionText text = ExceptionText.of(thrown);
+            // The compact form has no field for the stack, which a dead letter keeps.
+            ask(
+                    withUsage(
+                            Request.op(RETURN)
+                                    .with("error", failure.json())
+                                    .with(
+                                            "exception",
+                                            Map.of("type", text.type(), "stack", text.stack()))),
+                    refusal -> {
+                        if (refusal.code() == ErrorCode.PAYLOAD_TOO_LARGE) {
+                            fail(failure);
+                        } else {
+                            note(refusal);
+                        }
+                    });
         } else {
             fail(ThrownFailures.of(thrown));
         }
+    }
+
+    private boolean isOfMessage() {
+        return TriggeredCalls.isId(requestId(), function());
     }
 
     /** Reports that the provider, not the function, has failed: it is gone, or full. */
@@ -351,6 +376,14 @@ final class RemoteInvocation implements RpcContext {
     @Override
     public Duration timeLeft() {
         return Duration.ofMillis(Math.max(0, deadline - connection.threads().millis()));
+    }
+
+    @Override
+    public void renew() {
+        if (isOfMessage()) {
+            deadline = connection.threads().millis() + invoked.deadlineMs();
+            ask(Request.op("rpc.progress").with("waiting", true), RemoteInvocation::note);
+        }
     }
 
     @Override

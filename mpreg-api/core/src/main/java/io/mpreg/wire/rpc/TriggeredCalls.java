@@ -29,11 +29,17 @@ public final class TriggeredCalls {
 
     /** Returns whether a request has such an id. */
     public static boolean includes(RpcRequest request) {
-        return request.commands().size() == 1
-                && isId(request.requestId().orElse(""), request.commands().get(0).function());
+        return request.requestId().isPresent()
+                && request.commands().stream()
+                        .anyMatch(
+                                command ->
+                                        isId(
+                                                request.requestId().orElseThrow(),
+                                                command.function()));
     }
 
-    private static boolean isId(String id, String function) {
+    /** Returns whether a request id has this form for a function. */
+    public static boolean isId(String id, String function) {
         return id.length() == LENGTH && id.startsWith(suffix(function), MESSAGE_ID_LENGTH);
     }
 

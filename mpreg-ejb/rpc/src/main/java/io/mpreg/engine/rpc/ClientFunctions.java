@@ -155,8 +155,15 @@ final class ClientFunctions {
                             + "' already",
                     Map.of("function", spec.name(), "version", spec.version()));
         }
-        Provider provider = providers.createLocal(descriptor, owner, handler, host);
-        Registered registered = new Registered(provider, entry, longRetries);
+        Provider provider =
+                providers.createLocal(
+                        descriptor,
+                        owner,
+                        handler,
+                        host,
+                        longRetries,
+                        topics.diversion(spec, longRetries));
+        Registered registered = new Registered(provider, entry);
         try {
             if (catalog == null) {
                 providers.add(provider, permissions);
@@ -179,12 +186,11 @@ final class ClientFunctions {
 
         private final Provider provider;
         private final Provided entry;
-        private final boolean longRetries;
+
         private @Nullable Runnable closeTrigger;
         private final AtomicBoolean closed = new AtomicBoolean();
 
-        Registered(Provider provider, Provided entry, boolean longRetries) {
-            this.longRetries = longRetries;
+        Registered(Provider provider, Provided entry) {
             this.provider = provider;
             this.entry = entry;
         }
@@ -193,7 +199,7 @@ final class ClientFunctions {
         synchronized void updateTrigger() {
             boolean serves = !closed.get() && providers.suspension(provider).isEmpty();
             if (serves && closeTrigger == null) {
-                closeTrigger = topics.open(provider.descriptor(), owner, longRetries);
+                closeTrigger = topics.open(provider.descriptor(), owner, provider.retries());
             } else if (!serves && closeTrigger != null) {
                 closeTrigger.run();
                 closeTrigger = null;

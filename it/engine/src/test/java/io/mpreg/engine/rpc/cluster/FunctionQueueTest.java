@@ -1,20 +1,305 @@
 package io.mpreg.engine.rpc.cluster;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.mpreg.api.Guarantee;
+import io.mpreg.api.Headers;
+import io.mpreg.api.MpregClient;
+import io.mpreg.api.MpregRefusalException;
+import io.mpreg.api.Ulid;
+import io.mpreg.api.codec.ApplicationCodec;
+import io.mpreg.api.codec.Codecs;
+import io.mpreg.api.edition.Edition;
 import io.mpreg.api.rpc.FunctionSpec;
+import io.mpreg.api.rpc.RpcClient;
+import io.mpreg.api.rpc.RpcContext;
+import io.mpreg.api.spi.Identity;
+import io.mpreg.api.topic.Publication;
+import io.mpreg.api.topic.TopicClient;
+import io.mpreg.engine.cluster.spi.ReleaseLevel;
+import io.mpreg.engine.gate.Caller;
+import io.mpreg.engine.gate.Permissions;
+import io.mpreg.engine.node.NodeDisks;
+import io.mpreg.engine.node.SimulatedNodes;
 import io.mpreg.engine.registry.RegistrySteps;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** The queue of a function by topic, through crashes of its providers' nodes. */
+/** The queue of a function by topic, in a cluster. */
 @Tag("slow")
 class FunctionQueueTest {
     private static final FunctionSpec BILL = FunctionSpec.named("bill").topics("orders");
+    private static final String QUEUE = "mpreg.durable.function.bill";
+    private static final Publication ORDER =
+            Publication.on("orders").payload(1).guarantee(Guarantee.AT_LEAST_ONCE);
+
+    private final List<RpcContext> tries = new ArrayList<>();
+
+    private static RpcClient newest(RegistrySteps nodes, String id) {
+        return nodes.node(id)
+                .client(
+                        "shop",
+                        Codecs.inEdition(
+                                new ApplicationCodec.Unbound(Codecs.plain()), Edition.of("0.5")),
+                        Runnable::run)
+                .rpc();
+    }
+
+    private static MpregClient user(RegistrySteps nodes, String id, String user) {
+        return nodes.node(id)
+                .as(new Identity(user, Set.of("mpreg-client")))
+                .client("shop", Codecs.plain());
+    }
+
+    private static byte[] frame(String json) {
+        return json.replace('\'', '"').getBytes(UTF_8);
+    }
+
+    private Object failOnce(RpcContext call) {
+        tries.add(call);
+        if (tries.size() == 1) {
+            throw new IllegalStateException("no printer");
+        }
+        return 7;
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"a", "b"})
+    void aCallThatPrecedesTheQueueOfANewClusterIsRetried(String publisher) {
+        try (RegistrySteps nodes = new RegistrySteps(1)) {
+            nodes.network().seeds("a", "b", "c");
+            List.of("a", "b", "c").forEach(nodes::launch);
+            newest(nodes, "a").register(BILL, this::failOnce);
+            nodes.publish(publisher, "orders", 1);
+            assertThat(nodes.at("a").info(QUEUE)).isPresent();
+            nodes.pass(10_000);
+
+            assertThat(tries).hasSize(2);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"a", "b"})
+    void aCallRightAfterTheDeletionOfTheQueueIsRetried(String publisher) {
+        try (RegistrySteps nodes = new RegistrySteps(1).form("a", "b", "c")) {
+            newest(nodes, "a").register(BILL, this::failOnce);
+            nodes.pass(1_000);
+            nodes.at("a").delete(QUEUE);
+            nodes.publish(publisher, "orders", 1);
+            nodes.pass(15_000);
+
+            assertThat(tries).hasSize(2);
+        }
+    }
+
+    @Test
+    void aCallBesideAnOldNodeWaitsForItsRetries() {
+        try (RegistrySteps nodes = new RegistrySteps(1)) {
+            nodes.network().installRelease(ReleaseLevel.V0_4, "c");
+            nodes.form("a", "b", "c");
+            List<Integer> results = new ArrayList<>();
+            nodes.application("b")
+                    .topics()
+                    .subscribe("billed", Integer.class, one -> results.add(one.body()));
+            newest(nodes, "a").register(BILL.publishTo("billed"), this::failOnce);
+            nodes.await(
+                    user(nodes, "b", "ann")
+                            .topics()
+                            .publishAsync(
+                                    ORDER.correlationId("c1").header(Headers.CHAIN, "first")));
+            nodes.pass(360_000);
+            assertThat(tries).isEmpty();
+            assertThat(nodes.application("a").monitor().alerts().items())
+                    .anyMatch(alert -> alert.type().equals("workflow_stuck"));
+
+            nodes.stop("c");
+            nodes.network().installRelease(ReleaseLevel.V0_5, "c");
+            nodes.start("c").pass(120_000);
+
+            assertThat(results).containsExactly(7);
+            assertThat(tries)
+                    .hasSize(2)
+                    .allSatisfy(
+                            call -> {
+                                assertThat(call.<Integer>arg(0, Integer.class)).isOne();
+                                assertThat(call.principal()).contains("ann");
+                                assertThat(call.roles()).containsExactly("mpreg-client");
+                                assertThat(call.correlationId()).isEqualTo("c1");
+                                assertThat(call.headers().get(Headers.CHAIN))
+                                        .contains("first mpreg.durable.function bill");
+                            });
+        }
+    }
+
+    @Test
+    void aNewVersionBesideOneOfAnOlderEditionKeepsItsDeadLettersAndStacks() {
+        try (RegistrySteps nodes = new RegistrySteps(1).form("a", "b", "c")) {
+            nodes.node("a")
+                    .client("shop", Codecs.plain(), Runnable::run)
+                    .rpc()
+                    .register(BILL, call -> 0);
+            newest(nodes, "b")
+                    .register(
+                            BILL.version("2.0.0"),
+                            call -> {
+                                throw new MpregRefusalException("unknown", "no such customer");
+                            });
+            nodes.pass(1_000);
+            List<Ulid> ids =
+                    IntStream.range(0, 6)
+                            .mapToObj(n -> nodes.publish("c", "orders", n).messageId())
+                            .toList();
+            nodes.pass(1_000);
+
+            assertThat(nodes.at("a").deadLetters(QUEUE, 10)).hasSize(6);
+            assertThat(ids)
+                    .allSatisfy(
+                            id ->
+                                    assertThat(
+                                                    nodes.at("a")
+                                                            .deadLetterException(QUEUE, id)
+                                                            .orElseThrow()
+                                                            .stack())
+                                            .contains("FunctionQueueTest"));
+        }
+    }
+
+    @Test
+    void aCallWaitsWhileItsTopicIsForbiddenToTheProvider() {
+        try (RegistrySteps nodes =
+                new RegistrySteps(1, "mpreg.transport.secured", "true").form("a")) {
+            RpcClient bob = user(nodes, "a", "bob").rpc();
+            Permissions ada =
+                    nodes.node("a")
+                            .gate()
+                            .permissions(
+                                    new Caller(
+                                            "shop",
+                                            "ada",
+                                            Set.of("mpreg-admin"),
+                                            Caller.Origin.LOCAL));
+            bob.register(BILL, tries::add).close();
+            nodes.publish("a", "orders", 1);
+            nodes.node("a").access().put(ada, "secret", "deny subscribe on orders to user:bob");
+            bob.register(FunctionSpec.named("bill").topics("returns"), tries::add);
+            nodes.pass(5_000);
+            assertThat(tries).isEmpty();
+
+            nodes.node("a").access().remove(ada, "secret");
+            nodes.pass(5_000);
+            assertThat(tries).hasSize(1);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"a", "b"})
+    void aUserAtAnyNodeLeavesRoomForOthers(String id) {
+        try (RegistrySteps nodes =
+                new RegistrySteps(
+                                1,
+                                "mpreg.transport.secured",
+                                "true",
+                                "mpreg.rpc.durable-calls",
+                                "10")
+                        .form("a", "b", "c")) {
+            nodes.application("a").rpc().register(BILL, tries::add).close();
+            TopicClient ann = user(nodes, id, "Ann").topics();
+            for (int i = 0; i < 8; i++) {
+                nodes.await(ann.publishAsync(ORDER));
+            }
+            assertThatThrownBy(() -> nodes.await(ann.publishAsync(ORDER)))
+                    .hasMessageContaining("user-share");
+            nodes.await(user(nodes, id, "bob").topics().publishAsync(ORDER));
+
+            nodes.application("a").rpc().register(BILL, tries::add);
+            nodes.pass(1_000);
+            nodes.await(ann.publishAsync(ORDER));
+            nodes.pass(1_000);
+            assertThat(tries).hasSize(10);
+        }
+    }
+
+    @Test
+    void aRaisedLimitReachesAFunctionThatIsAway() {
+        Map<String, String> keys =
+                new HashMap<>(Map.of("mpreg.node.cluster", "lab", "mpreg.rpc.durable-calls", "1"));
+        try (SimulatedNodes nodes =
+                new SimulatedNodes(1, keys, new NodeDisks(NodeDisks.Queues.HEAP, 1 << 20, 1))
+                        .start("a")) {
+            nodes.application("a").rpc().register(BILL, tries::add).close();
+            nodes.await(nodes.application("a").topics().publishAsync(ORDER));
+            nodes.stop("a");
+            keys.put("mpreg.rpc.durable-calls", "2");
+            nodes.start("a").pass(35_000);
+            nodes.await(nodes.application("a").topics().publishAsync(ORDER));
+
+            assertThat(nodes.application("a").queues().browse(QUEUE, 5)).hasSize(2);
+        }
+    }
+
+    @Test
+    void aUserWhoAwaitsNoReceiptsHasTheSameShare() {
+        try (RegistrySteps nodes =
+                new RegistrySteps(
+                                1,
+                                "mpreg.transport.secured",
+                                "true",
+                                "mpreg.rpc.durable-calls",
+                                "10")
+                        .form("a")) {
+            nodes.application("a").rpc().register(BILL, tries::add).close();
+            nodes.pass(1_000);
+            TopicClient ann = user(nodes, "a", "ann").topics();
+            for (int i = 0; i < 20; i++) {
+                var unused = ann.publishAsync(ORDER);
+            }
+            nodes.pass(1_000);
+
+            assertThat(nodes.at("a").browse(QUEUE, 20)).hasSize(8);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void onlyAQueuedCallCanWaitBeyondItsTimeout(boolean queued) {
+        try (RegistrySteps nodes = new RegistrySteps(1).form("a")) {
+            StringBuilder pushes = new StringBuilder();
+            var session =
+                    nodes.node("a")
+                            .connect("shop", frame -> pushes.append(new String(frame, UTF_8)));
+            session.accept(
+                    frame("{'op':'rpc.register','id':'r','function':'bill','topics':['orders']}"));
+            nodes.pass(1_000);
+            var unused =
+                    nodes.application("a")
+                            .topics()
+                            .publishAsync(
+                                    queued ? ORDER : ORDER.guarantee(Guarantee.FIRE_AND_FORGET));
+            for (int i = 0; i < 6; i++) {
+                nodes.pass(15_000);
+                session.accept(
+                        frame("{'op':'rpc.progress','id':'p','invocation':'1','waiting':true}"));
+            }
+            assertThat(pushes.toString().contains("rpc.cancelled"))
+                    .as("%s", pushes)
+                    .isEqualTo(!queued);
+
+            nodes.pass(60_000);
+            assertThat(pushes).contains("rpc.cancelled");
+        }
+    }
 
     @Test
     void publicationsGoOnWhileTheOnlyCopyIsAway() {
@@ -58,11 +343,7 @@ class FunctionQueueTest {
             nodes.pass(10_000);
 
             assertThat(calls).hasValueBetween(11, 12);
-            assertThat(
-                            nodes.application("a")
-                                    .queues()
-                                    .deadLetters("mpreg.durable.function.bill", 2))
-                    .hasSize(1);
+            assertThat(nodes.application("a").queues().deadLetters(QUEUE, 2)).hasSize(1);
         }
     }
 }

@@ -106,7 +106,7 @@ record ConsumerMethod(
                 problems.add(
                         MpregAbortOn.class,
                         method,
-                        "only a @MpregConsumer, a @MpregSchedule or a persistent subscriber has dead letters; remove it");
+                        "only a @MpregConsumer, a @MpregSchedule or a persistent subscriber takes it; remove it. A function by topic makes a dead letter at once by throwing an MpregRefusalException or an @ApplicationException");
             }
             if (found.has(MpregStream.class)) {
                 problems.add(

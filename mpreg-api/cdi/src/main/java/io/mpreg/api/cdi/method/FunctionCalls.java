@@ -83,9 +83,7 @@ final class FunctionCalls implements FunctionHandler {
     public @Nullable Object invoke(RpcContext context) throws Exception {
         Optional<Ulid> message = TriggeredCalls.message(context.requestId(), name);
         if (!running.enter()) {
-            throw MpregException.of(
-                    ErrorCode.PROVIDER_UNREACHABLE,
-                    "the application that provides " + name + " is stopping");
+            throw stopping();
         }
         boolean later = false;
         receiver.callBegins();
@@ -121,6 +119,12 @@ final class FunctionCalls implements FunctionHandler {
         }
     }
 
+    private MpregException stopping() {
+        return MpregException.of(
+                ErrorCode.PROVIDER_UNREACHABLE,
+                "the application that provides " + name + " is stopping");
+    }
+
     /** Calls the method, and waits for a future that it returns unless that is a stage. */
     private @Nullable Object call(RpcContext context, Identity caller) throws Exception {
         Object result =
@@ -148,7 +152,15 @@ final class FunctionCalls implements FunctionHandler {
                 };
         ConsumerTransaction transaction = method.transaction();
         try (InboxShare.Place place =
-                transaction.awaitPlace(method.annotation().concurrency(), running::isStopping)) {
+                FreeWait.of(
+                        context,
+                        running::isStopping,
+                        givesUp ->
+                                transaction.awaitPlace(
+                                        method.annotation().concurrency(), givesUp))) {
+            if (running.isStopping()) {
+                throw stopping();
+            }
             invoker.inContext(
                     () ->
                             transaction.run(

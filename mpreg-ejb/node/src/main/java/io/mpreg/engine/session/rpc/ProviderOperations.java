@@ -9,6 +9,7 @@ import io.mpreg.api.MpregException;
 import io.mpreg.api.MpregRequestException;
 import io.mpreg.api.Payload;
 import io.mpreg.api.Registration;
+import io.mpreg.api.queue.ExceptionText;
 import io.mpreg.api.rpc.FunctionSpec;
 import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.rpc.spi.RelayedCall;
@@ -22,6 +23,7 @@ import io.mpreg.engine.transport.CorrelationTracker.Outcome;
 import io.mpreg.wire.Fields;
 import io.mpreg.wire.bin.Feature;
 import io.mpreg.wire.bin.InvokeCodec;
+import io.mpreg.wire.form.Form;
 import io.mpreg.wire.json.Json;
 import io.mpreg.wire.json.JsonException;
 import io.mpreg.wire.queue.ConsumerForms;
@@ -33,6 +35,7 @@ import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 
@@ -42,6 +45,7 @@ public final class ProviderOperations {
     private static final Logger LOG = System.getLogger(ProviderOperations.class.getName());
 
     private static final int MAX_OVERDUE = 10_000;
+    private static final Form<ExceptionText> EXCEPTION = Form.of(ExceptionText.class);
 
     private final SessionCore session;
 
@@ -140,7 +144,10 @@ public final class ProviderOperations {
         RemoteInvocation invocation = running(fields.text("invocation"));
         invocation.reported(fields);
         if (fields.has("error")) {
-            failed(invocation, FunctionFailure.read(fields.optionalObject("error").orElseThrow()));
+            failed(
+                    invocation,
+                    FunctionFailure.read(fields.optionalObject("error").orElseThrow()),
+                    fields.optionalObject("exception").map(EXCEPTION::read));
         } else {
             Payload value = fields.payload("value");
             succeeded(invocation, value);
@@ -179,7 +186,7 @@ public final class ProviderOperations {
         try {
             Payload value = returned.value();
             if (value == null) {
-                failed(invocation, Objects.requireNonNull(returned.failure()));
+                failed(invocation, Objects.requireNonNull(returned.failure()), Optional.empty());
             } else {
                 if (value.isJson()) {
                     Json.check(value.bytes());
@@ -188,7 +195,7 @@ public final class ProviderOperations {
             }
         } catch (JsonException e) {
             String reason = "the value is " + e.getMessage();
-            failed(invocation, FunctionFailure.unsendable(reason));
+            failed(invocation, FunctionFailure.unsendable(reason), Optional.empty());
             session.sendError(MpregRequestException.field("value", reason), "rpc.return");
         } catch (MpregException e) {
             session.sendError(e, "rpc.return");
@@ -201,11 +208,14 @@ public final class ProviderOperations {
         checkSize(value);
     }
 
-    private void failed(RemoteInvocation invocation, FunctionFailure failure) {
+    private void failed(
+            RemoteInvocation invocation,
+            FunctionFailure failure,
+            Optional<ExceptionText> exception) {
         ended(
                 invocation,
                 failure.kind() == FunctionFailure.Kind.REFUSAL ? Outcome.ANSWERED : Outcome.FAILED);
-        invocation.fail(new ReportedFailure(failure));
+        invocation.fail(new ReportedFailure(failure, exception));
     }
 
     /*
@@ -223,7 +233,12 @@ public final class ProviderOperations {
 
     private void progress(Fields fields, PendingReply answer) {
         RemoteInvocation invocation = running(fields.text("invocation"));
-        invocation.progress(fields.requiring("percent").number("percent"), fields.text("step", ""));
+        if (fields.flag("waiting")) {
+            invocation.renew();
+        } else {
+            invocation.progress(
+                    fields.requiring("percent").number("percent"), fields.text("step", ""));
+        }
         answer.ok();
     }
 

@@ -117,6 +117,12 @@ final class RemoteInvocation implements Outgoing {
         result.completeExceptionally(failure);
     }
 
+    void renew() {
+        if (relay != null) {
+            relay.renew();
+        }
+    }
+
     void progress(double percent, String step) {
         context.progress(percent, step);
     }

@@ -2,6 +2,7 @@ package io.mpreg.engine.rpc.cluster;
 
 import io.mpreg.api.Headers;
 import io.mpreg.api.Priority;
+import io.mpreg.api.queue.ExceptionText;
 import io.mpreg.api.rpc.CommandOutcome;
 import io.mpreg.engine.rpc.graph.FailureType;
 import io.mpreg.engine.rpc.provider.Attempt;
@@ -29,14 +30,19 @@ final class AttemptCodec {
     private static final int MEASURED = 4;
     private static final int HAS_HEADERS = 8;
     private static final int STEP = 16;
+    private static final int QUEUED = 32;
 
     /** The tag of the node in a result; that of its measurement is {@link #MEASURED}. */
     private static final int NODE = 16;
 
     /**
-     * The tag of a failure's type. It comes last, because an older node stops at an unknown tag.
+     * The tag of a failure's type. Newer tags come later, because an older node stops at an unknown
+     * tag.
      */
     private static final int TYPE = 32;
+
+    /** The tag of the exception of a queued try. */
+    private static final int EXCEPTION = 64;
 
     private static final int RETURNED = 0;
     private static final int RAISED = 1;
@@ -64,6 +70,7 @@ final class AttemptCodec {
                                             | (invocation.acceptsCached() ? ACCEPTS_CACHED : 0)
                                             | (invocation.measured() ? MEASURED : 0)
                                             | (invocation.step() ? STEP : 0)
+                                            | (invocation.queued() ? QUEUED : 0)
                                             | (hasHeaders ? HAS_HEADERS : 0))
                             .octet(invocation.priority().ordinal())
                             .number(Math.max(0, invocation.deadline() - now))
@@ -105,7 +112,8 @@ final class AttemptCodec {
                             deadline,
                             (flags & HAS_HEADERS) != 0 ? in.headers() : Headers.NONE,
                             (flags & MEASURED) != 0,
-                            (flags & STEP) != 0));
+                            (flags & STEP) != 0,
+                            (flags & QUEUED) != 0));
         }
 
         private static Set<String> roles(BinaryReader in) {
@@ -154,6 +162,8 @@ final class AttemptCodec {
                     && !raised.type().equals(FailureType.NONE)) {
                 out.octet(TYPE).octet(raised.type().refusal() ? 1 : 0).texts(raised.type().names());
             }
+            end.exception()
+                    .ifPresent(text -> out.octet(EXCEPTION).text(text.type()).text(text.stack()));
             return out.end();
         }
 
@@ -193,6 +203,14 @@ final class AttemptCodec {
             }
             if (tag == TYPE && end instanceof AttemptEnd.Raised raised) {
                 end = new AttemptEnd.Raised(raised.message(), readType(in));
+                tag = nextTag(in);
+            }
+            if (tag == EXCEPTION && end instanceof AttemptEnd.Raised raised) {
+                end =
+                        new AttemptEnd.Raised(
+                                raised.message(),
+                                raised.type(),
+                                Optional.of(new ExceptionText(in.text(), in.text())));
             }
             return new End(number, load, end, measurement, node);
         }

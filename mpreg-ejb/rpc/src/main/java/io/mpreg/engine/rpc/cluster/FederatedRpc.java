@@ -197,7 +197,8 @@ public final class FederatedRpc implements ForeignCalls {
                 sent.deadline(),
                 PrincipalHeader.of(caller, sent.headers()),
                 sent.measured(),
-                sent.step());
+                sent.step(),
+                false);
     }
 
     /** One call of another cluster, with its failover among this cluster's providers. */

@@ -95,6 +95,7 @@ final class ForeignProvider implements Provider {
                         clock.nanos() + RunningSteps.grace(step.timeout()).toNanos(),
                         Headers.NONE,
                         false,
+                        false,
                         false);
         Attempt attempt =
                 new Attempt(

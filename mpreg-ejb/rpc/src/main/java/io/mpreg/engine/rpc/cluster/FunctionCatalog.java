@@ -127,7 +127,12 @@ public final class FunctionCatalog {
                                                 + " "
                                                 + cluster.self().node());
         FunctionEntry entry =
-                new FunctionEntry(provider.descriptor(), provider.ownerName(), mayShare, claim);
+                new FunctionEntry(
+                        provider.descriptor(),
+                        provider.ownerName(),
+                        mayShare,
+                        claim,
+                        provider.retries());
         index(new Listed(key(provider), provider, entry, standingChanged));
         cluster.catalog().put(KIND, key(provider), entry.write());
     }

@@ -13,8 +13,14 @@ import java.util.Optional;
  * @param owner the name of its owner; empty for none
  * @param mayShare whether the owner may provide the functions of other owners
  * @param claim the first registration of the name that its node knew; an older claim sorts first
+ * @param retries as {@code Provider.retries()}; left out if false, and so for other clusters
  */
-record FunctionEntry(FunctionDescriptor descriptor, String owner, boolean mayShare, String claim) {
+record FunctionEntry(
+        FunctionDescriptor descriptor,
+        String owner,
+        boolean mayShare,
+        String claim,
+        boolean retries) {
     private static final Form<FunctionDescriptor> FUNCTION =
             Form.builder(FunctionSpec.class)
                     .rename("name", "function")
@@ -29,7 +35,14 @@ record FunctionEntry(FunctionDescriptor descriptor, String owner, boolean maySha
                             descriptor -> descriptor.spec().functionId(descriptor.functionId()));
 
     private static final Form<FunctionEntry> FORM =
-            Form.builder(FunctionEntry.class).inline("descriptor", FUNCTION).build();
+            Form.builder(FunctionEntry.class)
+                    .inline("descriptor", FUNCTION)
+                    .omitPreset("retries")
+                    .build();
+
+    FunctionEntry(FunctionDescriptor descriptor, String owner, boolean mayShare, String claim) {
+        this(descriptor, owner, mayShare, claim, false);
+    }
 
     byte[] write() {
         return FORM.toBytes(this);

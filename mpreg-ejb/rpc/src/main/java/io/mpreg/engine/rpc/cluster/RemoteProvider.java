@@ -103,6 +103,11 @@ final class RemoteProvider implements Provider {
     }
 
     @Override
+    public boolean retries() {
+        return entry.retries();
+    }
+
+    @Override
     public ProviderHealth health() {
         return health;
     }

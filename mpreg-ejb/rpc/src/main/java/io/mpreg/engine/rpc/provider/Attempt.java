@@ -36,7 +36,6 @@ public final class Attempt {
     private volatile State state = State.OPEN;
     private volatile @Nullable Measurement measurement;
     private volatile @Nullable String node;
-    private volatile @Nullable Throwable thrown;
 
     public Attempt(Invocation invocation, Listener listener) {
         this.invocation = invocation;
@@ -130,15 +129,6 @@ public final class Attempt {
     /** Returns the provider's measurement; null if there is none. */
     public @Nullable Measurement measurement() {
         return measurement;
-    }
-
-    void threw(Throwable failure) {
-        thrown = failure;
-    }
-
-    /** Returns the exception of a step's function in this process; null if there is none. */
-    public @Nullable Throwable thrown() {
-        return thrown;
     }
 
     /** Records the node that a provider of several nodes has chosen, before the attempt ends. */

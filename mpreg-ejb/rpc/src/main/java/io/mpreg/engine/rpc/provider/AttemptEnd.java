@@ -2,8 +2,10 @@ package io.mpreg.engine.rpc.provider;
 
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.Payload;
+import io.mpreg.api.queue.ExceptionText;
 import io.mpreg.engine.rpc.graph.CommandEnd;
 import io.mpreg.engine.rpc.graph.FailureType;
+import java.util.Optional;
 
 /** The result of one attempt at a provider. */
 public sealed interface AttemptEnd {
@@ -16,6 +18,11 @@ public sealed interface AttemptEnd {
         return false;
     }
 
+    /** Returns the exception of a queued try, for its dead letter. */
+    default Optional<ExceptionText> exception() {
+        return Optional.empty();
+    }
+
     /** The function returned a value. */
     record Returned(Payload value) implements AttemptEnd {
         @Override
@@ -25,7 +32,12 @@ public sealed interface AttemptEnd {
     }
 
     /** The function failed. */
-    record Raised(String message, FailureType type) implements AttemptEnd {
+    record Raised(String message, FailureType type, Optional<ExceptionText> exception)
+            implements AttemptEnd {
+        public Raised(String message, FailureType type) {
+            this(message, type, Optional.empty());
+        }
+
         @Override
         public CommandEnd outcome() {
             return new CommandEnd.Failed(ErrorCode.EXECUTION_FAILED, message, type);

@@ -36,12 +36,14 @@ final class FunctionContext implements RpcContext, RelayedCall {
     private final LocalProvider provider;
     private final Attempt attempt;
     private final Invocation invocation;
+    private final long queuedAt;
 
     // Guarded by this.
     private boolean relayed;
     private Optional<CommandOutcome.Usage> usage = Optional.empty();
 
-    FunctionContext(LocalProvider provider, Attempt attempt) {
+    FunctionContext(LocalProvider provider, Attempt attempt, long queuedAt) {
+        this.queuedAt = queuedAt;
         this.provider = provider;
         this.attempt = attempt;
         this.invocation = attempt.invocation();
@@ -164,6 +166,13 @@ final class FunctionContext implements RpcContext, RelayedCall {
     @Override
     public Duration timeLeft() {
         return Duration.ofNanos(Math.max(0, attempt.deadline() - provider.clock.nanos()));
+    }
+
+    @Override
+    public void renew() {
+        if (invocation.queued()) {
+            attempt.waited(provider.clock.nanos() - queuedAt);
+        }
     }
 
     @Override

@@ -7,6 +7,7 @@ import io.mpreg.api.MpregException;
 import io.mpreg.api.Payload;
 import io.mpreg.api.Value;
 import io.mpreg.api.edition.EditionOption;
+import io.mpreg.api.queue.ExceptionText;
 import io.mpreg.api.rpc.CommandOutcome;
 import io.mpreg.concurrent.Gatherer;
 import io.mpreg.engine.gate.AwaitedCallback;
@@ -181,7 +182,7 @@ final class FunctionRun implements AwaitedCallback {
         }
         countInvocation();
         Object result;
-        FunctionContext context = new FunctionContext(provider, attempt);
+        FunctionContext context = new FunctionContext(provider, attempt, queuedAt);
         Headers headers = context.headers();
         span =
                 provider.monitor.span(
@@ -299,7 +300,7 @@ final class FunctionRun implements AwaitedCallback {
             cause = cause.getCause();
         }
         if (cause instanceof ReportedFailure report) {
-            return reported(report.failure());
+            return reported(report.failure(), report.exception());
         }
         if (CallDenial.is(cause)) {
             return new AttemptEnd.Denied(ThrownFailures.message(cause));
@@ -308,19 +309,21 @@ final class FunctionRun implements AwaitedCallback {
                 && typed.code() == ErrorCode.PROVIDER_UNREACHABLE) {
             return new AttemptEnd.Lost(ThrownFailures.message(cause), true);
         }
-        if (attempt.invocation().step()) {
-            attempt.threw(cause);
-        }
         FunctionFailure failure = ThrownFailures.of(cause);
         // An MpregException and a refusal are expected and explain themselves.
         if (!(cause instanceof MpregException) && failure.kind() != FunctionFailure.Kind.REFUSAL) {
             provider.failures.failed(attempt.invocation(), cause);
         }
-        return new AttemptEnd.Raised(failure.message(), FailureType.of(failure));
+        return new AttemptEnd.Raised(
+                failure.message(),
+                FailureType.of(failure),
+                attempt.invocation().queued()
+                        ? Optional.of(ExceptionText.of(cause))
+                        : Optional.empty());
     }
 
     /* A provider over a connection names its own trouble by the type of a fault. */
-    private static AttemptEnd reported(FunctionFailure failure) {
+    private AttemptEnd reported(FunctionFailure failure, Optional<ExceptionText> exception) {
         String trouble = failure.kind() == FunctionFailure.Kind.FAULT ? failure.type() : "";
         String message =
                 failure.message().isEmpty() ? "the function gives no reason" : failure.message();
@@ -332,6 +335,9 @@ final class FunctionRun implements AwaitedCallback {
         }
         return trouble.equals(ErrorCode.PROVIDER_UNREACHABLE.id())
                 ? new AttemptEnd.Lost(message, true)
-                : new AttemptEnd.Raised(message, FailureType.of(failure));
+                : new AttemptEnd.Raised(
+                        message,
+                        FailureType.of(failure),
+                        exception.filter(any -> attempt.invocation().queued()));
     }
 }

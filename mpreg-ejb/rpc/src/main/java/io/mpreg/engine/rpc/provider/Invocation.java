@@ -25,6 +25,7 @@ import java.util.Set;
  * @param headers the request's headers
  * @param measured whether the provider reports a {@link Measurement}
  * @param step whether it is the try of a workflow, whose time begins when its function does
+ * @param queued whether it is a try from the function's queue, which counts as a step too
  */
 public record Invocation(
         String requestId,
@@ -41,7 +42,8 @@ public record Invocation(
         long deadline,
         Headers headers,
         boolean measured,
-        boolean step) {
+        boolean step,
+        boolean queued) {
 
     /** Returns the idempotency key, which is the same for all attempts of a command. */
     public String key() {
@@ -65,6 +67,7 @@ public record Invocation(
                 time,
                 headers,
                 measured,
-                step);
+                step,
+                queued);
     }
 }

@@ -11,6 +11,7 @@ import io.mpreg.engine.time.Clock;
 import io.mpreg.engine.time.Timers;
 import java.time.Duration;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.function.Predicate;
 
 /**
  * The provider of a function that is registered on this node.
@@ -39,6 +40,8 @@ final class LocalProvider implements Provider {
     final Gatherer<FunctionRun.Successors> successors;
     final RunningSteps steps;
     final Timers timers;
+    private final boolean retries;
+    private final Predicate<Attempt> diversion;
     private volatile boolean closed;
 
     LocalProvider(
@@ -47,7 +50,11 @@ final class LocalProvider implements Provider {
             FunctionHandler handler,
             RpcHost host,
             Gatherer<FunctionRun.Successors> successors,
-            RunningSteps steps) {
+            RunningSteps steps,
+            boolean retries,
+            Predicate<Attempt> diversion) {
+        this.retries = retries;
+        this.diversion = diversion;
         this.steps = steps;
         this.timers = host.platform().timers();
         this.id = "fn-" + host.ulids().next();
@@ -100,9 +107,17 @@ final class LocalProvider implements Provider {
     }
 
     @Override
+    public boolean retries() {
+        return retries;
+    }
+
+    @Override
     public void invoke(Attempt attempt) {
         if (!attempt.invocation().repeatable()) {
             enter(new FunctionRun(this, attempt, attempt::end));
+            return;
+        }
+        if (diversion.test(attempt)) {
             return;
         }
         IdempotencyWindow.Claim claim = window.claim(attempt.invocation());

@@ -31,6 +31,11 @@ public interface Provider extends Interest {
 
     ProviderHealth health();
 
+    /** Returns whether a guaranteed message is tried again if its call fails here. */
+    default boolean retries() {
+        return false;
+    }
+
     /**
      * Accepts an attempt and ends it exactly once, on any thread. Never blocks, and leaves the
      * function to its owner's executor.

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
@@ -46,13 +47,18 @@ public final class Providers {
 
     /**
      * Creates a provider that runs a handler on its owner's executor; {@link #add} registers it.
+     *
+     * @param diversion returns true for an attempt that it ends in place of the handler
      */
     public Provider createLocal(
             FunctionDescriptor descriptor,
             ClientContext owner,
             FunctionHandler handler,
-            RpcHost host) {
-        return new LocalProvider(descriptor, owner, handler, host, successors, steps);
+            RpcHost host,
+            boolean retries,
+            Predicate<Attempt> diversion) {
+        return new LocalProvider(
+                descriptor, owner, handler, host, successors, steps, retries, diversion);
     }
 
     /**

@@ -3,6 +3,7 @@ package io.mpreg.engine.rpc.run;
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.Payload;
 import io.mpreg.api.Value;
+import io.mpreg.api.queue.ExceptionText;
 import io.mpreg.api.rpc.Cacheability;
 import io.mpreg.api.rpc.CommandOutcome;
 import io.mpreg.api.rpc.CommandProgress;
@@ -98,6 +99,7 @@ final class CommandRun implements Attempt.Listener {
     private @Nullable FunctionMeter meter;
     private ResultCache.@Nullable Place reservation;
     private @Nullable CommandEnd outcome;
+    private Optional<ExceptionText> thrown = Optional.empty();
 
     /** The failure of the last provider that was full or lost. */
     private @Nullable CommandEnd trouble;
@@ -144,7 +146,8 @@ final class CommandRun implements Attempt.Listener {
                         deadline,
                         owner.headers,
                         sampleWeight > 0,
-                        owner.isSubmitted()),
+                        owner.isSubmitted(),
+                        owner.isQueued()),
                 null);
         if (isEnded()) {
             // A cancellation may have come before the timer existed.
@@ -221,6 +224,7 @@ final class CommandRun implements Attempt.Listener {
             return;
         }
         Provider last = Objects.requireNonNull(provider);
+        thrown = end.exception();
         if (reservation != null && end instanceof AttemptEnd.Returned returned) {
             reservation.keep(returned.value());
         }
@@ -292,9 +296,14 @@ final class CommandRun implements Attempt.Listener {
         }
     }
 
-    /** Returns the exception of its last attempt, if that has run in this process. */
-    Optional<Throwable> thrown() {
-        return Optional.ofNullable(attempt).map(Attempt::thrown);
+    /** Returns the exception of its last attempt, if it is a queued try. */
+    Optional<ExceptionText> thrown() {
+        return thrown;
+    }
+
+    /** Returns whether its last provider wants a failed message to be tried again. */
+    boolean isRetried() {
+        return provider != null && provider.retries();
     }
 
     /** Reports the end of the command to the monitor and to its topics. */

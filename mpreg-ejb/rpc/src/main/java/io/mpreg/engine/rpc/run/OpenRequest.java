@@ -137,6 +137,11 @@ public abstract sealed class OpenRequest permits SingleCall, GraphRequest, Drive
         return false;
     }
 
+    /** Returns whether it is one try of a call from a function's queue. */
+    boolean isQueued() {
+        return false;
+    }
+
     /** Repeats the progress of the silent commands, and returns the time until the next turn. */
     final Duration repeatProgress() {
         Duration interval = progressInterval();

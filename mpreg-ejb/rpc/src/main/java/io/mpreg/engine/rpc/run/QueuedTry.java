@@ -9,17 +9,18 @@ import java.util.Optional;
  * The end of one try of a call whose message is in a queue.
  *
  * @param lost whether a provider was lost while it may have run the function
- * @param thrown the exception of a function in this process
+ * @param retries whether the provider that got the call wants a failure to be tried again
+ * @param thrown the exception of the function, if its provider has reported it
  */
-public record QueuedTry(CommandEnd end, boolean lost, Optional<Throwable> thrown) {
-    /** Returns what is known of the function's exception. Another process reports only its type. */
+public record QueuedTry(
+        CommandEnd end, boolean lost, boolean retries, Optional<ExceptionText> thrown) {
+    /** Returns what is known of the function's exception. An older client reports only its type. */
     public Optional<ExceptionText> exception() {
-        return thrown.map(ExceptionText::of)
-                .or(
-                        () ->
-                                end.error()
-                                        .map(CommandOutcome.Error::type)
-                                        .filter(type -> !type.isEmpty())
-                                        .map(type -> new ExceptionText(type, "")));
+        return thrown.or(
+                () ->
+                        end.error()
+                                .map(CommandOutcome.Error::type)
+                                .filter(type -> !type.isEmpty())
+                                .map(type -> new ExceptionText(type, "")));
     }
 }

@@ -85,6 +85,11 @@ final class SingleCall extends OpenRequest {
     }
 
     @Override
+    boolean isQueued() {
+        return queued;
+    }
+
+    @Override
     boolean isSubmitted() {
         return queued;
     }
@@ -96,7 +101,11 @@ final class SingleCall extends OpenRequest {
 
     /** Returns the end of the call, once it has its result. */
     QueuedTry tried() {
-        return new QueuedTry(Objects.requireNonNull(run.outcome()), run.wasLost(), run.thrown());
+        return new QueuedTry(
+                Objects.requireNonNull(run.outcome()),
+                run.wasLost(),
+                run.isRetried(),
+                run.thrown());
     }
 
     @Override

@@ -1,11 +1,12 @@
 package io.mpreg.engine.rpc.spi;
 
 import io.mpreg.api.rpc.CommandOutcome;
+import io.mpreg.api.spi.WaitingCall;
 import java.time.Duration;
 import java.util.Optional;
 
 /** The engine's side of an invocation that a session passes on to its client. */
-public interface RelayedCall {
+public interface RelayedCall extends WaitingCall {
 
     /**
      * Returns whether the request has headers, which the compact form of an invocation cannot

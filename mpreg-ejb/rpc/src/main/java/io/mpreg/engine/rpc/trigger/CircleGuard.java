@@ -60,6 +60,13 @@ final class CircleGuard {
         return CallScope.inherit(message.headers(), own);
     }
 
+    /** Returns the headers of a call without the hop that {@link #headers} has added. */
+    static Headers ofMessage(Headers call) {
+        String chain = call.get(Headers.CHAIN).orElse("");
+        int end = chain.lastIndexOf(' ', chain.lastIndexOf(' ') - 1);
+        return end < 0 ? call : call.with(Headers.CHAIN, chain.substring(0, end));
+    }
+
     /** Returns whether a message must not call the function, and reports its circle. */
     boolean stops(UnifiedMessage message) {
         String chain = message.headers().values().get(Headers.CHAIN);

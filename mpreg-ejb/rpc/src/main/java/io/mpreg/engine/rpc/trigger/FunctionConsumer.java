@@ -129,9 +129,12 @@ final class FunctionConsumer implements FunctionQueue.Listener {
     private void call(UnifiedMessage message, NodeDelivery delivery) {
         CompletableFuture<QueuedTry> tried;
         try {
-            // Like a subscriber, a provider gets no message of a topic that is forbidden to it.
-            if (!call.provider.permissions().allows(Action.SUBSCRIBE, message.topic().value())
-                    || call.circles.stops(message)) {
+            if (isForbidden(message.topic().value())) {
+                // It waits for another provider, or for the return of the right.
+                hindered(message, delivery, "the provider may not subscribe to its topic");
+                return;
+            }
+            if (call.circles.stops(message)) {
                 settle(delivery.ack());
                 return;
             }
@@ -147,6 +150,11 @@ final class FunctionConsumer implements FunctionQueue.Listener {
                         notBegun(message, delivery, OpenRequest.failure(failure));
                     }
                 });
+    }
+
+    private boolean isForbidden(String topic) {
+        return !topic.equals(FunctionQueue.NO_TOPIC)
+                && !call.provider.permissions().allows(Action.SUBSCRIBE, topic);
     }
 
     private void notBegun(UnifiedMessage message, NodeDelivery delivery, MpregException why) {
@@ -182,7 +190,7 @@ final class FunctionConsumer implements FunctionQueue.Listener {
             settled();
         } else if (Verdicts.OBSTACLES.contains(failed.code())) {
             hindered(message, delivery, failed.message());
-        } else if (type.isRefusedCall() && !retries) {
+        } else if (type.isRefusedCall() && !isRetried(tried)) {
             settle(postpone(message, delivery, failed.message()));
         } else if (type.isUnreadable()) {
             settle(delivery.nack(Refusal.unreadable(failed.message())));
@@ -203,9 +211,13 @@ final class FunctionConsumer implements FunctionQueue.Listener {
         }
     }
 
-    private void reject(NodeDelivery delivery, QueuedTry tried, Refusal refusal) {
+    /* The call may have gone to a higher version of the function, which has another edition. */
+    private boolean isRetried(QueuedTry tried) {
+        return retries || tried.retries();
+    }
 
-        if (retries) {
+    private void reject(NodeDelivery delivery, QueuedTry tried, Refusal refusal) {
+        if (isRetried(tried)) {
             settle(delivery.reject(refusal, tried.exception()));
         } else {
             triggers.countLost(1);

@@ -106,7 +106,7 @@ final class TopicTrigger implements StoringListener {
 
     @Override
     public CompletionStage<?> store(UnifiedMessage message) {
-        return triggers.submit(call, message);
+        return triggers.store(call, message);
     }
 
     private boolean admit(UnifiedMessage message) {

@@ -23,6 +23,7 @@ import io.mpreg.engine.route.InterestKind;
 import io.mpreg.engine.route.UnifiedMessage;
 import io.mpreg.engine.rpc.durable.KeptCalls;
 import io.mpreg.engine.rpc.history.ResultPublication;
+import io.mpreg.engine.rpc.provider.Attempt;
 import io.mpreg.engine.rpc.provider.FunctionDescriptor;
 import io.mpreg.engine.rpc.run.OpenRequest;
 import io.mpreg.engine.rpc.run.OpenRequests;
@@ -45,6 +46,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.BiConsumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
@@ -128,11 +130,21 @@ public final class TopicTriggers {
                 : CompletableFuture.completedFuture(true);
     }
 
-    /**
-     * Stores a call as a workflow, as 0.4.0 does, for a publisher's node that knows no queue of the
-     * function.
-     */
-    CompletionStage<?> submit(TriggerCall call, UnifiedMessage message) {
+    /** Stores a call for a publisher's node that knows no queue of the function. */
+    CompletionStage<?> store(TriggerCall call, UnifiedMessage message) {
+        FunctionQueue queue = queue(call.descriptor.name()).orElse(null);
+        return queue == null ? submitFor040(call, message) : call.inlet.add(queue, message);
+    }
+
+    /** Returns the check that takes over the attempts which a provider must not run itself. */
+    public Predicate<Attempt> diversion(FunctionSpec spec, boolean retries) {
+        return retries && topics.enabled() && !storedPatterns(spec).isEmpty()
+                ? new CallsFrom040(this, spec)::take
+                : attempt -> false;
+    }
+
+    /** Stores a call as a workflow, as 0.4.0 does. */
+    private CompletionStage<?> submitFor040(TriggerCall call, UnifiedMessage message) {
         if (call.circles.stops(message)) {
             return CompletableFuture.completedFuture("");
         }

@@ -30,6 +30,7 @@ final class TriggerCall {
     final FunctionDescriptor descriptor;
     final ClientContext provider;
     final CircleGuard circles;
+    final QueueInlet inlet;
     private final TopicTriggers triggers;
     private final TopicClient topics;
     private final FunctionFailureLog losses;
@@ -43,6 +44,7 @@ final class TriggerCall {
         this.provider = triggers.context(provider);
         this.topics = triggers.client(provider);
         this.circles = triggers.guard(descriptor.name());
+        this.inlet = new QueueInlet(triggers, descriptor.spec());
         this.losses = new FunctionFailureLog(descriptor.name(), triggers.host.platform().clock());
     }
 

@@ -101,7 +101,7 @@ final class TriggersFor040 implements StandIns {
         Permissions provider = call.provider.permissions();
         return provider.allows(Action.REGISTER, call.descriptor.name())
                         && provider.allows(Action.SUBSCRIBE, message.topic().value())
-                ? triggers.submit(call, message)
+                ? triggers.store(call, message)
                 : CompletableFuture.completedFuture("");
     }
 

@@ -71,6 +71,7 @@ class AttemptCodecTest {
                         105,
                         Headers.NONE,
                         false,
+                        false,
                         false);
         fixed(
                 "07 0170 03 00 05 0172 0163 0166 016b 0175 01016f 010231 01016e0303612f6209",

@@ -1,0 +1,14 @@
+package io.mpreg.api.spi;
+
+/**
+ * The context of a call whose function may wait before its body begins.
+ *
+ * <p><b>Threads.</b> Thread-safe.
+ *
+ * @since 0.5
+ */
+public interface WaitingCall {
+
+    /** Begins the timeout anew, if the call comes from the queue of a function by topic. */
+    void renew();
+}

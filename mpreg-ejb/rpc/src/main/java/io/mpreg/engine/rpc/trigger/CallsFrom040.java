@@ -1,0 +1,97 @@
+package io.mpreg.engine.rpc.trigger;
+
+import io.mpreg.api.ErrorCode;
+import io.mpreg.api.Guarantee;
+import io.mpreg.api.Headers;
+import io.mpreg.api.MpregException;
+import io.mpreg.api.MpregSystem;
+import io.mpreg.api.Payload;
+import io.mpreg.api.rpc.FunctionSpec;
+import io.mpreg.engine.gate.Caller;
+import io.mpreg.engine.gate.PrincipalHeader;
+import io.mpreg.engine.pubsub.spi.FunctionQueue;
+import io.mpreg.engine.route.MessageKind;
+import io.mpreg.engine.route.Provenance;
+import io.mpreg.engine.route.UnifiedMessage;
+import io.mpreg.engine.rpc.provider.Attempt;
+import io.mpreg.engine.rpc.provider.AttemptEnd;
+import io.mpreg.engine.rpc.provider.Invocation;
+import io.mpreg.engine.rpc.run.OpenRequest;
+import io.mpreg.engine.topic.TopicName;
+import io.mpreg.wire.rpc.TriggeredCalls;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * The calls by topic that were stored as workflows, at a provider that retries. A workflow would
+ * give such a call one try, so the provider moves it into the function's queue instead of running
+ * it. The workflow waits while the cluster has no such queues.
+ *
+ * <p><b>Threads.</b> Thread-safe.
+ */
+final class CallsFrom040 {
+    private final TopicTriggers triggers;
+    private final String function;
+    private final QueueInlet inlet;
+
+    CallsFrom040(TopicTriggers triggers, FunctionSpec spec) {
+        this.triggers = triggers;
+        this.function = spec.name();
+        this.inlet = new QueueInlet(triggers, spec);
+    }
+
+    /** Takes over the attempt of such a workflow, and returns false for any other. */
+    boolean take(Attempt attempt) {
+        Invocation call = attempt.invocation();
+        if (call.queued() || !TriggeredCalls.isId(call.requestId(), function)) {
+            return false;
+        }
+        CompletableFuture.completedFuture(call)
+                .thenCompose(
+                        stored ->
+                                inlet.add(
+                                        triggers.queue(function).orElseThrow(this::tooEarly),
+                                        message(stored)))
+                .whenComplete(
+                        (moved, failure) -> {
+                            if (failure == null) {
+                                // The workflow publishes no null, so the only result is that of the
+                                // queued call.
+                                attempt.end(new AttemptEnd.Returned(Payload.NULL));
+                            } else {
+                                MpregException why = OpenRequest.failure(failure);
+                                triggers.warnOfNoQueue(function, why);
+                                attempt.end(
+                                        new AttemptEnd.Lost(
+                                                String.valueOf(why.getMessage()), false));
+                            }
+                        });
+        return true;
+    }
+
+    private MpregException tooEarly() {
+        return MpregException.of(
+                ErrorCode.PROVIDER_UNREACHABLE,
+                "the retries of function '"
+                        + function
+                        + "' need the release level 0.5, and its guaranteed messages wait until then; upgrade all nodes, or set mpreg.client.long-retries to false");
+    }
+
+    /* EXACTLY_ONCE, because a workflow repeats an attempt whose end it has not stored. */
+    private UnifiedMessage message(Invocation call) {
+        Headers headers =
+                PrincipalHeader.of(
+                        new Caller("", call.principal(), call.roles(), Caller.Origin.REMOTE),
+                        CircleGuard.ofMessage(call.headers()));
+        return new UnifiedMessage(
+                TriggeredCalls.message(call.requestId(), function).orElseThrow(),
+                TopicName.of(FunctionQueue.NO_TOPIC),
+                MessageKind.PUBSUB,
+                Guarantee.EXACTLY_ONCE,
+                call.priority(),
+                call.args().get(0),
+                headers.with(Headers.CORRELATION_ID, call.correlationId()),
+                Provenance.local(MpregSystem.PUBSUB, triggers.host.node().cluster()),
+                triggers.host.platform().clock().millis(),
+                UnifiedMessage.NO_DEADLINE);
+    }
+}
