@@ -154,6 +154,20 @@ class RenamedReceiversTest {
         assertThat(cluster.node("b").bean(Old.class).calls).containsExactlyInAnyOrder(0, 1, 2);
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {1, 3})
+    void theOldOnesRefuseNobodyOnceTheLastInstanceIsReplaced(int nodes) {
+        start(nodes, "0.5", "auto");
+        cluster.nodes().forEach(node -> node.restartWith(Renamed.class));
+
+        send(0, 8);
+
+        assertThat(cluster.beans(Renamed.class)).flatExtracting(bean -> bean.got).hasSize(16);
+        assertThat(cluster.client().monitor().alerts().items())
+                .filteredOn(alert -> alert.type().equals("orphan"))
+                .hasSize(3);
+    }
+
     @Test
     void fullOrphansRefuseNobodyAfterACrash() {
         start(1, "0.5", "");

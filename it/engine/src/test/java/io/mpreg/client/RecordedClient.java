@@ -192,6 +192,12 @@ final class RecordedClient implements Connector, ClientThreads {
                         session.closed("closed");
                         inbound.closed("closed");
                     }
+
+                    @Override
+                    public void close(int code) {
+                        session.closed("closed", code);
+                        inbound.closed("closed");
+                    }
                 };
         return CompletableFuture.completedFuture(link);
     }

@@ -52,9 +52,24 @@ class RemoteOrphansTest {
         old.client().topics().subscribe(NAME, String.class, message -> {}).close();
         instance();
         old.cut();
-        assertThat(hasOrphanAfter(Duration.ofMinutes(1))).isFalse();
+        assertThat(hasOrphanAfter(Duration.ofMinutes(6))).isFalse();
+
         old.client().close();
-        assertThat(hasOrphanAfter(Duration.ofSeconds(30))).isTrue();
+        assertThat(hasOrphanAfter(Duration.ofSeconds(6))).isTrue();
+    }
+
+    @Test
+    void anInstanceThatIsCutOffHasFiveMinutesToReturn() {
+        RecordedClient old = instance("name n");
+        old.client().topics().subscribe(NAME, String.class, message -> {}).close();
+        instance();
+        assertThat(hasOrphanAfter(Duration.ofSeconds(6))).isFalse();
+
+        old.cut();
+        old.client().close();
+
+        assertThat(hasOrphanAfter(Duration.ofMinutes(4))).isFalse();
+        assertThat(hasOrphanAfter(Duration.ofMinutes(2))).isTrue();
     }
 
     @Tag("slow")

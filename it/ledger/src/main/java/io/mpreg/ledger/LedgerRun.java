@@ -27,8 +27,6 @@ public final class LedgerRun {
 
     private static final int FLOOD = Routes.DEPTH + WAVE;
 
-    private static final Duration ORPHANED_AFTER = Duration.ofSeconds(25);
-
     private final Site site;
     private final DatabaseServer database;
     private final Tables tables;
@@ -203,8 +201,7 @@ public final class LedgerRun {
         version = Version.RENAMED;
         site.deploy(version);
         traffic.post(FLOOD);
-        // The old names may refuse until the nodes are sure that no instance declares them.
-        site.pass(ORPHANED_AFTER);
+
         traffic.post(2 * WAVE);
         expectHealthy("receipts", "TRUE");
     }

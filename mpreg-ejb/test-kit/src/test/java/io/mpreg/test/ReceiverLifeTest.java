@@ -158,6 +158,20 @@ class ReceiverLifeTest {
         assertThat(subscribe().truncated()).isTrue();
     }
 
+    @ParameterizedTest
+    @CsvSource({"2, 1", "60, 0"})
+    void onlyAConsumerThatStaysTakesOverAGroupThatWasGivenUp(int seconds, int orphans) {
+        start("0.5", "");
+        declare("group q g");
+        Registration last = consume("g");
+
+        declare();
+        node.advance(Duration.ofSeconds(seconds));
+        last.close();
+
+        assertThat(alerts("orphan")).hasSize(orphans);
+    }
+
     @Test
     void emptyOrphansGoAfterADay() {
         orphanBoth();

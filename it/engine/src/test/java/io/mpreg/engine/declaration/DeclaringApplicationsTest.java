@@ -93,11 +93,44 @@ class DeclaringApplicationsTest {
         }
         declare("b", "audit", "group q").run();
         old.run();
+        declare("b", "shop");
         assertThat(hasOrphan()).isFalse();
         declare("b", "audit");
         assertThat(hasOrphan()).isTrue();
         declare("b", "shop", "group q");
         assertThat(hasOrphan()).isFalse();
+    }
+
+    @Test
+    void anInstanceThatStartsSlowlyKeepsItsReceiverForFiveMinutes() {
+        start("a", "b", "c");
+        declare("b", "shop", "group q");
+        declare("a", "shop");
+
+        lab.stop("b");
+        lab.start("b");
+        lab.pass(180_000);
+        assertThat(hasOrphan()).isFalse();
+
+        lab.pass(60_000);
+        assertThat(hasOrphan()).isTrue();
+    }
+
+    @Test
+    void theRestartOfANodeDoesNotEndTheClaimsOfItsConnections() {
+        start("a", "b", "c");
+        ((ApplicationDeclarer) lab.remoteClient("b").schedules())
+                .declareReceivers("shop", List.of("group q"));
+        ((ApplicationDeclarer) lab.remoteClient("a").schedules())
+                .declareReceivers("shop", List.of());
+        lab.pass(1_000);
+
+        lab.stop("b");
+        lab.start("b");
+        assertThat(hasOrphan()).isFalse();
+
+        lab.pass(240_000);
+        assertThat(hasOrphan()).isTrue();
     }
 
     @Test
@@ -118,6 +151,7 @@ class DeclaringApplicationsTest {
         lab.start("c");
         assertThat(hasOrphan()).isFalse();
         old.run();
+        declare("b", "shop");
         assertThat(hasOrphan()).isTrue();
     }
 }

@@ -49,7 +49,7 @@ public final class Declarations {
 
     /** Follows the registry, before the cluster starts. */
     public Declarations(Registry registry, Optional<Cluster> cluster, String node) {
-        this.receivers = new DeclaredReceivers(registry, cluster);
+        this.receivers = new DeclaredReceivers(registry, cluster, node);
         this.registry = registry;
         this.startFiles = new StartFiles(registry, node);
         registry.watch(KIND, this::changed);

@@ -6,14 +6,16 @@ import io.mpreg.engine.cluster.spi.Member;
 import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.registry.spi.Registry;
 import io.mpreg.wire.form.Form;
-import java.util.ArrayList;
+import java.time.Duration;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -21,10 +23,18 @@ import java.util.stream.Stream;
 /**
  * The persistent names, consumer groups and functions by topic that applications declare, by their
  * {@link ReceiverKeys}. The catalog has those of the running instances. The registry has the
- * applications of each receiver, also while they are away.
+ * <i>claims</i> on each receiver, also while their applications are away: one for each application
+ * and node at which it was declared. A receiver whose last claim has ended is <i>given up</i>.
  *
- * <p>An application leaves a receiver when it runs, and none of its instances declares that
- * receiver. A receiver that all its applications have left is <i>given up</i>.
+ * <p>A claim ends only while no node is away, its application runs, and no instance at its node
+ * declares the receiver:
+ *
+ * <pre>
+ * the application at that node                    the claim ends
+ * runs in the server again                        at once
+ * has closed its connections in order             at once
+ * has not started again, or has lost a connection after five minutes
+ * </pre>
  *
  * <p><b>Threads.</b> Thread-safe. One {@link #review} runs at a time.
  */
@@ -33,16 +43,32 @@ public final class DeclaredReceivers {
     private static final String KIND = "receivers";
     private static final Form<Keys> FORM = Form.of(Keys.class);
 
-    /** The time in which an instance that has lost its connection can declare again. */
-    private static final long GRACE_MS = 10_000;
+    /** The time in which an instance can start again, or connect again. */
+    private static final long GRACE_MS = Duration.ofMinutes(5).toMillis();
 
     // The limits of what every node keeps on its heap.
     private static final int MAX_CHARACTERS = 256 << 10;
     private static final int MAX_RECEIVERS = 20_000;
-    private static final int MAX_APPLICATIONS = 64;
+    private static final int MAX_CLAIMS = 64;
 
-    private record Keys(List<String> keys) {
-        static final Keys NONE = new Keys(List.of());
+    private record Keys(List<String> keys) {}
+
+    private record Site(String application, String node) {}
+
+    private record Sites(List<Site> sites) {
+        static final Sites NONE = new Sites(List.of());
+
+        Sites with(Site site) {
+            return new Sites(
+                    Stream.concat(sites.stream(), Stream.of(site))
+                            .distinct()
+                            .limit(MAX_CLAIMS)
+                            .toList());
+        }
+
+        Sites without(Site site) {
+            return new Sites(sites.stream().filter(one -> !one.equals(site)).toList());
+        }
     }
 
     private record Instance(String application, List<String> receivers) {
@@ -51,12 +77,13 @@ public final class DeclaredReceivers {
         }
     }
 
-    private record Claim(String application, String receiver) {}
+    private record Claim(Site site, String receiver) {}
 
     private final Optional<Cluster> cluster;
+    private final String node;
 
-    /** The applications of each receiver. */
-    private final ReceiverTable<Keys> stored;
+    /** The claims on each receiver. */
+    private final ReceiverTable<Sites> stored;
 
     /** The instances at this node, by their clients; guarded by this. */
     private final Map<ClientContext, Instance> instances = new LinkedHashMap<>();
@@ -64,9 +91,26 @@ public final class DeclaredReceivers {
     /** The times since which no instance has made a stored claim; used by the review. */
     private Map<Claim, Long> lacking = Map.of();
 
-    DeclaredReceivers(Registry registry, Optional<Cluster> cluster) {
+    /** The applications that have lost a connection here since the last review; guarded by this. */
+    private final Set<String> newlyLost = new HashSet<>();
+
+    /** The times of such losses, while their instances may still return; used by the review. */
+    private final Map<String, Long> lostAt = new HashMap<>();
+
+    private boolean reviewed;
+    private volatile Runnable listener = () -> {};
+
+    DeclaredReceivers(Registry registry, Optional<Cluster> cluster, String node) {
         this.cluster = cluster;
-        this.stored = new ReceiverTable<>(registry, cluster, KIND, FORM);
+        this.node = node;
+        this.stored = new ReceiverTable<>(registry, cluster, KIND, Form.of(Sites.class));
+    }
+
+    /** Sets the listener for each change that calls for a {@link #review}. It must not block. */
+    public void watch(Runnable changed) {
+        listener = changed;
+        stored.watch(changed);
+        cluster.ifPresent(all -> all.catalog().watch(KIND, (owner, key, value) -> changed.run()));
     }
 
     /** Replaces the receivers of the instance behind a client. It waits for no other node. */
@@ -122,22 +166,30 @@ public final class DeclaredReceivers {
         Optional.ofNullable(instances.remove(client)).ifPresent(gone -> announce(gone.application));
     }
 
+    /**
+     * Works like {@link #withdraw} for an instance that may still run, beyond a lost connection.
+     */
+    public synchronized void lose(ClientContext client) {
+        Optional.ofNullable(instances.get(client))
+                .ifPresent(lost -> newlyLost.add(lost.application));
+        withdraw(client);
+    }
+
     private void announce(String application) {
+        List<Instance> own =
+                instances().stream().filter(one -> one.application.equals(application)).toList();
         List<String> receivers =
-                instances().stream()
-                        .filter(one -> one.application.equals(application))
-                        .flatMap(one -> one.receivers.stream())
-                        .distinct()
-                        .toList();
+                own.stream().flatMap(one -> one.receivers.stream()).distinct().toList();
         cluster.map(Cluster::catalog)
                 .ifPresent(
                         catalog -> {
-                            if (receivers.isEmpty()) {
+                            if (own.isEmpty()) {
                                 catalog.remove(KIND, application);
                             } else {
                                 catalog.put(KIND, application, FORM.toBytes(new Keys(receivers)));
                             }
                         });
+        listener.run();
     }
 
     private synchronized List<Instance> instances() {
@@ -145,95 +197,128 @@ public final class DeclaredReceivers {
     }
 
     private void store(Instance instance) {
+        Site site = new Site(instance.application, node);
         for (String receiver : instance.receivers) {
-            stored.change(
-                    receiver,
-                    present ->
-                            Optional.of(
-                                    new Keys(
-                                            Stream.concat(
-                                                            present.orElse(Keys.NONE).keys.stream(),
-                                                            Stream.of(instance.application))
-                                                    .distinct()
-                                                    .limit(MAX_APPLICATIONS)
-                                                    .toList())));
+            stored.change(receiver, present -> Optional.of(present.orElse(Sites.NONE).with(site)));
         }
     }
 
     /** Returns whether an application declares a receiver, whether or not it runs. */
     public boolean isDeclared(String receiver) {
-        return !stored.find(receiver).orElse(Keys.NONE).keys.isEmpty();
+        return !sites(receiver).isEmpty();
+    }
+
+    private List<Site> sites(String receiver) {
+        return stored.find(receiver).orElse(Sites.NONE).sites;
     }
 
     public boolean isGivenUp(String receiver) {
-        return stored.find(receiver).filter(Keys.NONE::equals).isPresent();
+        return stored.find(receiver).filter(Sites.NONE::equals).isPresent();
     }
 
     /** Treats a receiver that was given up as one that has never been declared. */
     public void adopt(String receiver) {
-        stored.change(receiver, present -> present.filter(by -> !by.keys.isEmpty()));
+        stored.change(receiver, present -> present.filter(by -> !by.sites.isEmpty()));
     }
 
     /**
-     * Makes the registry agree with the applications that run at this node.
+     * Makes the registry agree with the running applications.
      *
      * @param now the monotonic time in milliseconds
      * @param seesAll false while a node is away, on which another instance may run
      */
     public void review(long now, boolean seesAll) {
-        List<Instance> here = instances();
-        here.forEach(this::store);
+        instances().forEach(this::store);
+        // In this order, so that an instance that is lost in between counts as running or as lost.
+        Map<Site, Set<String>> running = running();
+        noteLosses(now);
+        if (!seesAll) {
+            lacking = Map.of();
+            return;
+        }
+        Set<String> applications =
+                running.keySet().stream().map(Site::application).collect(Collectors.toSet());
         Map<Claim, Long> since = new HashMap<>();
-        if (seesAll && !here.isEmpty()) {
-            Set<String> applications =
-                    here.stream().map(Instance::application).collect(Collectors.toSet());
-            Set<Claim> running = running();
-            for (String receiver : stored.keys()) {
-                stored.find(receiver).orElse(Keys.NONE).keys.stream()
-                        .filter(applications::contains)
-                        .map(application -> new Claim(application, receiver))
-                        .filter(claim -> !running.contains(claim))
-                        .forEach(claim -> since.put(claim, lacking.getOrDefault(claim, now)));
+        for (String receiver : stored.keys()) {
+            for (Site site : sites(receiver)) {
+                if (running.getOrDefault(site, Set.of()).contains(receiver)) {
+                    continue;
+                }
+                if (!reviewed && answersFor(site)) {
+                    // The restart of this node has cut its connections.
+                    lostAt.put(site.application, now);
+                }
+                if (applications.contains(site.application)) {
+                    Claim claim = new Claim(site, receiver);
+                    since.put(claim, lacking.getOrDefault(claim, now));
+                }
             }
         }
+        reviewed = true;
         lacking = since;
         since.forEach(
                 (claim, time) -> {
-                    if (now - time >= GRACE_MS) {
-                        leave(claim);
+                    if (now - time >= GRACE_MS || isReplaced(claim.site, running.keySet())) {
+                        end(
+                                claim,
+                                running.values().stream()
+                                        .anyMatch(all -> all.contains(claim.receiver)));
                     }
                 });
     }
 
-    private void leave(Claim claim) {
+    private synchronized void noteLosses(long now) {
+        if (!newlyLost.isEmpty()) {
+            // Only applications with claims count, which bounds the entries.
+            stored.keys().stream()
+                    .flatMap(receiver -> sites(receiver).stream())
+                    .map(Site::application)
+                    .filter(newlyLost::contains)
+                    .forEach(application -> lostAt.put(application, now));
+            newlyLost.clear();
+        }
+        lostAt.values().removeIf(time -> now - time >= GRACE_MS);
+    }
+
+    /** Returns whether this node knows that no earlier instance of a site is about to return. */
+    private boolean isReplaced(Site site, Set<Site> running) {
+        return answersFor(site)
+                && (ReceiverKeys.isRemote(site.application)
+                        ? !lostAt.containsKey(site.application)
+                        : running.contains(new Site(site.application, node)));
+    }
+
+    /** Returns whether a site is at this node, or at one that no longer belongs to the cluster. */
+    private boolean answersFor(Site site) {
+        return site.node.equals(node)
+                || cluster.filter(all -> all.standing().nodes().contains(site.node)).isEmpty();
+    }
+
+    /* The last claim stays for a running instance whose own claim is not stored yet. */
+    private void end(Claim claim, boolean runsElsewhere) {
         stored.change(
                 claim.receiver,
                 present ->
-                        present.map(
-                                by ->
-                                        new Keys(
-                                                by.keys.stream()
-                                                        .filter(
-                                                                one ->
-                                                                        !one.equals(
-                                                                                claim.application))
-                                                        .toList())));
+                        present.map(by -> by.without(claim.site))
+                                .filter(rest -> !(runsElsewhere && rest.sites.isEmpty()))
+                                .or(() -> present));
     }
 
-    /** Returns the claims of the instances at all members. */
-    private Set<Claim> running() {
-        List<Instance> all = new ArrayList<>(instances());
+    /** Returns the receivers of the instances at all members. */
+    private Map<Site, Set<String>> running() {
+        Map<Site, Set<String>> all = new HashMap<>();
+        Function<Site, Set<String>> of = site -> all.computeIfAbsent(site, any -> new HashSet<>());
+        instances().forEach(one -> of.apply(new Site(one.application, node)).addAll(one.receivers));
         for (Member member : cluster.map(Cluster::members).orElse(List.of())) {
             cluster.orElseThrow()
                     .catalog()
                     .entries(member, KIND)
                     .forEach(
                             (application, value) ->
-                                    all.add(new Instance(application, FORM.fromBytes(value).keys)));
+                                    of.apply(new Site(application, member.node()))
+                                            .addAll(FORM.fromBytes(value).keys));
         }
-        return all.stream()
-                .flatMap(one -> one.receivers.stream().map(key -> new Claim(one.application, key)))
-                .collect(Collectors.toSet());
+        return all;
     }
 
     /** Forgets the receivers that have been deleted, unless a running instance declares them. */
@@ -243,7 +328,7 @@ public final class DeclaredReceivers {
                         .filter(isDeleted)
                         .collect(Collectors.toCollection(TreeSet::new));
         if (!gone.isEmpty()) {
-            running().forEach(claim -> gone.remove(claim.receiver));
+            running().values().forEach(gone::removeAll);
             gone.forEach(receiver -> stored.change(receiver, present -> Optional.empty()));
         }
     }

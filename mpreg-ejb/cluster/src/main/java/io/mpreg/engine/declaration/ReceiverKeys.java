@@ -22,6 +22,11 @@ public final class ReceiverKeys {
         return "group " + queue + " " + group;
     }
 
+    /** Returns whether the key of an application is that of one behind a connection. */
+    static boolean isRemote(String application) {
+        return application.startsWith(Caller.Origin.REMOTE + " ");
+    }
+
     /** Returns the queue in the key of a group; empty for another key. */
     public static Optional<String> queueOf(String key) {
         return key.startsWith("group ") ? Optional.of(key.split(" ", 3)[1]) : Optional.empty();

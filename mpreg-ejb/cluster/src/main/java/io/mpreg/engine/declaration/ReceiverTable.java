@@ -28,6 +28,7 @@ public final class ReceiverTable<V> {
     private final Form<V> form;
     private final Map<String, V> records = new ConcurrentHashMap<>();
     private final Set<String> changing = ConcurrentHashMap.newKeySet();
+    private volatile Runnable listener = () -> {};
 
     /** Follows the registry, before the cluster starts. */
     public ReceiverTable(Registry registry, Optional<Cluster> cluster, String kind, Form<V> form) {
@@ -43,6 +44,12 @@ public final class ReceiverTable<V> {
                 .ifPresentOrElse(
                         stored -> records.put(key, form.fromBytes(stored.value())),
                         () -> records.remove(key));
+        listener.run();
+    }
+
+    /** Sets the listener for changed records, and for those that can take their next change. */
+    void watch(Runnable changed) {
+        listener = changed;
     }
 
     public Optional<V> find(String key) {
@@ -78,6 +85,9 @@ public final class ReceiverTable<V> {
                 .handle(
                         (done, failure) -> {
                             changing.remove(key);
+                            if (failure == null) {
+                                listener.run();
+                            }
                             return failure == null;
                         });
     }

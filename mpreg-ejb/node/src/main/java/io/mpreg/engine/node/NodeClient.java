@@ -177,9 +177,13 @@ final class NodeClient implements SessionClient {
     }
 
     @Override
-    public void disconnected() {
+    public void disconnected(boolean last) {
         transactions.disconnected();
-        systems.declarations().receivers().withdraw(context);
+        if (last) {
+            systems.declarations().receivers().withdraw(context);
+        } else {
+            systems.declarations().receivers().lose(context);
+        }
     }
 
     @Override

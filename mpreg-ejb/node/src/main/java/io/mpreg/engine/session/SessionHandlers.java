@@ -129,7 +129,7 @@ final class SessionHandlers implements OperationContext {
 
     /** Ends everything that was registered through the session. */
     synchronized void close() {
-        session.client().disconnected();
+        session.client().disconnected(session.isClosedByClient() && !session.isEndExpected());
         if (topics != null) {
             topics.close();
         }

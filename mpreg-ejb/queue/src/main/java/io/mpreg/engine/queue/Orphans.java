@@ -1,5 +1,6 @@
 package io.mpreg.engine.queue;
 
+import io.mpreg.api.MpregException;
 import io.mpreg.engine.cluster.Cluster;
 import io.mpreg.engine.declaration.DeclaredReceivers;
 import io.mpreg.engine.declaration.InheritedNames;
@@ -10,11 +11,14 @@ import io.mpreg.engine.queue.spi.QueueSubscription;
 import io.mpreg.engine.queue.spi.client.NameStanding;
 import io.mpreg.engine.queue.state.GroupAttendance;
 import io.mpreg.engine.registry.spi.Registry;
+import io.mpreg.engine.time.SerialLoop;
 import io.mpreg.engine.topic.QueueKind;
 import io.mpreg.wire.text.LogText;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -28,7 +32,7 @@ import java.util.stream.Collectors;
  *
  * <pre>
  * the receiver                  is an orphan
- * has a consumer                no; if it was given up, it now counts as never declared
+ * has a consumer                no; one that comes or stays makes it count as never given up
  * is a superseded version's     yes
  * is declared                   no, and no default time removes it
  * was given up                  yes
@@ -36,7 +40,8 @@ import java.util.stream.Collectors;
  * is a name that yields         after such a day
  * </pre>
  *
- * <p><b>Threads.</b> Thread-safe. One round runs at a time, on a worker.
+ * <p><b>Threads.</b> Thread-safe. One round runs at a time, on a worker: every few seconds, and
+ * after each change of a declaration.
  */
 public final class Orphans implements NameStanding {
 
@@ -45,6 +50,12 @@ public final class Orphans implements NameStanding {
     private static final long FUNCTION_MS = Duration.ofMinutes(5).toMillis();
     private static final long YIELD_MS = Duration.ofDays(1).toMillis();
     private static final long SWEEP_MS = 30_000;
+
+    /** The time in which the changes of one deployment come together for one round. */
+    private static final Duration GATHER = Duration.ofMillis(50);
+
+    /** The time for which the consumers of a stopped instance may outlast its declaration. */
+    private static final long LINGER_MS = 30_000;
 
     /** The orphans of one queue, with the cause and the remedy in words. */
     public record Report(String queue, boolean missing, String text) {}
@@ -56,6 +67,11 @@ public final class Orphans implements NameStanding {
     private final OrphanRecords records;
     private final InheritedNames inherited;
     private volatile List<Report> reports = List.of();
+    private final SerialLoop loop;
+    private final SerialLoop.Step afterChange;
+
+    /** The times since which receivers that were given up have had a consumer. */
+    private final Map<String, Long> lingering = new HashMap<>();
 
     // The monotonic times at which a round has last missed a node, and has last swept.
     private long incompleteAt;
@@ -74,13 +90,26 @@ public final class Orphans implements NameStanding {
         this.inherited = new InheritedNames(registry, cluster);
         this.incompleteAt = shared.now();
         this.sweptAt = incompleteAt;
+        this.loop = shared.workers.loop();
+        this.afterChange = loop.step(() -> attempt(this::decideAll));
     }
 
     void start() {
         // A queue that is full of an orphan's messages must refuse nobody until the first round.
         shared.watchTakeOvers(this::mark);
         placement.served().all().forEach(this::mark);
-        shared.workers.repeat(ROUND, this::round);
+        declared.watch(() -> afterChange.wakeAfter(GATHER));
+        shared.workers.repeat(ROUND, loop.coalescing(() -> attempt(this::round)));
+    }
+
+    private void attempt(Runnable work) {
+        try {
+            if (!shared.stopping.get()) {
+                work.run();
+            }
+        } catch (MpregException e) {
+            LOG.log(System.Logger.Level.DEBUG, "the search for orphans is put off", e);
+        }
     }
 
     /** Returns the orphans of this node's queues that need an operator. */
@@ -89,12 +118,23 @@ public final class Orphans implements NameStanding {
     }
 
     private void round() {
+        decideAll();
+        records.save();
+        long now = shared.now();
+        if (now - Math.max(sweptAt, incompleteAt) >= SWEEP_MS) {
+            sweptAt = now;
+            sweep();
+        }
+    }
+
+    private void decideAll() {
         long now = shared.now();
         boolean seesAll = placement.knowsAll() && placement.areAllPresent();
         if (!seesAll) {
             incompleteAt = now;
         }
         declared.review(now, seesAll);
+        lingering.keySet().removeIf(receiver -> !declared.isGivenUp(receiver));
         List<Report> found = new ArrayList<>();
         for (LiveQueue queue : placement.served().all().toList()) {
             if (QueueKind.of(queue.name()).isConsumed()
@@ -103,11 +143,6 @@ public final class Orphans implements NameStanding {
             }
         }
         reports = found;
-        records.save();
-        if (now - Math.max(sweptAt, incompleteAt) >= SWEEP_MS) {
-            sweptAt = now;
-            sweep();
-        }
     }
 
     private Optional<Report> review(LiveQueue queue, long now) {
@@ -118,7 +153,7 @@ public final class Orphans implements NameStanding {
             String key = ReceiverKeys.ofGroup(queue.name(), group.name());
             records.addMissed(key, group.missed());
             if (placement.knowsAll()) {
-                records.setOrphan(key, decide(queue, group, records.of(key), now));
+                setOrphan(key, decide(queue, group, records.of(key), now));
             }
             if (!records.of(key).orphan()) {
                 // The subscriber of a name takes the number itself.
@@ -140,11 +175,29 @@ public final class Orphans implements NameStanding {
                                 describe(queue, orphans, orphans.size() == groups.size(), missed)));
     }
 
+    /* A further round marks the group, once the registry has the change. */
+    private void setOrphan(String key, boolean orphan) {
+        if (orphan != records.of(key).orphan()) {
+            records.setOrphan(key, orphan)
+                    .thenAccept(
+                            stored -> {
+                                if (stored) {
+                                    afterChange.wakeAfter(GATHER);
+                                }
+                            });
+        }
+    }
+
     private boolean decide(
             LiveQueue queue, GroupAttendance group, OrphanRecords.State state, long now) {
         String receiver = receiver(queue, group.name());
         if (group.idleMillis().isEmpty() || (state.orphan() && group.visited())) {
-            declared.adopt(receiver);
+            if (declared.isGivenUp(receiver)
+                    && (state.orphan()
+                            || now - lingering.computeIfAbsent(receiver, any -> now)
+                                    >= LINGER_MS)) {
+                declared.adopt(receiver);
+            }
             return false;
         }
         if (queue.definition().subscription().filter(this::isSuperseded).isPresent()) {

@@ -491,6 +491,11 @@ public final class SessionCore {
         endExpected = expected;
     }
 
+    /** Returns whether the node is leaving, so that a client may close only to move to another. */
+    public boolean isEndExpected() {
+        return endExpected;
+    }
+
     /** Returns whether the session has ended although neither side has asked for that. */
     public boolean isBroken() {
         return broken;

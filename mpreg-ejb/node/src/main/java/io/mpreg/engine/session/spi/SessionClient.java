@@ -110,8 +110,12 @@ public interface SessionClient extends MpregClient {
     /** Explains the routing of a message with the given guarantee. */
     Explanation explain(String topic, Optional<MessageKind> kind, Guarantee guarantee);
 
-    /** Reports the end of the session, which leaves its open transactions undecided. */
-    default void disconnected() {}
+    /**
+     * Reports the end of the session, which leaves its open transactions undecided.
+     *
+     * @param last whether the client has closed it, and will not come back
+     */
+    default void disconnected(boolean last) {}
 
     /** Returns the strategy of a topic-routed send that names none. */
     default SendStrategy sendStrategy() {
