@@ -169,6 +169,33 @@ class RenamedReceiversTest {
     }
 
     @Test
+    void eachInstanceLearnsThatItsNameHasExpiredAlsoAfterARestart() {
+        cluster = TestCluster.start(3, Map.of("mpreg.pubsub.durable-time", "10s"));
+        assertThat(gapsOfAllInstances()).containsOnly(false);
+
+        cluster.advance(SOON);
+        cluster.nodes().forEach(node -> node.restartWith());
+
+        assertThat(gapsOfAllInstances()).containsOnly(true);
+        assertThat(gapsOfAllInstances()).containsOnly(false);
+    }
+
+    private List<Boolean> gapsOfAllInstances() {
+        SubscriptionSpec name = SubscriptionSpec.of("events").durable("each").persistent(true);
+        var all =
+                cluster.nodes().stream()
+                        .map(
+                                node ->
+                                        node.client()
+                                                .topics()
+                                                .subscribe(name, Integer.class, message -> {}))
+                        .toList();
+        cluster.advance(Duration.ofSeconds(1));
+        all.forEach(one -> one.close());
+        return all.stream().map(one -> one.truncated()).toList();
+    }
+
+    @Test
     void fullOrphansRefuseNobodyAfterACrash() {
         start(1, "0.5", "");
         cluster.node("a").restartWith(Renamed.class);

@@ -172,6 +172,21 @@ class ReceiverLifeTest {
         assertThat(alerts("orphan")).hasSize(orphans);
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"", "1h"})
+    void aNameThatHasExpiredReportsItsGapOnce(String time) {
+        start("0.4", time);
+        node.advance(OVER_A_DAY);
+        publish(1);
+
+        for (boolean truncated : List.of(true, false)) {
+            try (Subscription next = subscribe()) {
+                assertThat(next.replayed()).isZero();
+                assertThat(next.truncated()).isEqualTo(truncated);
+            }
+        }
+    }
+
     @Test
     void emptyOrphansGoAfterADay() {
         orphanBoth();

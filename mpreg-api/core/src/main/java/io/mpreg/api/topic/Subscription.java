@@ -19,7 +19,8 @@ public interface Subscription extends Registration {
      * if that happens to the replay after a reconnection. Use a stream to keep the past.
      *
      * <p>Under a persistent name it is also true if the name may have missed guaranteed messages
-     * since its last subscriber, because it was full as an orphan or while its node was away.
+     * since its last subscriber, because it had expired, or was full as an orphan or while its node
+     * was away.
      *
      * @since 0.3
      */

@@ -65,6 +65,7 @@ public final class Orphans implements NameStanding {
     private final Registry registry;
     private final DeclaredReceivers declared;
     private final OrphanRecords records;
+    private final ExpiredNames expired;
     private final InheritedNames inherited;
     private volatile List<Report> reports = List.of();
     private final SerialLoop loop;
@@ -87,6 +88,7 @@ public final class Orphans implements NameStanding {
         this.registry = registry;
         this.declared = declared;
         this.records = new OrphanRecords(registry, cluster, shared.ulids);
+        this.expired = new ExpiredNames(registry, cluster);
         this.inherited = new InheritedNames(registry, cluster);
         this.incompleteAt = shared.now();
         this.sweptAt = incompleteAt;
@@ -282,6 +284,7 @@ public final class Orphans implements NameStanding {
                                 .orElse(!names.contains(key));
         declared.forget(isDeleted);
         records.forget(isDeleted);
+        expired.trim();
     }
 
     private boolean lacksGroup(String queue, String key) {
@@ -328,6 +331,21 @@ public final class Orphans implements NameStanding {
         if (first) {
             shared.workers.execute(() -> records.save(key));
         }
+    }
+
+    @Override
+    public boolean expires(QueueSubscription name) {
+        return registry.await(
+                expired.add(
+                        InheritedNames.baseKey(name.owner(), name.name()),
+                        name.node(),
+                        shared.platform.clock().millis()));
+    }
+
+    @Override
+    public boolean takeExpiry(QueueSubscription name, boolean created) {
+        return expired.take(
+                InheritedNames.baseKey(name.owner(), name.name()), name.node(), created);
     }
 
     @Override

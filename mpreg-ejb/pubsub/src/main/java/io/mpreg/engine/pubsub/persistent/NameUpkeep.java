@@ -97,20 +97,18 @@ final class NameUpkeep {
         if (function) {
             allowed = Math.max(MIN_PAUSE_MS, callLifetime.orElse(UNUSED_FUNCTION).toMillis());
         }
-        boolean declared = queues.standing().isDeclared(receiver.definition());
-        long idle =
-                queues.gauges(receiver.queue())
-                        .filter(gauges -> (gauges.guaranteed() == 0 && !declared) || drops)
-                        .map(gauges -> gauges.idleMillis().orElse(0))
-                        .orElse(0L);
-        // A queue that looks empty may have older messages on a node that is away, or has just
-        // returned.
-        if (missedAt != null && !drops) {
-            idle =
-                    Math.min(
-                            idle,
-                            TimeUnit.NANOSECONDS.toMillis(
-                                    shared.platform.clock().nanos() - missedAt));
+        long idle = idleMillis(receiver, drops);
+        if (idle >= allowed && !internal && !function) {
+            // The next subscriber must learn of the gap. Only a time that a user has set cannot
+            // wait for that.
+            if (!queues.standing().expires(receiver.definition()) && !drops) {
+                return MAX_PAUSE_MS;
+            }
+            // A subscriber or a message may have come while the registry was asked.
+            idle = idleMillis(receiver, drops);
+            if (idle < allowed) {
+                queues.standing().takeExpiry(receiver.definition(), false);
+            }
         }
         if (idle >= allowed) {
             queues.delete(receiver.queue());
@@ -131,5 +129,25 @@ final class NameUpkeep {
             queues.change(receiver.queue(), present -> present.with(limits));
         }
         return allowed - idle;
+    }
+
+    /** Returns the time that counts towards the deletion of a queue. */
+    private long idleMillis(NameReceiver receiver, boolean drops) {
+        boolean declared = queues.standing().isDeclared(receiver.definition());
+        long idle =
+                queues.gauges(receiver.queue())
+                        .filter(gauges -> (gauges.guaranteed() == 0 && !declared) || drops)
+                        .map(gauges -> gauges.idleMillis().orElse(0))
+                        .orElse(0L);
+        // A queue that looks empty may have older messages on a node that is away, or has just
+        // returned.
+        if (missedAt != null && !drops) {
+            idle =
+                    Math.min(
+                            idle,
+                            TimeUnit.NANOSECONDS.toMillis(
+                                    shared.platform.clock().nanos() - missedAt));
+        }
+        return idle;
     }
 }

@@ -159,8 +159,12 @@ public final class PersistentNames implements AutoCloseable {
                         request.listener().id(), request.terms(), request.caller().principal());
             }
             boolean missed = hasMissed(feed, request, start) && !seated.created();
+            boolean expired = hasExpired(seated);
             return new NameHandle(
-                    feed, request, replayed + feed.open(start), past.truncated() || missed);
+                    feed,
+                    request,
+                    replayed + feed.open(start),
+                    past.truncated() || missed || expired);
         } catch (RuntimeException e) {
             if (removable) {
                 seats.abandon(seated);
@@ -169,6 +173,12 @@ public final class PersistentNames implements AutoCloseable {
             }
             throw e;
         }
+    }
+
+    private boolean hasExpired(NameAttachments.Seated seated) {
+        return queues.find(seated.feed().queue())
+                .filter(name -> queues.standing().takeExpiry(name, seated.created()))
+                .isPresent();
     }
 
     /* The survivor of two nodes cannot store what the other's instance misses, so a full queue counts too. */

@@ -7,7 +7,8 @@ import java.util.function.Supplier;
  * The cluster's knowledge of whether the receiver of a subscription queue will return. The defaults
  * are those of queues without a registry.
  *
- * <p><b>Threads.</b> Thread-safe. Only {@link #subscribed} and {@link #inherit} block.
+ * <p><b>Threads.</b> Thread-safe. Only {@link #subscribed}, {@link #expires} and {@link #inherit}
+ * block.
  */
 public interface NameStanding {
 
@@ -30,6 +31,20 @@ public interface NameStanding {
 
     /** Counts a guaranteed message that a full queue has missed. */
     default void missed(String queue) {}
+
+    /** Notes that an unused queue is about to be deleted, and returns whether that is stored. */
+    default boolean expires(QueueSubscription name) {
+        return true;
+    }
+
+    /**
+     * Returns whether a queue continues one that has expired, and forgets that.
+     *
+     * @param created whether its subscriber has just created it
+     */
+    default boolean takeExpiry(QueueSubscription name, boolean created) {
+        return false;
+    }
 
     /**
      * Notes a queue's new subscriber, and returns whether the queue has missed messages since the
