@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.mpreg.api.MpregConfigException;
 import io.mpreg.config.NodeConfiguration;
 import io.mpreg.network.fabric.FabricNodes.Node;
+import io.mpreg.network.fabric.seed.TableSeeds;
 import java.io.IOException;
 import java.net.URI;
 import java.sql.Connection;
@@ -15,6 +16,7 @@ import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.util.List;
 import java.util.Optional;
+import org.h2.jdbcx.JdbcConnectionPool;
 import org.h2.jdbcx.JdbcDataSource;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -68,6 +70,18 @@ class JoiningTest {
                 }
             }
             assertThat(dump).contains(a.endpoint.url()).doesNotContain(b.endpoint.url());
+        }
+    }
+
+    @Test
+    void theTableLeavesNoTimeoutInAPooledConnection() throws Exception {
+        JdbcConnectionPool pool = JdbcConnectionPool.create("jdbc:h2:mem:pooled", "", "");
+        new TableSeeds("jdbc/x", name -> pool, "shop", URI.create("ws://localhost:1/")).find();
+        try (Connection connection = pool.getConnection();
+                var next = connection.createStatement()) {
+            assertThat(next.getQueryTimeout()).isZero();
+        } finally {
+            pool.dispose();
         }
     }
 

@@ -109,7 +109,7 @@ public final class TableSeeds implements SeedSource {
     private List<Seed> select(Connection connection) throws SQLException {
         List<Seed> seeds = new ArrayList<>();
         try (PreparedStatement statement = connection.prepareStatement(SELECT)) {
-            statement.setQueryTimeout(TIMEOUT_SECONDS);
+            limitTime(connection, statement);
             statement.setString(1, cluster);
             try (ResultSet rows = statement.executeQuery()) {
                 while (rows.next()) {
@@ -131,11 +131,19 @@ public final class TableSeeds implements SeedSource {
     private static void update(Connection connection, String sql, String... values)
             throws SQLException {
         try (PreparedStatement statement = connection.prepareStatement(sql)) {
-            statement.setQueryTimeout(TIMEOUT_SECONDS);
+            limitTime(connection, statement);
             for (int i = 0; i < values.length; i++) {
                 statement.setString(i + 1, values[i]);
             }
             statement.executeUpdate();
+        }
+    }
+
+    /* H2 keeps a statement's timeout for the whole session, which the application gets next. */
+    private static void limitTime(Connection connection, PreparedStatement statement)
+            throws SQLException {
+        if (!connection.getMetaData().getDatabaseProductName().equals("H2")) {
+            statement.setQueryTimeout(TIMEOUT_SECONDS);
         }
     }
 
