@@ -16,6 +16,7 @@ import io.mpreg.engine.queue.store.RetainedMessages;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -29,7 +30,7 @@ public final class HeapStreams {
     private final Durability reached;
 
     // Guarded by this.
-    private final Map<Integer, Map<Integer, byte[]>> cursors = new TreeMap<>();
+    private final Map<Integer, SortedMap<Integer, byte[]>> cursors = new TreeMap<>();
     private final Map<Integer, HeapStream> open = new HashMap<>();
     private @Nullable StreamLogs logs;
 
@@ -189,7 +190,7 @@ public final class HeapStreams {
                 int bit, byte @Nullable [] state, Durability level, Progress progress) {
             synchronized (HeapStreams.this) {
                 if (equals(open.get(queue))) {
-                    cursors.computeIfAbsent(queue, number -> new TreeMap<>())
+                    cursors.computeIfAbsent(queue, number -> new TreeMap<>(RECOVERY_ORDER))
                             .compute(bit, (same, before) -> state);
                 }
             }

@@ -7,6 +7,7 @@ import io.mpreg.api.queue.QueueSettings;
 import io.mpreg.api.queue.QueueSpec;
 import io.mpreg.api.queue.SendStrategy;
 import io.mpreg.engine.cluster.Cluster;
+import io.mpreg.engine.cluster.spi.ReleaseLevel;
 import io.mpreg.engine.consensus.spi.ReplicaDisk;
 import io.mpreg.engine.declaration.DeclaredReceivers;
 import io.mpreg.engine.gate.ClientContext;
@@ -115,7 +116,13 @@ public final class QueueEngine implements AutoCloseable {
                                 monitor,
                                 store,
                                 memory,
-                                member.isPresent()),
+                                member.isPresent(),
+                                () ->
+                                        member.isEmpty()
+                                                || member.get()
+                                                        .cluster
+                                                        .releaseGate()
+                                                        .hasReached(ReleaseLevel.V0_5)),
                         member));
     }
 

@@ -245,8 +245,7 @@ class FailingMessagesTest {
         node.send(3_600, i -> QueueMessage.of(i % 2 == 0 ? "bad" : "good"));
         pass(10, Duration.ofSeconds(3));
         assertThat(got.stream().filter("good"::equals).count()).isEqualTo(1_800);
-        assertThat(dead().size()).isBetween(1, 900);
-        assertThat(exceptionOf(dead().get(0)).type()).endsWith("IllegalStateException");
+        assertThat(dead()).isEmpty();
     }
 
     @Tag("slow")

@@ -33,7 +33,7 @@ final class ScriptedStore implements QueueStore, StreamStore {
         final Map<Integer, StoredQueue> queues = new TreeMap<>();
         final Map<Long, StoredMessage> messages = new TreeMap<>();
         final Map<Long, StoredCopies> copies = new TreeMap<>();
-        final Map<Integer, byte[]> cursors = new TreeMap<>();
+        final Map<Integer, byte[]> cursors = new TreeMap<>(RECOVERY_ORDER);
         final List<StoredMark> marks = new ArrayList<>();
         final List<StoredMessage> log = new ArrayList<>();
         final Set<Long> damaged = new HashSet<>();
@@ -78,6 +78,10 @@ final class ScriptedStore implements QueueStore, StreamStore {
 
     void damage(long offset) {
         disk.damaged.add(offset);
+    }
+
+    Map<Integer, byte[]> cursors() {
+        return disk.cursors;
     }
 
     int ordinaryMessages() {
@@ -318,10 +322,10 @@ final class ScriptedStore implements QueueStore, StreamStore {
 
     @Override
     public void putCursor(int bit, byte @Nullable [] state, Durability level, Progress progress) {
-        if (state == null || state.length > MAX_CURSOR_BYTES) {
+        if (state == null ? bit < FIRST_PART : state.length > MAX_CURSOR_BYTES) {
             throw new AssertionError("the cursor is missing or too large");
         }
         cursorWrites++;
-        apply(progress, () -> disk.cursors.put(bit, state));
+        apply(progress, () -> disk.cursors.compute(bit, (same, before) -> state));
     }
 }

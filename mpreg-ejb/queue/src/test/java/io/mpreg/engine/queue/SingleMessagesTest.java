@@ -363,7 +363,7 @@ class SingleMessagesTest {
     void aStreamWhoseWindowIsFullIsNamed() {
         StreamSteps node = new StreamSteps();
         node.create();
-        node.send(GroupFeed.WINDOW + 1, i -> QueueMessage.of("m").delay(Duration.ofHours(1)));
+        node.send(GroupFeed.WINDOW + 1, i -> QueueMessage.of("m").delay(Duration.ofSeconds(1)));
         node.acking(StreamSteps.fromFirst("a"));
         assertThat(node.messages().why("s").reason()).isEqualTo(Reason.STREAM_WINDOW);
     }

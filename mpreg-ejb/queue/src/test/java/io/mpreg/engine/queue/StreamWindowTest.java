@@ -64,7 +64,7 @@ class StreamWindowTest {
                 GroupFeed.WINDOW,
                 i ->
                         QueueMessage.of("m")
-                                .delay(Duration.ofHours(1))
+                                .delay(Duration.ofSeconds(1))
                                 .timeToLive(Duration.ofMillis(500)));
         node.send(1);
         Inbox inbox = node.acking(fromFirst("a"));
@@ -74,13 +74,13 @@ class StreamWindowTest {
     }
 
     @Test
-    void aGroupWaitsBeforeItsFailuresOutgrowTheCursor() {
+    void shortPausesKeepTheWindowOrdinary() {
         node.create();
         node.send(4_000);
         node.client.<String>consume(
                 fromFirst("a").prefetch(10),
                 String.class,
-                delivery -> delivery.nack(Refusal.delay(Duration.ofHours(1), "down")));
+                delivery -> delivery.nack(Refusal.delay(Duration.ofSeconds(4), "down")));
         node.settle();
         int failed = (int) node.stats("s").failed();
         assertThat(failed).isBetween(1_000, 3_999);

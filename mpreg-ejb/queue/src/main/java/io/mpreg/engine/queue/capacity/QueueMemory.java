@@ -42,6 +42,11 @@ public final class QueueMemory {
         return Math.max(1, account.ceiling() / UNREADABLE_PART / UNREADABLE_BYTES);
     }
 
+    /** Returns whether the queues use less than half the budget, so that windows may be wide. */
+    public boolean isAmple() {
+        return account.used() < account.ceiling() / 2;
+    }
+
     long cacheLimit() {
         return cache.limit();
     }

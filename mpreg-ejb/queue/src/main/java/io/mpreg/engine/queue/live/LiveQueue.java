@@ -131,7 +131,7 @@ public final class LiveQueue implements StreamHost, RecordHost {
                 new LiveStream(
                         new StreamContext(
                                 this, shared.store, log, shared.workers, shared.platform.clock()));
-        state.beginStream(log);
+        state.beginStream(log, shared.largeCursors);
         stream = begun;
         return begun;
     }

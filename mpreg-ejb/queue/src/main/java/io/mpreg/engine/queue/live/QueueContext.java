@@ -21,6 +21,7 @@ import java.util.Random;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
@@ -62,6 +63,9 @@ public final class QueueContext {
     /** The limit of a journal, which is the same for the replicas. */
     final LongSupplier journalBytes;
 
+    /** Whether all nodes can store the cursor of a stream's group in several records. */
+    final BooleanSupplier largeCursors;
+
     /** The bytes that were read ahead and are not delivered yet. */
     public final BoundedCounter readAhead;
 
@@ -92,7 +96,9 @@ public final class QueueContext {
             Monitor monitor,
             QueueStore store,
             MemoryBudget memory,
-            boolean clustered) {
+            boolean clustered,
+            BooleanSupplier largeCursors) {
+        this.largeCursors = largeCursors;
         this.settings = settings;
         this.node = node;
         this.platform = platform;
@@ -136,6 +142,7 @@ public final class QueueContext {
         this.moves = own.moves;
         this.suspects = own.suspects;
         this.journalBytes = own.journalBytes;
+        this.largeCursors = own.largeCursors;
         this.stopping = own.stopping;
         this.memory = own.memory;
         this.account = own.account;

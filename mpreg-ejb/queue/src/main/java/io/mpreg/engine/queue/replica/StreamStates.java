@@ -2,6 +2,7 @@ package io.mpreg.engine.queue.replica;
 
 import io.mpreg.engine.consensus.spi.MachineFiles.Range;
 import io.mpreg.engine.queue.spi.StoredQueue;
+import io.mpreg.engine.queue.spi.StreamStore;
 import io.mpreg.wire.bin.BinaryReader;
 import io.mpreg.wire.bin.BinaryWriter;
 import java.util.ArrayList;
@@ -44,7 +45,7 @@ final class StreamStates {
     record Cursor(int queue, int bit, byte[] state) {}
 
     private static final class OneStream {
-        final Map<Integer, byte[]> cursors = new TreeMap<>();
+        final Map<Integer, byte[]> cursors = new TreeMap<>(StreamStore.RECOVERY_ORDER);
         long first;
         long next;
     }

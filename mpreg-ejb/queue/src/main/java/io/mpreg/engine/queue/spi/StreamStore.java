@@ -5,6 +5,7 @@ import io.mpreg.api.MpregException;
 import io.mpreg.api.queue.Durability;
 import io.mpreg.api.queue.QueueSettings;
 import io.mpreg.engine.queue.spi.QueueStore.Progress;
+import java.util.Comparator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -34,6 +35,17 @@ public interface StreamStore {
 
     /** The number of a cursor that belongs to no group, for the state of the stream itself. */
     int OWN_CURSOR = Long.SIZE;
+
+    /**
+     * The lowest number of a part of a large cursor. A part is stored like a cursor, under its
+     * group's bit plus a multiple of this number.
+     */
+    int FIRST_PART = 2 * Long.SIZE;
+
+    /** The order of the numbers in which a recovery must get the records: the parts come first. */
+    Comparator<Integer> RECOVERY_ORDER =
+            Comparator.<Integer, Boolean>comparing(number -> number < FIRST_PART)
+                    .thenComparing(Comparator.naturalOrder());
 
     /** The maximum size of a cursor's state. */
     int MAX_CURSOR_BYTES = 16 << 10;
@@ -124,8 +136,8 @@ public interface StreamStore {
      * {@code progress} of a cursor is told, in order, when its state or a later one is stored.
      * Different cursors have no order among each other. A failure is reported, never thrown.
      *
-     * @param bit the {@linkplain StoredQueue.StoredGroup#bit bit} of the group, or {@link
-     *     #OWN_CURSOR}
+     * @param bit the {@linkplain StoredQueue.StoredGroup#bit bit} of the group, {@link
+     *     #OWN_CURSOR}, or the number of a part
      * @param state at most {@link #MAX_CURSOR_BYTES}, which the caller does not change afterwards;
      *     null removes the cursor
      */

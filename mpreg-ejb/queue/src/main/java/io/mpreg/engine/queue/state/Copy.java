@@ -373,6 +373,12 @@ public sealed class Copy {
      * A copy that a group has loaded from its stream. Its state is stored in the group's cursor.
      */
     public static final class Streamed extends Copy {
+        // The default retries before the edition 0.5 stay within these. They end so soon that a
+        // wide
+        // window would only make dead letters faster.
+        private static final int FEW_FAILURES = 3;
+        private static final long SHORT_PAUSE_MS = 5_000;
+
         final GroupFeed feed;
         private volatile long missed;
 
@@ -385,6 +391,13 @@ public sealed class Copy {
         void markSeen() {
             super.markSeen();
             feed.seenBelow(offset() + 1);
+        }
+
+        /** Tells the feed of a pause that makes the copy wait for long. */
+        void pauses(long millis) {
+            if (is(POSTPONED) || failed > FEW_FAILURES || millis > SHORT_PAUSE_MS) {
+                feed.noteLongWait();
+            }
         }
 
         /** Takes on the missed messages that no delivery of the group reports yet. */

@@ -289,10 +289,6 @@ final class CopyLifecycle {
         return copy.state == BACKOFF && notes.move(copy).isEmpty();
     }
 
-    boolean keepsDead() {
-        return keepsDead;
-    }
-
     int depth() {
         return depth;
     }
@@ -332,6 +328,9 @@ final class CopyLifecycle {
                 case FREE_KEY -> leave(copy, false);
                 case SET_TIMER -> {
                     schedule.delay(copy, due);
+                    if (copy instanceof Copy.Streamed streamed) {
+                        streamed.pauses(due - step.now());
+                    }
                     step.tickBy(due);
                 }
                 case CANCEL_TIMER -> schedule.cancel(copy);
@@ -384,6 +383,9 @@ final class CopyLifecycle {
     /** Lets a copy wait for a consumer that can decode it; returns the age since which it does. */
     long beginUnreadable(Copy copy, long age) {
         copy.flag(Copy.UNREADABLE, true);
+        if (copy instanceof Copy.Streamed streamed) {
+            streamed.feed.noteLongWait();
+        }
         return unreadable.begin(copy, age);
     }
 

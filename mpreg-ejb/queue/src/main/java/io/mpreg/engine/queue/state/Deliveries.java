@@ -46,7 +46,7 @@ public final class Deliveries {
     private final FanOutRules fanOut;
     private final QueueStep step;
     private final QueueCounters counters;
-    private final QueueMemory memory;
+    final QueueMemory memory;
 
     private final QueueEngineSettings limits;
 
@@ -111,17 +111,17 @@ public final class Deliveries {
     }
 
     /** Returns whether a copy waits for an attempt that only long retries give it. */
-    boolean awaitsLongRetry(Copy copy) {
+    private boolean awaitsLongRetry(Copy copy) {
         return copies.awaitsTry(copy) && lengthened.isLengthenedAt(copy.failed);
     }
 
-    /** Makes a copy that pauses a dead letter ahead of its time. */
-    void endRetries(Copy copy, String why) {
+    /** Makes a schedule's copy that pauses a dead letter ahead of its time. */
+    private void endRetries(Copy copy) {
         String error = copies.notes.error(copy);
         copies.giveUp(
                 copy,
                 new DeadLetterCause(
-                        "not processed " + why + ": " + error,
+                        "not processed by its schedule's next due time: " + error,
                         copy.failed,
                         error,
                         step.millis(),
@@ -144,7 +144,7 @@ public final class Deliveries {
                                                 == MessageSeries.numberOf(due)
                                         && copy.id().compareTo(due) < 0)
                 .toList()
-                .forEach(copy -> endRetries(copy, "by its schedule's next due time"));
+                .forEach(this::endRetries);
     }
 
     private boolean pausesForLongConsumer(Copy copy) {
@@ -294,8 +294,7 @@ public final class Deliveries {
         }
         counters.requeued++;
         step.effects().report(delivery, Optional.of(error), Optional.empty());
-        if ((copy.isStreamed() && policy.isLengthenedAt(copy.failed))
-                || copy.terms.seriesKey(copy.id()) != null) {
+        if (copy.terms.seriesKey(copy.id()) != null) {
             // Only these copies can come to endRetries.
             delivery.exception.ifPresent(exception -> copies.notes.threw(copy, exception));
         }

@@ -9,6 +9,7 @@ import io.mpreg.wire.bin.BinaryWriter;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The stored state of a stream's consumer group, and its format. Guarded by the queue's lock.
@@ -30,6 +31,9 @@ public final class GroupCursor {
     /** The size after which no further failure is written; the longest one still fits. */
     private static final int LAST_FAILURE_AT = StreamStore.MAX_CURSOR_BYTES - 64;
 
+    /** A number of ranges and failures that always fits into one record. */
+    private static final int FEW = 256;
+
     /** The standing of a cursor's group. The ordinals are stored. */
     public enum Standing {
         /** No consumer has attached yet, so the first one may choose another position. */
@@ -50,6 +54,11 @@ public final class GroupCursor {
     private final Standing standing;
     private final Optional<String> group;
     private final long epoch;
+
+    /**
+     * The closed offsets and the failures since a snapshot in {@link CursorParts}, if it has one.
+     */
+    private @Nullable GroupCursor changes;
 
     /**
      * Creates a cursor at an offset.
@@ -105,25 +114,56 @@ public final class GroupCursor {
     }
 
     /**
-     * Returns the stored form. {@link GroupFeed} sees to it that the open offsets fit. If thousands
-     * of deliveries in flight fail at once, the failures of the latest ones wait for room.
+     * Returns the stored form.
+     *
+     * @param mayBeLarge false while a node of 0.4.0 may have to store it, in one record. {@link
+     *     GroupFeed} then sees to it that the open offsets fit, and the latest failures wait for
+     *     room.
      */
     @SuppressWarnings("EnumOrdinal") // The order of the constants is part of the format.
-    public byte[] toBytes(long highestEpoch) {
+    public byte[] toBytes(long highestEpoch, boolean mayBeLarge) {
         return BinaryWriter.record(
                 out -> {
                     out.octet(VERSION).octet(standing.ordinal()).flag(group.isPresent());
                     group.ifPresent(out::text);
                     out.number(epoch).number(highestEpoch).number(missed).number(untold);
                     open.write(out);
-                    writeFailures(out);
+                    writeFailures(out, mayBeLarge ? Integer.MAX_VALUE : LAST_FAILURE_AT);
                 });
     }
 
-    private void writeFailures(BinaryWriter out) {
+    boolean isSmall() {
+        return open.ranges() + failures.size() <= FEW;
+    }
+
+    /** Forgets the changes so far, and records the further ones or not. */
+    void recordChanges(boolean records) {
+        changes = records ? new GroupCursor(standing, group, epoch, open.lowest()) : null;
+    }
+
+    /** Returns the stored form of the recorded changes; null unless they are being recorded. */
+    byte @Nullable [] changes(long highestEpoch) {
+        if (changes == null) {
+            return null;
+        }
+        changes.missed = missed;
+        changes.untold = untold;
+        return changes.toBytes(highestEpoch, true);
+    }
+
+    /** Brings a snapshot up to date with its changes. */
+    void apply(GroupCursor later) {
+        open.retain(later.open);
+        failures.keySet().removeIf(offset -> open.ceiling(offset) != offset);
+        failures.putAll(later.failures);
+        missed = later.missed;
+        untold = later.untold;
+    }
+
+    private void writeFailures(BinaryWriter out, int lastAt) {
         long last = 0;
         for (Map.Entry<Long, Failures> one : failures.entrySet()) {
-            if (out.size() > LAST_FAILURE_AT) {
+            if (out.size() > lastAt) {
                 return;
             }
             Failures failed = one.getValue();
@@ -186,7 +226,17 @@ public final class GroupCursor {
         return failures.isEmpty() ? Failures.NONE : failures.getOrDefault(offset, Failures.NONE);
     }
 
+    void fail(long offset, Failures failed) {
+        failures.put(offset, failed);
+        if (changes != null) {
+            changes.fail(offset, failed);
+        }
+    }
+
     void close(long from, long to) {
+        if (changes != null) {
+            changes.close(from, to);
+        }
         open.close(from, to);
         if (!failures.isEmpty()) {
             failures.subMap(from, to).clear();

@@ -2,6 +2,7 @@ package io.mpreg.engine.queue.state;
 
 import io.mpreg.engine.queue.spi.Failures;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 
 /**
  * One consumer group's way through a stream during one epoch: its cursor, and the <i>window</i> of
@@ -9,11 +10,17 @@ import java.util.Optional;
  * letter that was under way changes only the old one. Guarded by the queue's lock.
  *
  * <p>Every open offset below the <i>load position</i> is in the window, and no other is.
+ *
+ * <p>Messages that wait for long, and those behind their keys, must not keep the others out. So a
+ * window with such a message becomes <i>wide</i> when it is full, until it is empty again.
  */
 public final class GroupFeed {
 
-    /** The maximum number of messages in a window. Beyond it the group waits. */
+    /** The maximum number of messages in an ordinary window. Beyond it the group waits. */
     public static final int WINDOW = 10_000;
+
+    /** The maximum number of messages in a wide window, which is the default depth of a queue. */
+    public static final int WIDE_WINDOW = 100_000;
 
     /** The maximum number of messages of one load. */
     public static final int LOAD = 256;
@@ -48,6 +55,8 @@ public final class GroupFeed {
     private boolean loading;
     private boolean resting;
     private boolean full;
+    private boolean hasLongWait;
+    private boolean wide;
 
     /**
      * Creates a feed with an empty window.
@@ -119,6 +128,9 @@ public final class GroupFeed {
     }
 
     private boolean hasRoom() {
+        if (wide) {
+            return window < WIDE_WINDOW;
+        }
         if (window >= WINDOW) {
             return false;
         }
@@ -136,12 +148,14 @@ public final class GroupFeed {
         return nextToLoad() < end && !hasRoom();
     }
 
-    /**
-     * Returns whether the window is full although the group has settled one of its latest messages.
-     * If all of them fail, further ones would fail too.
-     */
-    boolean isCrowded() {
-        return dying == 0 && isFull() && position - cursor.open.tail() < 4L * LOAD;
+    /** Records that a message of the window waits for long. */
+    void noteLongWait() {
+        hasLongWait = true;
+    }
+
+    /** Makes a full window wide if it needs that and the node allows it, or else ordinary. */
+    void resize(BooleanSupplier allowed) {
+        wide = hasLongWait && (wide || isFull()) && allowed.getAsBoolean();
     }
 
     /** Returns true once each time that the group begins to wait for room in its window. */
@@ -162,7 +176,7 @@ public final class GroupFeed {
         full = false;
         long from = nextToLoad();
         long to = from < cursor.untouched() ? Math.min(end, cursor.untouched()) : end;
-        return (int) Math.min(to - from, Math.min(LOAD, WINDOW - window));
+        return (int) Math.min(to - from, Math.min(LOAD, (wide ? WIDE_WINDOW : WINDOW) - window));
     }
 
     /** Takes the message at {@link #nextToLoad} into the window. */
@@ -229,7 +243,7 @@ public final class GroupFeed {
     /** Records the failed deliveries of an offset in the window. */
     public void failed(long offset, Failures failures) {
         if (failures.unreadableSince().isEmpty() || cursor.failures.size() < MAX_STORED_WAITS) {
-            cursor.failures.put(offset, failures);
+            cursor.fail(offset, failures);
             changed = true;
         }
     }
@@ -244,6 +258,7 @@ public final class GroupFeed {
         cursor.untold -= told;
         telling -= told;
         window--;
+        hasLongWait &= window > 0;
         changed = true;
     }
 
@@ -296,6 +311,7 @@ public final class GroupFeed {
     public void unload() {
         position = 0;
         window = 0;
+        hasLongWait = false;
         telling = 0;
     }
 }

@@ -108,6 +108,16 @@ final class OpenOffsets {
         size = newSize;
     }
 
+    /** Closes the offsets that are closed in another set. */
+    void retain(OpenOffsets other) {
+        for (int i = 0; i < other.size; i += 2) {
+            long from = i == 0 ? 0 : other.bounds[i - 1];
+            if (from < other.bounds[i]) {
+                close(from, other.bounds[i]);
+            }
+        }
+    }
+
     private int boundsUpTo(long offset) {
         int found = Arrays.binarySearch(bounds, 0, size, offset);
         return found >= 0 ? found + 1 : -found - 1;

@@ -271,16 +271,6 @@ final class ReadyCopies {
         return Optional.ofNullable(behind == 0 || blocked == null ? null : blocked.peek());
     }
 
-    /** Returns about how many copies wait for the ordering key of one that has its turn. */
-    int waitingBehind(Copy copy) {
-        KeyQueue sameKey = copy.terms.orderingKey().map(byKey::get).orElse(null);
-        if (sameKey == null) {
-            return 0;
-        }
-        return sameKey.waiting.size()
-                + (sameKey.loan == null ? 0 : Math.max(0, sameKey.loan.returned.size() - 1));
-    }
-
     /** Returns the copies that are not ready, and hold the keys for which the first copies wait. */
     List<Copy> keyHolders() {
         Set<Copy> holders = new LinkedHashSet<>();

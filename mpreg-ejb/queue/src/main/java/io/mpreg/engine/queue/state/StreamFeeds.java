@@ -6,6 +6,7 @@ import io.mpreg.engine.queue.state.Copy.Event;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,6 +22,11 @@ public final class StreamFeeds {
     private static final long IDLE_MS = 1_000;
 
     final StreamStore store;
+
+    /** Whether all nodes can store a cursor that exceeds one record. */
+    final BooleanSupplier largeCursors;
+
+    private final BooleanSupplier mayWiden;
 
     /** The offset behind the last message that the groups may load. */
     long end;
@@ -49,7 +55,10 @@ public final class StreamFeeds {
             MessageIntake intake,
             QueueStep step,
             QueueCounters counters,
-            StreamStore store) {
+            StreamStore store,
+            BooleanSupplier largeCursors) {
+        this.largeCursors = largeCursors;
+        this.mayWiden = () -> largeCursors.getAsBoolean() && deliveries.memory.isAmple();
         this.store = store;
         this.copies = copies;
         this.groups = groups;
@@ -127,9 +136,7 @@ public final class StreamFeeds {
                 dropWaiting(group);
                 feed.unload();
             }
-            if (feed.isCrowded() && !group.consumers.isEmpty() && !group.hasWork()) {
-                makeRoom(group);
-            }
+            feed.resize(mayWiden);
             feed.resume();
             groups.wakeToLoad(group);
             busy |= feed.isBusy();
@@ -138,26 +145,6 @@ public final class StreamFeeds {
             step.effects().storeCursors();
         }
         return busy;
-    }
-
-    /* Messages that are retried for a day would fill the window and stop the healthy ones. So the oldest become dead letters early, unless others wait for their keys. */
-    private void makeRoom(ConsumerGroup group) {
-        if (copies.keepsDead() && !groups.isPaused()) {
-            copies.notes.failing().stream()
-                    .filter(
-                            copy ->
-                                    copy.group == group.bit
-                                            && copy.isStreamed()
-                                            && deliveries.awaitsLongRetry(copy)
-                                            && group.ready.waitingBehind(copy) == 0)
-                    .limit(GroupFeed.LOAD)
-                    .toList()
-                    .forEach(
-                            copy ->
-                                    deliveries.endRetries(
-                                            copy,
-                                            "before too many messages of its group were failing"));
-        }
     }
 
     // Loading
@@ -178,14 +165,18 @@ public final class StreamFeeds {
     /** Begins the load that {@link Dispatcher#take} has asked for, unless it is no longer due. */
     public Optional<Load> beginLoad(ConsumerState consumer) {
         GroupFeed feed = consumer.group.feed;
+        if (feed == null) {
+            return Optional.empty();
+        }
+        feed.resize(mayWiden);
         // Loading pauses while a merge appends the messages of another part of this stream (see
         // beginImport). It also pauses once the group's dead letters reach twice their limit. An
         // ordinary queue bounds its dead letters by refusing sends. That is not enough for a
         // stream, whose retained messages could still fail and add more.
-        if (feed != null && (imports > 0 || copies.dead.isTwiceTheLimit(consumer.group))) {
+        if (imports > 0 || copies.dead.isTwiceTheLimit(consumer.group)) {
             feed.rest();
         }
-        return feed == null || !feed.canLoad()
+        return !feed.canLoad()
                 ? Optional.empty()
                 : Optional.of(new Load(consumer.group, feed, feed.nextToLoad(), feed.beginLoad()));
     }

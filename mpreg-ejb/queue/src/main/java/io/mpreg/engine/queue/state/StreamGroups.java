@@ -33,15 +33,30 @@ public final class StreamGroups {
     /** The cursors of deleted groups by number, until another group takes the number. */
     private final Map<Integer, GroupFeed> deleted = new TreeMap<>();
 
+    private final Map<Integer, CursorParts> parts = new TreeMap<>();
     private long highestEpoch;
 
     /**
      * A cursor on its way to the store.
      *
      * @param isFirst true if its feed waits for {@link #stored}
+     * @param parts the records to store before the state, by number
+     * @param obsolete the records to remove after it
      */
     @SuppressWarnings("ArrayRecordComponent") // Never compared.
-    public record Write(int number, GroupFeed feed, byte[] state, boolean isFirst) {}
+    public record Write(
+            int number,
+            GroupFeed feed,
+            byte[] state,
+            boolean isFirst,
+            Map<Integer, byte[]> parts,
+            List<Integer> obsolete) {
+
+        /** Returns whether {@link #stored} has to hear of it. */
+        public boolean isAwaited() {
+            return isFirst || !parts.isEmpty() || !obsolete.isEmpty();
+        }
+    }
 
     StreamGroups(
             String queue,
@@ -232,14 +247,18 @@ public final class StreamGroups {
      */
     public List<Write> takeChanged(boolean all) {
         List<Write> writes = new ArrayList<>(1);
+        boolean mayBeLarge = feeds.largeCursors.getAsBoolean();
         forEachCursor(
                 (number, feed) -> {
                     if (feed.takeChange() || all) {
-                        byte[] state = feed.cursor().toBytes(highestEpoch);
-                        writes.add(new Write(number, feed, state, !feed.isStored()));
+                        writes.add(partsOf(number).write(feed, highestEpoch, mayBeLarge));
                     }
                 });
         return writes;
+    }
+
+    private CursorParts partsOf(int number) {
+        return parts.computeIfAbsent(number % StreamStore.FIRST_PART, CursorParts::new);
     }
 
     private void forEachCursor(BiConsumer<Integer, GroupFeed> sink) {
@@ -251,9 +270,20 @@ public final class StreamGroups {
         deleted.forEach(sink);
     }
 
+    /** Makes the cursors of failed writes count as changed again. */
+    public void failed(List<Write> writes) {
+        for (Write write : writes) {
+            write.feed.notWritten();
+            partsOf(write.number).failed(write);
+        }
+    }
+
     /** Lets the groups of stored cursors load, and the definition name them. */
     public void stored(List<Write> writes) {
-        writes.forEach(write -> write.feed.stored());
+        for (Write write : writes) {
+            write.feed.stored();
+            partsOf(write.number).stored(write);
+        }
         for (ConsumerGroup group : groups.all()) {
             if (group.feed != null && group.feed.isStored()) {
                 group.unlisted &= group.feed.cursor().group().isEmpty();
@@ -269,7 +299,11 @@ public final class StreamGroups {
 
     /** Takes a cursor that a start has found. It wins where the definition is behind it. */
     public void restore(int number, byte[] state) {
-        GroupCursor cursor = read(state);
+        if (number >= StreamStore.FIRST_PART) {
+            partsOf(number).found(number, state);
+            return;
+        }
+        GroupCursor cursor = take(partsOf(number).read(state));
         Optional<ConsumerGroup> named = cursor.group().flatMap(groups::find);
         if (cursor.standing() == Standing.DELETED) {
             named.filter(group -> group.bit == number).ifPresent(this::remove);
@@ -304,8 +338,7 @@ public final class StreamGroups {
         }
     }
 
-    private GroupCursor read(byte[] state) {
-        GroupCursor.Found found = GroupCursor.read(state);
+    private GroupCursor take(GroupCursor.Found found) {
         highestEpoch = Math.max(highestEpoch, found.highestEpoch());
         return found.cursor();
     }
@@ -315,14 +348,15 @@ public final class StreamGroups {
     /** Returns all cursors in their stored form. */
     public List<byte[]> export() {
         List<byte[]> all = new ArrayList<>();
-        forEachCursor((number, feed) -> all.add(feed.cursor().toBytes(highestEpoch)));
+        boolean mayBeLarge = feeds.largeCursors.getAsBoolean();
+        forEachCursor((number, feed) -> all.add(feed.cursor().toBytes(highestEpoch, mayBeLarge)));
         return all;
     }
 
     /** Takes the cursors of the stream's former owner, whose groups may have had other numbers. */
     public void adopt(List<byte[]> states) {
         for (byte[] state : states) {
-            GroupCursor cursor = read(state);
+            GroupCursor cursor = take(GroupCursor.read(state));
             if (cursor.standing() != Standing.DELETED) {
                 cursor.group()
                         .map(groups::reserve)

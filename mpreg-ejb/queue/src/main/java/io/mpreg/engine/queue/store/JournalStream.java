@@ -73,7 +73,9 @@ final class JournalStream extends RetainedMessages {
 
     @Override
     public void putCursor(int bit, byte @Nullable [] state, Durability level, Progress progress) {
-        if (bit < 0 || bit > OWN_CURSOR || (state != null && state.length > MAX_CURSOR_BYTES)) {
+        if (bit < 0
+                || (bit > OWN_CURSOR && bit < FIRST_PART)
+                || (state != null && state.length > MAX_CURSOR_BYTES)) {
             progress.failed(
                     MpregException.of(
                             ErrorCode.INTERNAL, "cursor " + bit + " is out of range or too large"));

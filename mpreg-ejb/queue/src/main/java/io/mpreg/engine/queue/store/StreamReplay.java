@@ -3,6 +3,7 @@ package io.mpreg.engine.queue.store;
 import io.mpreg.engine.journal.spi.JournalRecord;
 import io.mpreg.engine.queue.spi.QueueStore.Recovery;
 import io.mpreg.engine.queue.spi.StoredMark;
+import io.mpreg.engine.queue.spi.StreamStore;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -99,7 +100,7 @@ final class StreamReplay {
     }
 
     private static void retainLatest(List<Cursor> cursors, boolean exists, List<Long> gone) {
-        Map<Integer, Cursor> latest = new TreeMap<>();
+        Map<Integer, Cursor> latest = new TreeMap<>(StreamStore.RECOVERY_ORDER);
         cursors.sort(Comparator.comparingLong(Cursor::sequence));
         for (Cursor one : cursors) {
             Cursor before = latest.put(one.value.bit(), one);

@@ -2,10 +2,12 @@ package io.mpreg.engine.queue.stream;
 
 import io.mpreg.api.MpregException;
 import io.mpreg.api.queue.Durability;
+import io.mpreg.concurrent.Futures;
 import io.mpreg.engine.queue.spi.QueueStore.Progress;
 import io.mpreg.engine.queue.state.StreamGroups;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,6 +28,9 @@ final class CursorRounds {
     private boolean writing;
     private int rounds;
     private boolean closing;
+
+    /** True while the cursors of a round wait for their parts. */
+    private boolean staging;
 
     CursorRounds(StreamContext context) {
         this.queue = context.queue();
@@ -55,12 +60,16 @@ final class CursorRounds {
         return due || rounds > 0;
     }
 
+    private synchronized void stage(boolean waits) {
+        staging = waits;
+    }
+
     private void writeDue() {
         while (true) {
             Round round;
             boolean overlaps;
             synchronized (this) {
-                if (!due || writing || (rounds > 0 && !closing)) {
+                if (!due || writing || staging || (rounds > 0 && !closing)) {
                     return;
                 }
                 overlaps = rounds++ > 0;
@@ -102,6 +111,46 @@ final class CursorRounds {
                 writes = changed;
                 open = changed.size() + 1;
             }
+            if (changed.stream().allMatch(write -> write.parts().isEmpty())) {
+                putCursors(changed);
+            } else {
+                putPartsFirst(changed);
+            }
+        }
+
+        private void putPartsFirst(List<StreamGroups.Write> changed) {
+            stage(true);
+            List<CompletableFuture<Long>> stored = new ArrayList<>();
+            changed.forEach(
+                    write ->
+                            write.parts().forEach((number, part) -> stored.add(put(number, part))));
+            var unused =
+                    Futures.allOf(stored)
+                            .whenComplete(
+                                    (done, reason) -> {
+                                        if (reason == null) {
+                                            putCursors(changed);
+                                        } else {
+                                            changed.forEach(skipped -> arrived(null));
+                                            failed((MpregException) Futures.unwrap(reason));
+                                        }
+                                        stage(false);
+                                        writeDue();
+                                    });
+        }
+
+        private CompletableFuture<Long> put(int number, byte[] part) {
+            CompletableFuture<Long> stored = new CompletableFuture<>();
+            context.log()
+                    .putCursor(
+                            number,
+                            part,
+                            level,
+                            new Continuation(stored::complete, stored::completeExceptionally));
+            return stored;
+        }
+
+        private void putCursors(List<StreamGroups.Write> changed) {
             for (StreamGroups.Write write : changed) {
                 context.log().putCursor(write.number(), write.state(), level, this);
             }
@@ -146,8 +195,11 @@ final class CursorRounds {
          */
         private void record(List<StreamGroups.Write> all, boolean stored) {
             if (!stored) {
-                queue.run(state -> all.forEach(write -> write.feed().notWritten()));
-            } else if (all.stream().anyMatch(StreamGroups.Write::isFirst)) {
+                queue.run(state -> state.streamGroups().failed(all));
+            } else if (all.stream().anyMatch(StreamGroups.Write::isAwaited)) {
+                all.stream()
+                        .flatMap(write -> write.obsolete().stream())
+                        .forEach(part -> context.log().putCursor(part, null, level, IGNORED));
                 queue.run(state -> state.streamGroups().stored(all));
             }
         }

@@ -46,8 +46,11 @@ public final class LiveStream {
     private static final Logger LOG = System.getLogger(LiveStream.class.getName());
     private static final long TIMEOUT_MS = 60_000;
 
-    /** The writes that a change may wait for: its messages, an earlier round, and its own. */
-    private static final int WRITES = 3;
+    /**
+     * The writes that a change may wait for: its messages, and the parts and cursors of an earlier
+     * round and of its own.
+     */
+    private static final int WRITES = 5;
 
     private final StreamContext context;
     private final StreamHost queue;

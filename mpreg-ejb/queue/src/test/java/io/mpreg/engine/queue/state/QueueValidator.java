@@ -134,7 +134,7 @@ public final class QueueValidator {
             if (group.feed != null) {
                 assertThat(group.feed.window())
                         .as("the window of %s", group.name)
-                        .isBetween(streamed[group.bit], GroupFeed.WINDOW);
+                        .isBetween(streamed[group.bit], GroupFeed.WIDE_WINDOW);
             }
             boolean atWork =
                     group.consumers.stream()

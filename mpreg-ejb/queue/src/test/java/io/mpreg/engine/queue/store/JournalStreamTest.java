@@ -181,6 +181,17 @@ class JournalStreamTest {
     }
 
     @Test
+    void aStartFindsThePartsOfACursorFirst() {
+        StreamStore stream = lab.create(1);
+        int part = StreamStore.FIRST_PART + 3;
+        stream.putCursor(3, new byte[] {1}, DISK, Progress.IGNORED);
+        stream.putCursor(part, new byte[StreamStore.MAX_CURSOR_BYTES], DISK, Progress.IGNORED);
+        lab.journal.work();
+        restart();
+        assertThat(lab.found.cursors.keySet()).containsExactly(List.of(1, part), List.of(1, 3));
+    }
+
+    @Test
     void theStatesOfACursorShareWritesAndAreConfirmedInOrder() {
         StreamStore stream = lab.create(1);
         long before = lab.journal.status().appended();

@@ -21,8 +21,8 @@ import io.mpreg.engine.queue.spi.StreamStore;
 import io.mpreg.engine.time.Platform;
 import io.mpreg.engine.time.VirtualTime;
 import java.util.ArrayDeque;
-import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -158,7 +158,7 @@ final class StreamStoreLab {
     /** The data that a start has presented. */
     static final class Found implements QueueStore.Recovery {
         final Set<Integer> queues = new HashSet<>();
-        final Map<List<Integer>, byte[]> cursors = new HashMap<>();
+        final Map<List<Integer>, byte[]> cursors = new LinkedHashMap<>();
         final Set<Long> marked = new HashSet<>();
         final Set<Long> ordinary = new HashSet<>();
         final Set<Long> notes = new HashSet<>();
