@@ -7,6 +7,7 @@ import io.mpreg.api.Guarantee;
 import io.mpreg.api.MpregLimitException;
 import io.mpreg.api.monitor.Alert;
 import io.mpreg.api.queue.MpregConsumer;
+import io.mpreg.api.queue.QueueMessage;
 import io.mpreg.api.rpc.MpregFunction;
 import io.mpreg.api.topic.MpregSubscribe;
 import io.mpreg.api.topic.Publication;
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A deployment renames a persistent name and a consumer group, and removes a function by topic. */
@@ -241,5 +243,34 @@ class RenamedReceiversTest {
                                 .subscribe(name, Integer.class, message -> {})
                                 .truncated())
                 .isTrue();
+    }
+
+    @Singleton
+    static class Elsewhere {
+        @MpregConsumer(queue = "others")
+        void order(int number) {}
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1,''", "3,auto"})
+    void aQueueWithOnlyOrphansCountsWhatItMissesAndRefusesNobody(int nodes, String replicas) {
+        start(nodes, "0.5", replicas);
+        cluster.nodes().forEach(node -> node.restartWith(Elsewhere.class));
+        assertThat(orphans()).isNotEmpty();
+
+        send(0, 8);
+        cluster.client().queues().send("orders", QueueMessage.of(8).guarantee(Guarantee.BROADCAST));
+        cluster.client()
+                .queues()
+                .send("orders", QueueMessage.of(9).guarantee(Guarantee.EXACTLY_ONCE));
+
+        assertThat(orphans())
+                .filteredOn(alert -> alert.subject().equals("orders"))
+                .singleElement()
+                .satisfies(alert -> assertThat(alert.message()).contains("room is 7."));
+        cluster.node("a").restartWith(Old.class);
+        cluster.advance(SOON);
+        send(10, 11);
+        assertThat(cluster.node("a").bean(Old.class).orders).containsExactly(0, 1, 2, 10);
     }
 }

@@ -235,4 +235,35 @@ class FailuresInAClusterTest extends BackupFixture {
         assertThat(attempts).containsExactly(1, 1);
         assertThat(nodes.node("a").queues().gauges().get("q").unacknowledged()).isOne();
     }
+
+    @Test
+    void theGroupThatFillsAQueueIsNamedAndAnotherStillRedrives() {
+        begin("a", "b");
+        send(201, "PUT /queues/q {'maxDepth':5}");
+        QueueClient queues = queues("b");
+        queues.<Integer>consume(
+                ConsumerSpec.of("q").group("billing"),
+                Integer.class,
+                one -> {
+                    attempts.add(one.body());
+                    if (attempts.size() == 1) {
+                        one.nack(Refusal.deadLetter("no"));
+                    } else {
+                        one.ack();
+                    }
+                });
+        queues.<Integer>consume(
+                ConsumerSpec.of("q").group("audit"),
+                Integer.class,
+                one -> one.nack(Refusal.postpone(Duration.ofHours(1), "down")));
+        fill("q", 0, 5);
+        pass(30_000);
+
+        String cause = "group 'audit' has yet to process 5";
+        assertThatThrownBy(() -> queues.send("q", 5)).hasMessageContaining(cause);
+        assertThat(only("/alerts?filter=group_backlog").text("message")).contains(cause);
+        send(200, "POST /queues/q/dead-letters/redrive {}");
+        pass(1_000);
+        assertThat(attempts).containsExactly(0, 1, 2, 3, 4, 0);
+    }
 }

@@ -30,6 +30,16 @@ public enum AlertType {
             300,
             21_600,
             "A message of queue '{subject}' has not got through for {value}"),
+    /**
+     * The used share of a queue that has several consumer groups. The alert names the one that
+     * fills it.
+     */
+    GROUP_BACKLOG(
+            "queue",
+            Unit.SHARE,
+            0.8,
+            0.95,
+            "Queue '{subject}' is {value} full, and at its limit no group gets new messages"),
     /** A queue's new dead letters in five minutes. */
     DEAD_LETTERS(
             "queue",

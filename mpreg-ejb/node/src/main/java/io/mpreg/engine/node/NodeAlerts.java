@@ -289,6 +289,12 @@ final class NodeAlerts implements AutoCloseable {
                     if (queue.delayed() > 0 && QueueKind.of(name).isConsumed()) {
                         measureFailing(name, readings);
                     }
+                    systems.queues()
+                            .measureBacklog(
+                                    name,
+                                    (cause, fill) ->
+                                            readings.add(
+                                                    AlertType.GROUP_BACKLOG, name, fill, cause));
                     if (queue.dead() > 0) {
                         readings.add(
                                 AlertType.DEAD_BACKLOG,

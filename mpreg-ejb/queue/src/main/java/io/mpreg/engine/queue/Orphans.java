@@ -225,9 +225,8 @@ public final class Orphans implements NameStanding {
                         : "no application declares the groups "
                                 + groups.stream().map(name -> "'" + LogText.of(name) + "'").toList()
                                 + " any more")
-                + (all && !subscription
-                        ? ", and the queue refuses senders when it is full"
-                        : ", and the number of messages missed for lack of room is " + missed)
+                + ", and the number of messages missed for lack of room is "
+                + missed
                 + ". Deploy the receiver again, or discard its messages with 'mpreg queue "
                 + (all ? "rm " : "rm-group ")
                 + queue.name()

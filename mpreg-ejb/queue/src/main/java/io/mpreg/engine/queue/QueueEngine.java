@@ -53,6 +53,7 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.ObjDoubleConsumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -313,6 +314,13 @@ public final class QueueEngine implements AutoCloseable {
     public List<String> unattendedGroups(String queue) {
         LiveQueue live = served.find(queue);
         return live == null ? List.of() : live.call(QueueState::unattendedGroups);
+    }
+
+    /** Reports the used share of a queue with several groups, and which of them fills it. */
+    public void measureBacklog(String queue, ObjDoubleConsumer<String> sink) {
+        Optional.ofNullable(served.find(queue))
+                .flatMap(LiveQueue::largestBacklog)
+                .ifPresent(most -> sink.accept(most.describe(), most.fill()));
     }
 
     /** Returns the messages of a queue of this node that wait for another try. */

@@ -10,6 +10,7 @@ import io.mpreg.api.queue.ExceptionText;
 import io.mpreg.api.queue.QueueClient;
 import io.mpreg.api.queue.QueueMessage;
 import io.mpreg.api.queue.QueueSpec;
+import io.mpreg.api.queue.RedriveSpec;
 import io.mpreg.api.queue.Refusal;
 import io.mpreg.api.spi.Rollbacks;
 import io.mpreg.api.transaction.Acknowledgement;
@@ -20,6 +21,7 @@ import io.mpreg.engine.queue.spi.HoldId;
 import io.mpreg.engine.queue.spi.client.FailingMessages;
 import io.mpreg.engine.queue.spi.client.HoldOutcome;
 import io.mpreg.engine.queue.spi.client.HoldPart;
+import io.mpreg.engine.queue.spi.client.MessageState;
 import io.mpreg.engine.queue.spi.client.QueueHolds;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -256,5 +258,38 @@ class FailingMessagesTest {
         node.send(2_000, any -> QueueMessage.of("bad"));
         pass(6, Duration.ofSeconds(3));
         assertThat(dead()).isEmpty();
+    }
+
+    @Test
+    void oneGroupLeavesRoomForTheStacksOfAnother() {
+        create(false, spec -> spec);
+        Inbox trial = node.holding(StreamSteps.group("trial").prefetch(300));
+        Inbox billing = node.holding(StreamSteps.group("billing"));
+        node.send(300);
+        trial.all.stream()
+                .skip(1)
+                .forEach(
+                        one ->
+                                one.nack(
+                                        Refusal.deadLetter("no"),
+                                        new ExceptionText("Bad", "at " + one.body())));
+        billing.all.get(0).nack(Refusal.deadLetter("no"), new ExceptionText("Bad", "precious"));
+        node.settle();
+
+        assertThat(exceptionOf(dead().get(299)).stack()).isEqualTo("precious");
+    }
+
+    @Test
+    void aFullQueueOfOrphansKeepsWhatAnOperatorMovesThere() {
+        create(false, spec -> spec.maxDepth(1));
+        node.queue().join("gone");
+        node.queue().run(state -> state.markGroups(any -> false, any -> true));
+        node.send(2);
+        node.client.sendAsync("other", QueueMessage.of("moved"));
+        node.settle();
+        node.messages().move("other", MessageState.READY, RedriveSpec.all().to("s"), false).begin();
+        node.settle();
+
+        assertThat(node.acking(StreamSteps.group("gone")).bodies()).containsExactly("m0", "moved");
     }
 }

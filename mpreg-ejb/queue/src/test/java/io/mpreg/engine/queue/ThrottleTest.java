@@ -138,6 +138,10 @@ public class ThrottleTest {
         fast.all.forEach(Delivery::ack);
         world.settle();
         assertThat(slow.all).as("places that nobody else can use").hasSize(4);
+        send(1);
+        slow.last().ack();
+        world.settle();
+        assertThat(fast.all).as("the first lent place returns").hasSize(31);
     }
 
     @Test

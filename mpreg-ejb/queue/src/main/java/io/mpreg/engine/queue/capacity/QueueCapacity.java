@@ -31,6 +31,7 @@ public final class QueueCapacity {
     private final AtomicReference<@Nullable Runnable> onRelease = new AtomicReference<>();
     private volatile int maxDepth;
     private boolean hasOrphans;
+    private boolean hasOnlyOrphans;
     private long cached;
     private volatile int dead;
 
@@ -62,17 +63,31 @@ public final class QueueCapacity {
     /** Changes the limit on messages. Guarded by the queue's lock. */
     public void maxDepth(int changed) {
         maxDepth = changed;
-        shareWithOrphans(hasOrphans);
+        shareWithOrphans(hasOrphans, hasOnlyOrphans);
     }
 
     /**
      * Doubles the limits, or restores them. Orphaned groups get messages only within the single
      * limits, so the other groups always have their whole room. Guarded by the queue's lock.
+     *
+     * @param only true if there is no other group, for whose sake a sender would be refused
      */
-    public void shareWithOrphans(boolean shared) {
+    public void shareWithOrphans(boolean shared, boolean only) {
         hasOrphans = shared;
+        hasOnlyOrphans = only;
+        if (only) {
+            liftLimits();
+            return;
+        }
         messages.limit(shared ? 2L * maxDepth : maxDepth);
         bytes.limit(shared ? 2 * Math.min(maxBytes, Long.MAX_VALUE / 2) : maxBytes);
+    }
+
+    /** Returns the used share of the limit that is nearest. */
+    public double fill() {
+        return Math.max(
+                (double) messages.taken() / messages.limit(),
+                (double) bytes.taken() / bytes.limit());
     }
 
     /** Returns whether a further message would be within the single limits. */

@@ -89,6 +89,7 @@ final class FullQueueRefusals {
                         + limit
                         + " "
                         + what
+                        + queue.largestBacklog().map(most -> ": " + most.describe()).orElse("")
                         + (capacity.dead() > 0
                                 ? "; redrive or purge its dead letters, which count too"
                                 : ""),

@@ -21,6 +21,7 @@ import io.mpreg.engine.queue.state.Copy;
 import io.mpreg.engine.queue.state.Deduplication;
 import io.mpreg.engine.queue.state.DeliveryState;
 import io.mpreg.engine.queue.state.DispatchOptions;
+import io.mpreg.engine.queue.state.GroupBacklog;
 import io.mpreg.engine.queue.state.QueueEffects;
 import io.mpreg.engine.queue.state.QueueEffects.StreamEffects;
 import io.mpreg.engine.queue.state.QueueReadings;
@@ -433,13 +434,24 @@ public final class LiveQueue implements StreamHost, RecordHost {
         return state.groups().mask();
     }
 
-    /** Returns these groups without the orphans that have no room for a message. */
-    long receiversOf(MessageContent content) {
+    /**
+     * Returns these groups without the orphans that have no room for a message.
+     *
+     * @param resent true if another queue gives the message up, so that some group must get it
+     */
+    long receiversOf(MessageContent content, boolean resent) {
         long all = receivers();
         long others = all & ~state.groups().orphans();
-        return others == all || others == 0 || capacity.hasRoomForOrphans(content.size())
+        return others == all
+                        || (others == 0 && resent)
+                        || capacity.hasRoomForOrphans(content.size())
                 ? all
                 : others;
+    }
+
+    /** See {@link QueueState#largestBacklog}. */
+    public Optional<GroupBacklog> largestBacklog() {
+        return Long.bitCount(receivers()) < 2 ? Optional.empty() : call(QueueState::largestBacklog);
     }
 
     /** Reads the content of the message that a {@link Copy#ref} refers to. */

@@ -63,7 +63,7 @@ public record QueueSend(
                         id,
                         now,
                         given.in(queue.settings(), now, ownLife),
-                        deadReason.isEmpty() ? queue.receiversOf(content) : 1);
+                        deadReason.isEmpty() ? queue.receiversOf(content, resent) : 1);
         return new StoredMessage(head, content, Optional.empty(), origin);
     }
 

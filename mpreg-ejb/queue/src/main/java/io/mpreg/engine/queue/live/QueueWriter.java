@@ -156,7 +156,20 @@ public final class QueueWriter {
      * @param onStored runs before the stored message becomes deliverable; must not block
      */
     public CompletableFuture<SendReceipt> resend(StoredMessage message, Runnable onStored) {
-        return send(message, lasting(message), onStored, Mode.PLAIN);
+        Mode mode = isCrowdedOut(message) ? Mode.BEYOND_LIMITS : Mode.PLAIN;
+        return send(message, lasting(message), onStored, mode);
+    }
+
+    /** Returns whether a message for one group lacks room only because of the other groups. */
+    private boolean isCrowdedOut(StoredMessage message) {
+        long groups = message.head().groups();
+        return Long.bitCount(groups) == 1
+                && groups != queue.receivers()
+                && heldBack == null
+                && capacity.hasMemory(1)
+                && !hasRoom(message.content().size())
+                && queue.call(s -> s.unfinished(Long.numberOfTrailingZeros(groups)))
+                        < queue.settings().maxDepth();
     }
 
     /**

@@ -196,7 +196,12 @@ public final class BacklogMove extends PacedJob {
                 copy.id(),
                 Objects.requireNonNullElseGet(copy.cached(), () -> queue.read(copy.ref())),
                 terms.canonical(),
-                own.expiresAt() != DeliveryTerms.NEVER);
+                own.expiresAt() != DeliveryTerms.NEVER,
+                true,
+                "",
+                "",
+                0,
+                false);
     }
 
     /*

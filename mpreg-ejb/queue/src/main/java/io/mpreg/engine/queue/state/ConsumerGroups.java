@@ -69,7 +69,7 @@ public final class ConsumerGroups {
         return orphans;
     }
 
-    /** Marks the declared groups and the orphans. If all are orphans, none gives way to another. */
+    /** Marks the declared groups and the orphans. */
     void mark(Predicate<String> isDeclared, Predicate<String> isOrphan) {
         long found = 0;
         for (ConsumerGroup group : all) {
@@ -79,12 +79,13 @@ public final class ConsumerGroups {
                 found |= group.consumers.isEmpty() && isOrphan.test(name) ? group.mask() : 0;
             }
         }
-        orphans = found == mask || stream ? 0 : found;
+        orphans = stream ? 0 : found;
     }
 
-    /** Counts a new message for the orphans that are not among its receivers. */
+    /** Counts a new message for the groups that it has left out as orphans. */
     void countMissed(long receivers) {
-        for (long rest = orphans & ~receivers; rest != 0; rest &= rest - 1) {
+        long missing = receivers == 0 ? mask : orphans & ~receivers;
+        for (long rest = missing; rest != 0; rest &= rest - 1) {
             at(Long.numberOfTrailingZeros(rest)).missedAsOrphan++;
         }
     }

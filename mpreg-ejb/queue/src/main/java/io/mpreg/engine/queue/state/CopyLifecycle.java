@@ -236,6 +236,9 @@ final class CopyLifecycle {
 
     private int waitingCopies;
 
+    /** The copies of each group that are neither done nor dead, by its bit. */
+    final int[] unfinished = new int[Long.SIZE];
+
     CopyLifecycle(
             int queue,
             QueueSettings settings,
@@ -305,7 +308,7 @@ final class CopyLifecycle {
 
     /** Applies an event that makes the copy a dead letter. */
     void fire(Copy copy, Event event, DeadLetterCause cause) {
-        fire(copy, event, 0, event == GIVE_UP ? dead.bounded(cause) : cause);
+        fire(copy, event, 0, event == GIVE_UP ? dead.bounded(copy.group, cause) : cause);
     }
 
     private void fire(Copy copy, Event event, long due, @Nullable DeadLetterCause cause) {
@@ -454,6 +457,9 @@ final class CopyLifecycle {
             subscription.count(copy, change);
         }
         waitingCopies += copy.isWaiting() ? change : 0;
+        if (copy.group >= 0 && copy.state != NEW && !copy.state.hasEnded()) {
+            unfinished[copy.group] += change;
+        }
         Copy.Siblings all = copy.siblings;
         if (all == null) {
             depth += copy.isWaiting() && !copy.isStreamed() ? change : 0;

@@ -22,9 +22,10 @@ import org.jspecify.annotations.Nullable;
 public final class DeadLetters {
 
     // Causes stay on the heap and in the snapshots of replicas, so the stacks have limits. One
-    // fault must not use up the room of the next.
+    // fault or group must not use up the room of the next.
     private static final int MAX_STACKS = 256;
     private static final int MAX_EQUAL_STACKS = 32;
+    private static final int RESERVED_STACKS = 8;
     private static final int MAX_REMARK = 80;
     private static final String NO_STACK = "(not kept: ";
 
@@ -55,8 +56,10 @@ public final class DeadLetters {
     /**
      * Returns a cause for a new dead letter, with a remark in place of a stack that has no room.
      */
-    DeadLetterCause bounded(DeadLetterCause cause) {
-        if (!hasStack(cause)) {
+    DeadLetterCause bounded(int group, DeadLetterCause cause) {
+        if (!hasStack(cause)
+                || withStack.stream().filter(one -> one.copy.group() == group).count()
+                        < RESERVED_STACKS) {
             return cause;
         }
         List<Dead> equal =
@@ -168,7 +171,11 @@ public final class DeadLetters {
     }
 
     boolean isTwiceTheLimit(ConsumerGroup group) {
-        return lettersOf(group.bit).size() >= 2L * limit;
+        return size(group) >= 2L * limit;
+    }
+
+    int size(ConsumerGroup group) {
+        return lettersOf(group.bit).size();
     }
 
     int size() {

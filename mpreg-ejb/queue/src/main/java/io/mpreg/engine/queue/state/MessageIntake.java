@@ -77,6 +77,17 @@ public final class MessageIntake {
         if (message.replaced().isEmpty()) {
             groups.countMissed(message.head().groups());
         }
+        if (message.head().groups() == 0) {
+            // All groups are orphans without room. The store has had the message nevertheless,
+            // because it may be part of an atomic write.
+            if (addressees != null) {
+                abandon(addressees);
+            }
+            Copy missed = new Copy(ref, message.head(), size, since, QueueStore.ALL);
+            copies.releaseMessage(missed, true);
+            copies.fire(missed, Event.DISCARD);
+            return;
+        }
         StoredCopies stored =
                 addressees == null ? StoredCopies.FRESH : fanOut.stored(addressees, ref);
         add(ref, message.head(), size, since, message.content(), stored, false);

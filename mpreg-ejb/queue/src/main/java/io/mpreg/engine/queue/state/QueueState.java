@@ -14,6 +14,7 @@ import io.mpreg.engine.queue.state.ConsumerState.Seat;
 import io.mpreg.engine.queue.state.Copy.Event;
 import io.mpreg.engine.time.Deadlines;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -235,6 +236,7 @@ public final class QueueState {
             }
         }
         groups.attach(consumer);
+        shareRoom();
         dispatcher.attached(consumer);
         fanOut.attached(consumer);
         step.effects().wake(consumer);
@@ -383,9 +385,38 @@ public final class QueueState {
     /** Marks the groups that applications declare, and the orphans, which get room of their own. */
     public void markGroups(Predicate<String> isDeclared, Predicate<String> isOrphan) {
         groups.mark(isDeclared, isOrphan);
+        shareRoom();
+    }
+
+    private void shareRoom() {
         if (feeds == null) {
-            capacity.shareWithOrphans(groups.orphans() != 0);
+            capacity.shareWithOrphans(groups.orphans() != 0, groups.orphans() == groups.mask());
         }
+    }
+
+    /** Returns the number of a group's copies that are neither done nor dead. */
+    public int unfinished(int group) {
+        return copies.unfinished[group];
+    }
+
+    /** Returns the group that uses the most room, apart from orphans, if there are several. */
+    public Optional<GroupBacklog> largestBacklog() {
+        if (feeds != null || groups.all().size() < 2) {
+            return Optional.empty();
+        }
+        return groups.all().stream()
+                .filter(group -> (groups.orphans() & group.mask()) == 0)
+                .map(this::backlog)
+                .filter(backlog -> backlog.messages() > 0)
+                .max(Comparator.comparingLong(GroupBacklog::messages));
+    }
+
+    private GroupBacklog backlog(ConsumerGroup group) {
+        long dead = Math.min(copies.dead.size(group), capacity.dead());
+        return new GroupBacklog(
+                Objects.requireNonNullElse(group.name, ""),
+                unfinished(group.bit) + dead,
+                capacity.fill());
     }
 
     private boolean isDeletable(ConsumerGroup group) {

@@ -131,6 +131,14 @@ public final class QueueValidator {
                     assertThat(consumer.activity).isEqualTo(ConsumerState.Activity.IDLE);
                 }
             }
+            assertThat((long) state.unfinished(group.bit))
+                    .isEqualTo(
+                            places.keySet().stream()
+                                    .filter(
+                                            copy ->
+                                                    copy.group == group.bit
+                                                            && !copy.state.hasEnded())
+                                    .count());
             if (group.feed != null) {
                 assertThat(group.feed.window())
                         .as("the window of %s", group.name)
