@@ -86,4 +86,21 @@ class LongRetriesTest {
                             });
         }
     }
+
+    @ParameterizedTest
+    @CsvSource({"max-retries,3,4", "max-backoff,5m,20"})
+    void aKeyOfTheNodeBeatsTheEditionWithTheValueOfEarlierOnes(
+            String key, String value, int tries) {
+        try (TestNode node =
+                TestNode.start(
+                        Map.of(EDITION, "0.5", "every", "1d", "mpreg.queue." + key, value),
+                        Failing.class)) {
+            node.client().queues().send("plain", 1);
+            node.advance(Duration.ofMinutes(75));
+            node.takeFailures();
+            assertThat(node.client().queues().deadLetters("plain", 9))
+                    .extracting(DeadLetter::attempts)
+                    .containsExactly(tries);
+        }
+    }
 }

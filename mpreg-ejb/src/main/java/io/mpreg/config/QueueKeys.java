@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** The keys of queues and of the journal that keeps them. */
@@ -24,6 +25,7 @@ final class QueueKeys {
     private static final Duration SHORT = Duration.ofMillis(1);
     private static final Duration DAY = Duration.ofDays(1);
     private static final Duration YEAR = Duration.ofDays(365);
+    private static final String EDITION = "edition";
     private static final int MANY = 100_000_000;
     private static final long LARGE = 1L << 50;
 
@@ -54,10 +56,23 @@ final class QueueKeys {
                         NONE,
                         YEAR,
                         "deletes a group that has had no consumer for that time, and gives up its messages and the broadcasts that wait as long for an absent consumer");
+        Optional<Integer> retries =
+                unlessEdition(
+                        "mpreg.queue.max-retries",
+                        ValueParser.numbers(0, 1_000_000),
+                        text -> ValueParser.number(text, 0, 1_000_000));
+        Optional<Duration> maxBackoff =
+                unlessEdition(
+                        "mpreg.queue.max-backoff",
+                        ValueParser.durations(NONE, YEAR),
+                        text -> ValueParser.duration(text, NONE, YEAR));
+        Duration longBackoff =
+                keys.duration("mpreg.queue.long-backoff", preset.longBackoff(), NONE, YEAR);
         return new QueueEngineSettings(
-                queue(preset.queue()),
-                keys.duration("mpreg.queue.max-backoff", preset.maxBackoff(), NONE, YEAR),
-                keys.duration("mpreg.queue.long-backoff", preset.longBackoff(), NONE, YEAR),
+                queue(preset.queue(), retries),
+                maxBackoff.orElse(preset.maxBackoff()),
+                maxBackoff.orElse(longBackoff),
+                retries.isPresent(),
                 keys.size("mpreg.queue.max-bytes", preset.maxBytes(), 1, LARGE),
                 keys.number("mpreg.queue.max-queues", preset.maxQueues(), 1, MANY),
                 keys.flag("mpreg.queue.auto-create", preset.autoCreate()),
@@ -103,6 +118,21 @@ final class QueueKeys {
                         keys.choice("mpreg.queue.strategy", preset.sends().strategy())),
                 BindingKeys.read(keys),
                 defined);
+    }
+
+    /* The default is a word, so that every value beats the consumer's edition. */
+    private <T> Optional<T> unlessEdition(String key, String valid, Function<String, T> parser) {
+        Optional<T> value =
+                keys.convert(
+                        key,
+                        Optional.empty(),
+                        valid + ", or " + EDITION,
+                        text ->
+                                text.equalsIgnoreCase(EDITION)
+                                        ? Optional.empty()
+                                        : Optional.of(parser.apply(text)));
+        keys.showDefault(key, EDITION);
+        return value;
     }
 
     private static List<TopicPattern> parked(String text) {
@@ -152,7 +182,7 @@ final class QueueKeys {
      *   <li>{@code mpreg.queue.max-depth}: the message limit of a queue. Further sends fail with
      *       {@code MPREG-1429}.
      *   <li>{@code mpreg.queue.max-retries}: the redeliveries before a message becomes a dead
-     *       letter
+     *       letter. With {@code edition} they are 3, or 19 for a consumer with long retries.
      *   <li>{@code mpreg.queue.ack-timeout}: how long a delivery may stay unacknowledged
      *   <li>{@code mpreg.queue.ttl}: how long a message may wait, or 0 for no limit
      *   <li>{@code mpreg.queue.backoff}: the pause before the first redelivery. It doubles each
@@ -163,13 +193,13 @@ final class QueueKeys {
      *   <li>{@code mpreg.queue.durability}: where a message is stored when its send completes
      * </ul>
      */
-    private QueueSettings queue(QueueSettings preset) {
+    private QueueSettings queue(QueueSettings preset, Optional<Integer> retries) {
         Duration lifetime =
                 keys.duration("mpreg.queue.ttl", preset.timeToLive().orElse(NONE), NONE, YEAR);
         return new QueueSettings(
                 preset.type(),
                 keys.number("mpreg.queue.max-depth", preset.maxDepth(), 1, MANY),
-                keys.number("mpreg.queue.max-retries", preset.maxRetries(), 0, 1_000_000),
+                retries.orElse(preset.maxRetries()),
                 keys.duration("mpreg.queue.ack-timeout", preset.ackTimeout(), SHORT, YEAR),
                 lifetime.isZero() ? Optional.empty() : Optional.of(lifetime),
                 keys.duration("mpreg.queue.backoff", preset.backoff(), NONE, YEAR),

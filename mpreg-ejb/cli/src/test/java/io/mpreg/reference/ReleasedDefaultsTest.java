@@ -28,28 +28,22 @@ class ReleasedDefaultsTest {
      * before.
      */
     private static final Map<String, String> RESTATED =
-            Map.of(
+            Map.ofEntries(
+                    // These are 3 and 5m in every released edition.
+                    Map.entry("mpreg.queue.max-retries", "`edition`"),
+                    Map.entry("mpreg.queue.max-backoff", "`edition`"),
                     // These limits dropped confirmed messages only if the key was set.
-                    "mpreg.pubsub.durable-time",
-                    "`never`",
-                    "mpreg.queue.group-time",
-                    "`never`",
-                    "mpreg.queue.max-dead-letters",
-                    "`never`",
-                    "mpreg.rpc.durable-time",
-                    "`never`",
+                    Map.entry("mpreg.pubsub.durable-time", "`never`"),
+                    Map.entry("mpreg.queue.group-time", "`never`"),
+                    Map.entry("mpreg.queue.max-dead-letters", "`never`"),
+                    Map.entry("mpreg.rpc.durable-time", "`never`"),
                     // The edition without a key had no name.
-                    "mpreg.client.compatibility",
-                    "`0.4`",
+                    Map.entry("mpreg.client.compatibility", "`0.4`"),
                     // These were described in words that are no value of the key.
-                    "mpreg.client.transactions",
-                    "`WARN`",
-                    "mpreg.queue.max-fan-out",
-                    "`never`",
-                    "mpreg.queue.replicas",
-                    "",
-                    "mpreg.federation.allow",
-                    "");
+                    Map.entry("mpreg.client.transactions", "`WARN`"),
+                    Map.entry("mpreg.queue.max-fan-out", "`never`"),
+                    Map.entry("mpreg.queue.replicas", ""),
+                    Map.entry("mpreg.federation.allow", ""));
 
     private static final Pattern ROW = Pattern.compile("(?m)^\\| `(mpreg\\.[^`]+)` \\|([^|]*)\\|");
 

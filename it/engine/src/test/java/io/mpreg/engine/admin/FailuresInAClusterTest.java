@@ -266,4 +266,39 @@ class FailuresInAClusterTest extends BackupFixture {
         pass(1_000);
         assertThat(attempts).containsExactly(0, 1, 2, 3, 4, 0);
     }
+
+    private int triesInHalfAMinute() {
+        attempts.clear();
+        queues(at).send("q", 1);
+        pass(30_000);
+        return attempts.size();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1,true", "1,false", "3,true", "3,false"})
+    void threeRetriesThatWereSetOutliveTheOwnerAndARestore(int replicas, boolean atCreation) {
+        begin("a", "b", "c");
+        send(
+                201,
+                "PUT /queues/q {"
+                        + (atCreation ? "'maxRetries':3," : "")
+                        + "'replicas':"
+                        + replicas
+                        + "}");
+        send(200, "PATCH /queues/q " + (atCreation ? "{'maxDepth':9}" : "{'maxRetries':3}"));
+        String owner = get("/queues/q/why").text("node");
+        at = owner.equals("b") ? "c" : "b";
+        failAt(at);
+        assertThat(triesInHalfAMinute()).isEqualTo(4);
+
+        nodes.leave(owner);
+        pass(5_000);
+        assertThat(triesInHalfAMinute()).isEqualTo(4);
+
+        send(200, "GET /backup");
+        wipe("x");
+        restore("{}");
+        failAt(at);
+        assertThat(triesInHalfAMinute()).isEqualTo(4);
+    }
 }

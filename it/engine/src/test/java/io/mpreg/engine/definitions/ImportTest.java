@@ -356,4 +356,19 @@ class ImportTest extends DefinitionsFixture {
 
         assertThat(export("a")).contains("\"payload\": 119.00,");
     }
+
+    @Test
+    void threeRetriesThatAreSetDifferFromTheDefault() {
+        start("a");
+        String three = "{'queues':{'q':{'maxRetries':3}}}";
+        apply(three);
+        assertThat(export("a")).contains("\"maxRetries\": 3");
+        assertThat(apply(three)).isEmpty();
+
+        assertThat(apply("{'queues':{'q':{}}}"))
+                .containsExactly("change queue q (maxRetries: 3 → default)");
+        assertThat(export("a")).doesNotContain("maxRetries");
+        assertThat(apply(three)).containsExactly("change queue q (maxRetries: default → 3)");
+        assertThat(apply(three)).isEmpty();
+    }
 }

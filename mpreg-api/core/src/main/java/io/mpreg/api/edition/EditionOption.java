@@ -46,8 +46,8 @@ public enum EditionOption {
 
     /**
      * A failed message gets 20 tries, with pauses that grow over a day, unless its queue's {@code
-     * maxRetries} was changed. If false, it gets the queue's four tries in about 8 s, and a
-     * persistent subscriber or function by topic gets one.
+     * maxRetries} was set. If false, it gets the queue's four tries in about 8 s, and a persistent
+     * subscriber or function by topic gets one.
      */
     LONG_RETRIES(false, false, false, true),
 

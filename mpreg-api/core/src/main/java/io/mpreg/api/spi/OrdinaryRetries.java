@@ -6,8 +6,9 @@ import io.mpreg.api.queue.Delivery;
 import io.mpreg.api.queue.DeliveryListener;
 
 /**
- * A listener whose consumer has no long retries in any edition. A queue cannot tell a {@code
- * maxRetries} that was set to the default from one that was left out, but an annotation can.
+ * A listener whose consumer has no long retries in any edition. An annotation's {@code maxRetries}
+ * thus holds also at a queue that has the same number by default, and which the application may
+ * have no right to change.
  *
  * @param <T> the type of the body
  * @param listener gets the deliveries

@@ -103,7 +103,8 @@ final class QueueSection implements SectionHandler {
     }
 
     private Map<String, Object> export(StoredQueue queue) {
-        SortedMap<String, Object> settings = terms.chosen(queue.name(), queue.settings());
+        SortedMap<String, Object> settings =
+                terms.chosen(queue.name(), queue.settings(), queue.ownRetries());
         SortedMap<String, Object> bindings = new TreeMap<>();
         queue.bindings().stream()
                 .filter(binding -> !configured.containsKey(nameOf(binding)))
@@ -147,7 +148,7 @@ final class QueueSection implements SectionHandler {
         }
         QueueSettings wanted = catalog.settings(queue.spec());
         if (has.isEmpty()) {
-            planCreation(name, wanted, planning);
+            planCreation(queue.spec(), wanted, planning);
         } else {
             planChange(queue.spec(), wanted, has.get(), planning);
         }
@@ -155,7 +156,8 @@ final class QueueSection implements SectionHandler {
         planBindings(queue, has, planning);
     }
 
-    private void planCreation(String name, QueueSettings wanted, Planning planning) {
+    private void planCreation(QueueSpec given, QueueSettings wanted, Planning planning) {
+        String name = given.name();
         checkNodesFor(wanted.replicas());
         planning.authorize(
                 () ->
@@ -164,28 +166,23 @@ final class QueueSection implements SectionHandler {
                                 name,
                                 permissions.caller().owner(),
                                 permissions.usesQueue(name)));
-        QueueSpec spec = QueueTerms.spec(name, wanted);
+        QueueSpec spec = QueueTerms.spec(name, wanted, given.maxRetries().isPresent());
         planning.add(
-                Change.creation(QUEUE, name, terms.chosen(name, wanted)),
+                Change.creation(
+                        QUEUE, name, terms.chosen(name, wanted, QueueCatalog.ownRetries(given))),
                 () -> {
                     // A client may have been faster.
                     if (!queues.create(spec)) {
-                        queues.configure(spec);
+                        configure(given, wanted);
                     }
                 });
     }
 
     private void planChange(
             QueueSpec given, QueueSettings wanted, StoredQueue queue, Planning planning) {
-        String name = queue.name();
         QueueSettings has = queue.settings();
         Optional<Change> change =
-                Change.between(
-                                QUEUE,
-                                name,
-                                QueueTerms.settings(name, has),
-                                QueueTerms.settings(name, wanted))
-                        .filter(planning::includes);
+                QueueTerms.change(queue, given, wanted).filter(planning::includes);
         if (change.isEmpty()) {
             return;
         }
@@ -196,7 +193,20 @@ final class QueueSection implements SectionHandler {
         planning.authorize(() -> authorizeChange(queue));
         planning.add(
                 QueueTerms.loss(has, wanted).map(change.get()::losing).orElse(change.get()),
-                () -> queues.configure(QueueTerms.spec(name, wanted)));
+                () -> configure(given, wanted));
+    }
+
+    /* A specification can set the retries to their default, but cannot unset them. It names them only if it must, so that no message loses its long retries for a moment. */
+    private void configure(QueueSpec given, QueueSettings wanted) {
+        String name = given.name();
+        boolean set = given.maxRetries().isPresent();
+        if (queues.configure(QueueTerms.spec(name, wanted, set)).maxRetries()
+                != wanted.maxRetries()) {
+            queues.configure(QueueSpec.builder(name).maxRetries(wanted.maxRetries()).build());
+        }
+        if (!set) {
+            catalog.unsetRetries(name);
+        }
     }
 
     private void checkNodesFor(int replicas) {

@@ -4,27 +4,35 @@ import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.queue.QueueSettings;
 import io.mpreg.api.queue.QueueSpec;
+import io.mpreg.engine.definitions.spi.Section;
 import io.mpreg.engine.definitions.spi.Shapes;
 import io.mpreg.engine.queue.QueueCatalog;
+import io.mpreg.engine.queue.spi.StoredQueue;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** The settings of a queue as a file states them, and the rules for changing them. */
 record QueueTerms(QueueCatalog catalog) {
 
+    private static final String RETRIES = "maxRetries";
     private static final Duration FOREVER = Duration.ofMillis(Long.MAX_VALUE);
 
     /** Returns the specification that names every setting, with zero for no limit. */
     static QueueSpec spec(String name, QueueSettings settings) {
+        return spec(name, settings, true);
+    }
+
+    /** Returns that specification, with or without the retries. */
+    static QueueSpec spec(String name, QueueSettings settings, boolean withRetries) {
         QueueSpec.Builder spec =
                 QueueSpec.builder(name)
                         .type(settings.type())
-                        .maxRetries(settings.maxRetries())
                         .ackTimeout(settings.ackTimeout())
                         .timeToLive(settings.timeToLive().orElse(Duration.ZERO))
                         .backoff(settings.backoff())
@@ -38,6 +46,9 @@ record QueueTerms(QueueCatalog catalog) {
                         .ratePerSecond(settings.ratePerSecond().orElse(0))
                         .maxInFlight(settings.maxInFlight().orElse(0))
                         .unusedTimeout(settings.unusedTimeout().orElse(Duration.ZERO));
+        if (withRetries) {
+            spec.maxRetries(settings.maxRetries());
+        }
         if (!settings.isStream()) {
             spec.maxDepth(settings.maxDepth());
         }
@@ -50,15 +61,29 @@ record QueueTerms(QueueCatalog catalog) {
         return Shapes.QUEUE.settings(spec(name, settings));
     }
 
-    /** Returns the settings that differ from the node's defaults. */
-    SortedMap<String, Object> chosen(String name, QueueSettings settings) {
+    /**
+     * Returns the change of a queue by a file, for which a number of retries that is set differs
+     * from an equal default.
+     */
+    static Optional<Change> change(StoredQueue queue, QueueSpec given, QueueSettings wanted) {
+        Map<String, Object> has = new TreeMap<>(settings(queue.name(), queue.settings()));
+        Map<String, Object> next = new TreeMap<>(settings(queue.name(), wanted));
+        if (queue.settings().maxRetries() == wanted.maxRetries()
+                && queue.ownRetries() != QueueCatalog.ownRetries(given)) {
+            (queue.ownRetries() ? next : has).remove(RETRIES);
+        }
+        return Change.between(Section.QUEUES.kind(), queue.name(), has, next);
+    }
+
+    /** Returns the settings that differ from the node's defaults, and retries that were set. */
+    SortedMap<String, Object> chosen(String name, QueueSettings settings, boolean ownRetries) {
         // The default number of replicas depends on the durability.
         int replicas =
                 catalog.settings(QueueSpec.builder(name).durability(settings.durability()).build())
                         .replicas();
+        QueueSettings defaults = catalog.settings(QueueSpec.named(name)).withReplicas(replicas);
         return SectionHandler.withoutDefaults(
-                settings(name, settings),
-                settings(name, catalog.settings(QueueSpec.named(name)).withReplicas(replicas)));
+                settings(name, settings), Shapes.QUEUE.settings(spec(name, defaults, !ownRetries)));
     }
 
     /**

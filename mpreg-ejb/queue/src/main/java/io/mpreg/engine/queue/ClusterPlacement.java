@@ -162,7 +162,7 @@ final class ClusterPlacement implements QueuePlacement {
         if (!inRegistry) {
             return lone.create(spec, by);
         }
-        boolean created = cluster.creation.create(name, settings, by);
+        boolean created = cluster.creation.create(spec, settings, by);
         // The application asks for one replica and the queue starts with one, but the setting
         // mpreg.queue.replicas=auto covers it and raises that to three once the cluster allows.
         // Only warn: a refusal would break an application that works without the setting.

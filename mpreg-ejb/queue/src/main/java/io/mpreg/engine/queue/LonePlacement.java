@@ -21,6 +21,7 @@ import io.mpreg.engine.queue.host.QueueEditor;
 import io.mpreg.engine.queue.host.ServedQueues;
 import io.mpreg.engine.queue.live.LiveQueue;
 import io.mpreg.engine.queue.live.LocalConsumer;
+import io.mpreg.engine.queue.live.QueueArguments;
 import io.mpreg.engine.queue.live.QueueContext;
 import io.mpreg.engine.queue.live.QueueReplication;
 import io.mpreg.engine.queue.live.QueueSend;
@@ -112,6 +113,7 @@ record LonePlacement(ServedQueues served) implements QueuePlacement {
                                         spec.name(),
                                         settings,
                                         by == null ? "" : by.caller().owner())
+                                .withOwnRetries(QueueArguments.ownRetries(spec, false))
                                 .identified(Definition.idOf(served.shared().ulids.next())),
                         by);
     }

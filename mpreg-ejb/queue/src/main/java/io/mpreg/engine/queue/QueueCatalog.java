@@ -99,6 +99,19 @@ public final class QueueCatalog {
                 .addGroup(group);
     }
 
+    /** Returns whether a specification sets a number of retries that equals the default. */
+    public static boolean ownRetries(QueueSpec spec) {
+        return QueueArguments.ownRetries(spec, false);
+    }
+
+    /** Makes a queue's default number of retries count as not set. */
+    public void unsetRetries(String queue) {
+        placement
+                .editor(queue)
+                .filter(one -> one.definition().ownRetries())
+                .ifPresent(QueueEditor::unsetRetries);
+    }
+
     /** Returns whether a queue exists and has a consumer group. */
     public boolean hasGroup(String queue, String group) {
         return placement

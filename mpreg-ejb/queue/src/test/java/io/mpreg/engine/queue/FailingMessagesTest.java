@@ -103,10 +103,11 @@ class FailingMessagesTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"5,1,300,6", "3,0,300,20", "3,3600,300,1", "3,1,30,20"})
-    void aChangedSettingBeatsTheEdition(int retries, int backoff, int maxBackoff, int tries) {
-        limit("maxBackoff", Duration.ofSeconds(maxBackoff));
-        create(false, spec -> spec.maxRetries(retries).backoff(Duration.ofSeconds(backoff)));
+    @CsvSource({"5,1,6", "3,1,4", ",0,20", ",3600,1"})
+    void aSettingBeatsTheEditionAlsoAfterACrash(Integer retries, int backoff, int tries) {
+        create(false, spec -> retries == null ? spec : spec.maxRetries(retries));
+        node.client.configure(QueueSpec.builder("s").backoff(Duration.ofSeconds(backoff)).build());
+        node.crash();
         List<String> got = consume(node.newestClient(), "");
         send("bad");
         pass(30, Duration.ofMinutes(1));

@@ -269,7 +269,8 @@ public final class QueueBackups {
                                         StoredQueue.fresh(
                                                 queue,
                                                 saved.settings().withReplicas(replicas(head)),
-                                                saved.owner())));
+                                                saved.owner()))
+                        .withOwnRetries(saved.ownRetries()));
         return atOwner(step(BackupStep.Verb.BEGIN, caller, queue, series, merge, block(head)))
                 .orElseThrow(() -> MpregRequestException.notFound("queue", queue));
     }

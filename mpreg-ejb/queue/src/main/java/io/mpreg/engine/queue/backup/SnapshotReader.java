@@ -95,7 +95,8 @@ final class SnapshotReader implements AutoCloseable {
                                 state.groups().stored(),
                                 stored.bindings(),
                                 stored.owner())
-                        .withSubscription(stored.subscription());
+                        .withSubscription(stored.subscription())
+                        .withOwnRetries(stored.ownRetries());
         return new Moment(
                 new QueueHead(
                         definition,

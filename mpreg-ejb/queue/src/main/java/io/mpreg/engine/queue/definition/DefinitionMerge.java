@@ -69,6 +69,7 @@ record DefinitionMerge(QueueSettings defaults) implements DefinitionKind.Merger 
         Stream.concat(winner.bindings().stream(), loser.bindings().stream())
                 .forEach(binding -> bindings.putIfAbsent(binding.patterns(), binding));
         return winner.with(retaining(winner.settings(), loser.settings()))
+                .withOwnRetries(winner.ownRetries() || loser.ownRetries())
                 .withGroups(loser.groups(), inherit)
                 .withBindings(QueueBindings.withinLimits(bindings.values()));
     }

@@ -28,6 +28,7 @@ import java.util.stream.Stream;
  * @param tentative true if only the log of a replica tells of the queue, which may have missed its
  *     deletion. The group's leader decides, and any change confirms it.
  * @param change the change of its number of replicas
+ * @param ownRetries as in {@link StoredQueue}
  */
 public record QueueDefinition(
         String name,
@@ -39,7 +40,8 @@ public record QueueDefinition(
         String maker,
         Optional<QueueSubscription> subscription,
         boolean tentative,
-        ReplicaChange change) {
+        ReplicaChange change,
+        boolean ownRetries) {
     // The stored codes for where a queue's messages are: on one node, in a replica group, or in a
     // replica group with a tentative definition (see the parameter above).
     private static final int AT_NODE = 0;
@@ -58,7 +60,8 @@ public record QueueDefinition(
                 queue.owner(),
                 queue.subscription(),
                 false,
-                ReplicaChange.NONE);
+                ReplicaChange.NONE,
+                queue.ownRetries());
     }
 
     /** Returns the queue as an empty store gets it. */
@@ -72,6 +75,7 @@ public record QueueDefinition(
                         .toList();
         return new StoredQueue(0, name, settings, false, stored, bindings, maker)
                 .identified(id)
+                .withOwnRetries(ownRetries)
                 .withSubscription(subscription);
     }
 
@@ -79,6 +83,7 @@ public record QueueDefinition(
     public boolean isMetBy(StoredQueue queue) {
         return queue.bindings().equals(bindings)
                 && queue.subscription().equals(subscription)
+                && queue.ownRetries() == ownRetries
                 && queue.groupNames().containsAll(groups)
                 && QueueArguments.changed(settings, queue.settings()).equals(queue.settings());
     }
@@ -102,6 +107,10 @@ public record QueueDefinition(
         QueueSubscription next = edit.apply(subscription.orElseThrow());
         return with(next.settings(settings.replicas()))
                 .changed(draft -> draft.subscription = Optional.of(next));
+    }
+
+    public QueueDefinition withOwnRetries(boolean own) {
+        return changed(draft -> draft.ownRetries = own);
     }
 
     public QueueDefinition withChange(UnaryOperator<ReplicaChange> edit) {
@@ -183,7 +192,8 @@ public record QueueDefinition(
                 queue.owner(),
                 queue.subscription(),
                 homeKind == TENTATIVELY_AT_GROUP,
-                in.hasMoreFields() ? ReplicaChange.read(in) : ReplicaChange.NONE);
+                in.hasMoreFields() ? ReplicaChange.read(in) : ReplicaChange.NONE,
+                queue.ownRetries());
     }
 
     /** Returns a changed copy, which is not tentative unless the edit says so. */
@@ -200,7 +210,8 @@ public record QueueDefinition(
                 maker,
                 next.subscription,
                 next.tentative,
-                next.change);
+                next.change,
+                next.ownRetries);
     }
 
     /** The components that change. */
@@ -213,6 +224,7 @@ public record QueueDefinition(
         Optional<QueueSubscription> subscription;
         boolean tentative;
         ReplicaChange change;
+        boolean ownRetries;
 
         Draft(QueueDefinition from) {
             home = from.home;
@@ -222,6 +234,7 @@ public record QueueDefinition(
             bindings = from.bindings;
             subscription = from.subscription;
             change = from.change;
+            ownRetries = from.ownRetries;
         }
     }
 }

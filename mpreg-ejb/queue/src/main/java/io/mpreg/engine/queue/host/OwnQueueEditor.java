@@ -56,6 +56,11 @@ public record OwnQueueEditor(OwnQueues queues, LiveQueue queue) implements Queue
     }
 
     @Override
+    public void unsetRetries() {
+        queue.changes().unsetRetries();
+    }
+
+    @Override
     public void resubscribe(UnaryOperator<QueueSubscription> change) {
         queue.changes().resubscribe(change);
     }

@@ -37,6 +37,9 @@ public interface QueueEditor {
     /** Changes the settings that a specification names, and returns all settings. */
     QueueSettings configure(QueueSpec spec);
 
+    /** Makes a default number of retries count as not set. */
+    void unsetRetries();
+
     /** Changes the durable name that a subscription queue collects for. */
     void resubscribe(UnaryOperator<QueueSubscription> change);
 

@@ -156,6 +156,7 @@ final class DefinitionWriter {
                 "",
                 definition.id(),
                 queue.subscription().map(LiveSubscription::terms),
-                definition.transit());
+                definition.transit(),
+                queue.ownRetries());
     }
 }

@@ -64,6 +64,7 @@ public final class LiveQueue implements StreamHost, RecordHost {
     private final String name;
     private final String owner;
     private volatile QueueSettings settings;
+    private volatile boolean ownRetries;
     private final QueueTopics topics;
 
     private final QueueState state;
@@ -95,6 +96,7 @@ public final class LiveQueue implements StreamHost, RecordHost {
         this.pins = new QueuePins(shared.store::mayDeliver);
         this.definition = new DefinitionWriter(this, stored);
         this.settings = stored.settings();
+        this.ownRetries = stored.ownRetries();
         this.topics = new QueueTopics(name, shared.router);
         this.capacity =
                 new QueueCapacity(
@@ -267,6 +269,10 @@ public final class LiveQueue implements StreamHost, RecordHost {
     @Override
     public QueueSettings settings() {
         return settings;
+    }
+
+    boolean ownRetries() {
+        return ownRetries;
     }
 
     QueueTopics topics() {
@@ -548,9 +554,10 @@ public final class LiveQueue implements StreamHost, RecordHost {
     }
 
     /** Applies other settings, which are not stored yet. */
-    void settings(QueueSettings changed) {
+    void settings(QueueSettings changed, boolean own) {
+        ownRetries = own;
         settings = changed;
-        run(s -> s.configure(changed));
+        run(s -> s.configure(changed, own));
     }
 
     public void pause(boolean paused) {

@@ -7,6 +7,7 @@ import io.mpreg.api.queue.Durability;
 import io.mpreg.api.queue.QueueSettings;
 import io.mpreg.api.queue.QueueSpec;
 import io.mpreg.api.queue.QueueType;
+import io.mpreg.engine.queue.spi.QueueEngineSettings;
 import io.mpreg.engine.time.Deadlines;
 import io.mpreg.engine.topic.QueueKind;
 import io.mpreg.wire.name.NameGrammar;
@@ -90,6 +91,15 @@ public final class QueueArguments {
                 wanted.ratePerSecond(),
                 wanted.maxInFlight(),
                 wanted.unusedTimeout());
+    }
+
+    /**
+     * Returns whether a queue has its own retries after a specification; see {@code StoredQueue}.
+     */
+    public static boolean ownRetries(QueueSpec spec, boolean before) {
+        return spec.maxRetries().isEmpty()
+                ? before
+                : spec.maxRetries().getAsInt() == QueueEngineSettings.DEFAULT_RETRIES;
     }
 
     private static void requireUnchanged(

@@ -36,20 +36,36 @@ public final class SettingsChanges {
                 () -> {
                     queue.checkOpen();
                     QueueSettings changed = QueueArguments.changed(spec, queue.settings());
-                    if (!changed.equals(queue.settings())) {
-                        change(changed, () -> {});
+                    boolean own = QueueArguments.ownRetries(spec, queue.ownRetries());
+                    if (differs(changed, own)) {
+                        change(changed, own, () -> {});
                     }
                     return changed;
                 });
     }
 
+    /** Makes a default number of retries count as not set. */
+    public void unsetRetries() {
+        definition.inTurn(
+                () -> {
+                    queue.checkOpen();
+                    change(queue.settings(), false, () -> {});
+                    return true;
+                });
+    }
+
+    private boolean differs(QueueSettings changed, boolean ownRetries) {
+        return !changed.equals(queue.settings()) || ownRetries != queue.ownRetries();
+    }
+
     /** Takes the settings and bindings that the cluster has agreed on, and stores them. */
-    public void conform(QueueSettings agreed, List<QueueBinding> bound) {
+    public void conform(QueueSettings agreed, boolean ownRetries, List<QueueBinding> bound) {
         definition.inTurn(
                 () -> {
                     queue.checkOpen();
                     change(
                             QueueArguments.changed(agreed, queue.settings()),
+                            ownRetries,
                             () -> {
                                 queue.bindings().clear();
                                 bound.forEach(queue.bindings()::bind);
@@ -65,7 +81,10 @@ public final class SettingsChanges {
                 () -> {
                     queue.checkOpen();
                     QueueSubscription next = change.apply(live.terms());
-                    change(next.settings(queue.settings().replicas()), () -> live.configure(next));
+                    change(
+                            next.settings(queue.settings().replicas()),
+                            false,
+                            () -> live.configure(next));
                     return true;
                 });
     }
@@ -79,13 +98,13 @@ public final class SettingsChanges {
      * When a queue becomes a stream, its definition is saved before its log takes any write.
      * Messages that are sent until then are stored as ordinary ones.
      */
-    private void change(QueueSettings changed, Runnable beforeSave) {
+    private void change(QueueSettings changed, boolean ownRetries, Runnable beforeSave) {
         StreamStore log =
                 changed.isStream() && queue.stream().isEmpty()
                         ? queue.shared().store.stream(definition.last().withSettings(changed))
                         : null;
-        if (!changed.equals(queue.settings())) {
-            queue.settings(changed);
+        if (differs(changed, ownRetries)) {
+            queue.settings(changed, ownRetries);
         }
         beforeSave.run();
         queue.save();

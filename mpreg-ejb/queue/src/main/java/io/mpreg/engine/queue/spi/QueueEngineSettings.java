@@ -21,9 +21,12 @@ import java.util.Optional;
  * The limits and defaults of queues.
  *
  * @param queue the defaults for a new queue
- * @param maxBackoff {@code mpreg.queue.max-backoff}: the longest pause before a redelivery
+ * @param maxBackoff {@code mpreg.queue.max-backoff}: the longest pause before a redelivery. With
+ *     {@code edition} it is 5m, or {@code long-backoff} for long retries.
  * @param longBackoff {@code mpreg.queue.long-backoff}: the longest pause of the long retries of
- *     edition 0.5, unless you have changed {@code max-backoff}
+ *     edition 0.5, unless {@code max-backoff} is a time
+ * @param fixedRetries whether {@code mpreg.queue.max-retries} is a number, which long retries do
+ *     not replace
  * @param maxBytes {@code mpreg.queue.max-bytes}: the approximate size limit of a queue
  * @param maxQueues {@code mpreg.queue.max-queues}: the limit of queues per node, not counting
  *     persistent names
@@ -62,6 +65,7 @@ public record QueueEngineSettings(
         QueueSettings queue,
         Duration maxBackoff,
         Duration longBackoff,
+        boolean fixedRetries,
         long maxBytes,
         int maxQueues,
         boolean autoCreate,
@@ -80,6 +84,9 @@ public record QueueEngineSettings(
         SendDefaults sends,
         List<QueueBinding> bindings,
         Map<String, QueueSpec> defined) {
+
+    /** The retries of a queue for which nobody has set a number. */
+    public static final int DEFAULT_RETRIES = 3;
 
     /** The queue that keeps unroutable messages as dead letters. */
     public static final String UNROUTABLE = "unroutable";
@@ -105,7 +112,7 @@ public record QueueEngineSettings(
                 new QueueSettings(
                         QueueType.FIFO,
                         100_000,
-                        3,
+                        DEFAULT_RETRIES,
                         Duration.ofSeconds(30),
                         Optional.empty(),
                         Duration.ofSeconds(1),
@@ -116,6 +123,7 @@ public record QueueEngineSettings(
                         false),
                 Duration.ofMinutes(5),
                 Duration.ofHours(4),
+                false,
                 8L << 30,
                 10_000,
                 true,

@@ -19,6 +19,8 @@ import java.util.function.Consumer;
  * @param id its id in the registry, which a name that is made again does not share; 0 in such data
  * @param subscription the durable name that it collects for, if any
  * @param transit its part in a relocation
+ * @param ownRetries true if a user has set {@code maxRetries} to its default, so that long retries
+ *     do not replace it. Any other number shows that by itself.
  */
 public record StoredQueue(
         int number,
@@ -32,7 +34,8 @@ public record StoredQueue(
         String movedTo,
         long id,
         Optional<QueueSubscription> subscription,
-        Transit transit) {
+        Transit transit,
+        boolean ownRetries) {
 
     /**
      * The least number of a temporary queue. No stored definition has such a number, so a start
@@ -61,7 +64,8 @@ public record StoredQueue(
                 "",
                 0,
                 Optional.empty(),
-                Transit.NONE);
+                Transit.NONE,
+                false);
     }
 
     public StoredQueue {
@@ -120,6 +124,10 @@ public record StoredQueue(
 
     public StoredQueue withSubscription(Optional<QueueSubscription> changed) {
         return changed(draft -> draft.subscription = changed);
+    }
+
+    public StoredQueue withOwnRetries(boolean own) {
+        return changed(draft -> draft.ownRetries = own);
     }
 
     public StoredQueue withTransit(Transit changed) {
@@ -185,7 +193,8 @@ public record StoredQueue(
                 next.movedTo,
                 next.id,
                 next.subscription,
-                next.transit);
+                next.transit,
+                next.ownRetries);
     }
 
     /** The components that change. */
@@ -196,6 +205,7 @@ public record StoredQueue(
         long id;
         Optional<QueueSubscription> subscription;
         Transit transit;
+        boolean ownRetries;
 
         Draft(StoredQueue from) {
             number = from.number;
@@ -204,6 +214,7 @@ public record StoredQueue(
             id = from.id;
             subscription = from.subscription;
             transit = from.transit;
+            ownRetries = from.ownRetries;
         }
     }
 }

@@ -63,6 +63,7 @@ public final class Deliveries {
             QueueCounters counters,
             QueueMemory memory,
             QueueSettings settings,
+            boolean ownRetries,
             QueueEngineSettings limits,
             long firstNumber) {
         this.crashes = new Crashes(queue, copies, this, step);
@@ -77,12 +78,14 @@ public final class Deliveries {
         // Nobody chooses the settings of a subscription queue, so the node's apply.
         this.lengthened =
                 RedeliveryPolicy.lengthened(
-                        QueueKind.of(queue).isSubscription() ? limits.queue() : settings, limits);
+                        QueueKind.of(queue).isSubscription() ? limits.queue() : settings,
+                        ownRetries,
+                        limits);
         this.nextNumber = firstNumber;
     }
 
     /** Changes the settings. A delivery in flight keeps at least the time that it was given. */
-    void configure(QueueSettings changed) {
+    void configure(QueueSettings changed, boolean ownRetries) {
         if (changed.ackTimeout().compareTo(redelivery.ackTimeout()) < 0) {
             // Deliveries in flight are listed in the order of delivery, and the timeout check stops
             // at the first that is not due. With a shorter timeout, a new delivery could be due
@@ -92,7 +95,7 @@ public final class Deliveries {
         }
         redelivery = new RedeliveryPolicy(changed, limits.maxBackoff());
         if (copies.subscription == null) {
-            lengthened = RedeliveryPolicy.lengthened(changed, limits);
+            lengthened = RedeliveryPolicy.lengthened(changed, ownRetries, limits);
         }
     }
 

@@ -99,6 +99,7 @@ public final class QueueState {
                         counters,
                         capacity.memory(),
                         settings,
+                        queue.ownRetries(),
                         limits,
                         seed);
         this.dispatcher = new Dispatcher(deliveries, groups, fanOut, step, counters);
@@ -470,8 +471,8 @@ public final class QueueState {
 
     // Administration
 
-    public void configure(QueueSettings changed) {
-        deliveries.configure(changed);
+    public void configure(QueueSettings changed, boolean ownRetries) {
+        deliveries.configure(changed, ownRetries);
         limit(changed);
         if (feeds == null) {
             capacity.maxDepth(changed.maxDepth());

@@ -31,22 +31,16 @@ final class RedeliveryPolicy {
         this.ackTimeoutMs = Deadlines.millis(settings.ackTimeout());
     }
 
-    /**
-     * Returns the policy for consumers with long retries. It replaces only limits that have their
-     * defaults.
-     */
-    static RedeliveryPolicy lengthened(QueueSettings settings, QueueEngineSettings node) {
-        QueueEngineSettings preset = QueueEngineSettings.defaults();
-        int retries = preset.queue().maxRetries();
-        if (settings.maxRetries() != retries || node.queue().maxRetries() != retries) {
-            return new RedeliveryPolicy(settings, node.maxBackoff());
-        }
-        return new RedeliveryPolicy(
-                settings,
-                LONG_RETRIES,
-                node.maxBackoff().equals(preset.maxBackoff())
-                        ? node.longBackoff()
-                        : node.maxBackoff());
+    /** Returns the policy for consumers with long retries. It replaces no number that was set. */
+    static RedeliveryPolicy lengthened(
+            QueueSettings settings, boolean ownRetries, QueueEngineSettings node) {
+        boolean set =
+                ownRetries
+                        || node.fixedRetries()
+                        || settings.maxRetries() != QueueEngineSettings.DEFAULT_RETRIES;
+        return set
+                ? new RedeliveryPolicy(settings, node.maxBackoff())
+                : new RedeliveryPolicy(settings, LONG_RETRIES, node.longBackoff());
     }
 
     boolean isLengthened() {

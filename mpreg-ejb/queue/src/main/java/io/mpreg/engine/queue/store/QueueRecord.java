@@ -108,7 +108,8 @@ final class QueueRecord {
             }
         }
         // Earlier releases stop reading here, so the following fields need no new format version.
-        boolean hasTransit = !queue.transit().equals(StoredQueue.Transit.NONE);
+        boolean hasTransit =
+                queue.ownRetries() || !queue.transit().equals(StoredQueue.Transit.NONE);
         boolean extended =
                 hasTransit
                         || queue.id() != 0
@@ -130,6 +131,9 @@ final class QueueRecord {
         }
         if (hasTransit) {
             out.text(queue.transit().stage().name()).bits64(queue.transit().attempt());
+        }
+        if (queue.ownRetries()) {
+            out.bits8(1);
         }
         return out.toBytes();
     }
@@ -230,7 +234,8 @@ final class QueueRecord {
                 in.hasMore()
                         ? new StoredQueue.Transit(
                                 StoredQueue.Transit.Stage.valueOf(in.text()), in.bits64())
-                        : StoredQueue.Transit.NONE);
+                        : StoredQueue.Transit.NONE,
+                in.hasMore() && in.bits8() != 0);
     }
 
     private static boolean selects(int version) {

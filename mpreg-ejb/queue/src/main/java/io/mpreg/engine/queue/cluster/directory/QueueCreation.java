@@ -4,6 +4,7 @@ import io.mpreg.api.MpregException;
 import io.mpreg.api.MpregLimitException;
 import io.mpreg.api.MpregRequestException;
 import io.mpreg.api.queue.QueueSettings;
+import io.mpreg.api.queue.QueueSpec;
 import io.mpreg.engine.gate.Action;
 import io.mpreg.engine.gate.Permissions;
 import io.mpreg.engine.gate.UserLimits;
@@ -12,6 +13,7 @@ import io.mpreg.engine.queue.definition.QueueDefinition;
 import io.mpreg.engine.queue.definition.QueueDefinitions;
 import io.mpreg.engine.queue.definition.QueueHome;
 import io.mpreg.engine.queue.host.ServedQueues;
+import io.mpreg.engine.queue.live.QueueArguments;
 import io.mpreg.engine.queue.spi.StoredQueue;
 import io.mpreg.engine.time.SerialLoop;
 import io.mpreg.engine.topic.QueueKind;
@@ -53,8 +55,11 @@ public final class QueueCreation {
      * Creates a queue for a client, which is null if it is the node, and blocks; returns false if
      * the name exists.
      */
-    public boolean create(String name, QueueSettings settings, @Nullable Permissions by) {
-        return create(fresh(name, settings, by), by);
+    public boolean create(QueueSpec spec, QueueSettings settings, @Nullable Permissions by) {
+        return create(
+                fresh(spec.name(), settings, by)
+                        .withOwnRetries(QueueArguments.ownRetries(spec, false)),
+                by);
     }
 
     /** Creates a queue with a definition that has no number and no id yet. */

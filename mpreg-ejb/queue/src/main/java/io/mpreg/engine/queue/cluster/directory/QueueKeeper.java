@@ -358,7 +358,10 @@ public final class QueueKeeper {
                                 agreed -> queue.changes().resubscribe(any -> agreed),
                                 () ->
                                         queue.changes()
-                                                .conform(wanted.settings(), wanted.bindings()));
+                                                .conform(
+                                                        wanted.settings(),
+                                                        wanted.ownRetries(),
+                                                        wanted.bindings()));
             }
             directory.conformed(queue, known);
         }

@@ -101,12 +101,18 @@ public record SharedQueueEditor(OwnerContext context, QueueCreation creation, Kn
         int asked = spec.replicas().orElse(has);
         QueueDefinition next =
                 present.with(
-                        QueueArguments.changed(spec, present.settings().withReplicas(asked))
-                                .withReplicas(has));
+                                QueueArguments.changed(spec, present.settings().withReplicas(asked))
+                                        .withReplicas(has))
+                        .withOwnRetries(QueueArguments.ownRetries(spec, present.ownRetries()));
         return spec.replicas().isEmpty()
                 ? next
                 : next.withChange(
                         change -> change.wanting(asked == has ? 0 : ReplicaSettings.check(asked)));
+    }
+
+    @Override
+    public void unsetRetries() {
+        change(present -> present.withOwnRetries(false));
     }
 
     @Override
