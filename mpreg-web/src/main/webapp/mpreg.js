@@ -237,7 +237,7 @@ export function inOrder(...commands) {
  * @property {number} [epoch] in a stream, a number that changes when the group is moved: a repeat within one epoch is a redelivery
  * @property {number} missed the messages of a stream that the group has lost since its last delivery; 0 if none
  * @property {() => Promise<boolean>} ack acknowledges it; false if it was settled before
- * @property {(refusal?: {action?: "REQUEUE"|"DELAY"|"DEAD_LETTER"|"POSTPONE", delayMs?: number, reason?: string,
+ * @property {(refusal?: {action?: "REQUEUE"|"DELAY"|"DEAD_LETTER"|"RELEASE", delayMs?: number, reason?: string,
  *   exception?: {type: string, stack: string}}) => Promise<any>} nack rejects it
  * @property {(ms: number) => Promise<any>} extend allows more time
  */

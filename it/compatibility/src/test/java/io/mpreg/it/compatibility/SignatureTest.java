@@ -51,4 +51,19 @@ class SignatureTest {
                                 .filter(line -> !released.contains(line)))
                 .isEmpty();
     }
+
+    /** A new constant stops an exhaustive switch from compiling. Only the editions have to grow. */
+    @Test
+    void noReleasedEnumHasANewConstant() {
+        assertThat(
+                        current.stream()
+                                .filter(line -> line.matches("(\\S+) field .* \\1"))
+                                .filter(line -> released.contains(line.split(" ")[0] + " is enum"))
+                                .filter(
+                                        line ->
+                                                !line.startsWith(
+                                                        "io.mpreg.api.codec.Compatibility "))
+                                .filter(line -> !released.contains(line)))
+                .isEmpty();
+    }
 }

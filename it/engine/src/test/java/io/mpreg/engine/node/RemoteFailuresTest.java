@@ -175,10 +175,17 @@ class RemoteFailuresTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"POSTPONE,0", "UNKNOWN,1"})
+    @CsvSource({"RELEASE,0", "DEAD_LETTER,1"})
     void theClientKeepsADeliveryThatItsNodeCannotPostpone(String action, int kept) {
         try (ThreadedNode lab = new ThreadedNode(data)) {
-            QueueClient queues = newest(lab, frame -> frame.replace("POSTPONE", action));
+            // A node of 0.4.0 refuses the delay of a RELEASE like that of a DEAD_LETTER.
+            QueueClient queues =
+                    newest(
+                            lab,
+                            frame ->
+                                    frame.contains("later")
+                                            ? frame.replace("RELEASE", action)
+                                            : frame);
             List<Delivery<Integer>> got = new CopyOnWriteArrayList<>();
             queues.<Integer>consume(ConsumerSpec.of("q"), Integer.class, got::add);
             queues.send("q", 1);

@@ -181,9 +181,9 @@ final class RemoteDelivery<T> implements Delivery<T>, DistantConsumer.Delivered 
         return Request.of(ConsumerForms.NACK, new ConsumerForms.Nack(id(), refusal, exception));
     }
 
-    /* A node that does not know the action has left the delivery unsettled; see Postponements. */
+    /* A node that refuses the delay has left the delivery unsettled; see Postponements. */
     private CompletionStage<Boolean> keepIfUnknown(Refusal refusal, Throwable failure) {
-        if (!"action".equals(ClientFailures.unwrapped(failure).details().get("field"))) {
+        if (!"delayMs".equals(ClientFailures.unwrapped(failure).details().get("field"))) {
             return CompletableFuture.failedFuture(failure);
         }
         Request release = rejection(Refusal.release(), Optional.empty()).onLink(link);

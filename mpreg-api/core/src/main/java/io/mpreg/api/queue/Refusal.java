@@ -14,8 +14,8 @@ import java.util.Objects;
  * <p><b>Threads.</b> Immutable.
  *
  * @param action the action to take
- * @param delay the delay before redelivery for {@link Action#DELAY} and {@link Action#POSTPONE}.
- *     For {@link Action#REQUEUE}, a non-zero delay replaces the queue's backoff
+ * @param delay the delay before redelivery for {@link Action#DELAY} and {@link Action#RELEASE}. For
+ *     {@link Action#REQUEUE}, a non-zero delay replaces the queue's backoff
  * @param reason the text shown in the dead letter and the monitor
  * @since 0.1
  */
@@ -29,10 +29,11 @@ public record Refusal(Action action, Duration delay, String reason) {
         DELAY,
         /** No redelivery. */
         DEAD_LETTER,
-        /** Immediate redelivery that does not count as an attempt, for an unprocessed delivery. */
-        RELEASE,
-        /** Redelivery after a given delay that does not count as an attempt. */
-        POSTPONE
+        /**
+         * Redelivery that does not count as an attempt, for an unprocessed delivery: at once, or
+         * after the delay of {@link Refusal#postpone}.
+         */
+        RELEASE
     }
 
     public Refusal {
@@ -59,11 +60,11 @@ public record Refusal(Action action, Duration delay, String reason) {
      * message waits at its queue and keeps its ordering key, while the consumer gets others. A
      * restart or move of the queue may end the wait early.
      *
-     * @param delay from 1 ms to 1 day
+     * @param delay from 1 ms to 1 day, or zero for a {@link #release}
      * @since 0.5
      */
     public static Refusal postpone(Duration delay, String reason) {
-        return new Refusal(Action.POSTPONE, delay, reason);
+        return new Refusal(Action.RELEASE, delay, reason);
     }
 
     /**

@@ -19,16 +19,16 @@ public final class Postponements {
 
     /** Returns whether a refusal postpones, and throws if it does so by an invalid delay. */
     public static boolean is(Refusal refusal) {
-        if (refusal.action() != Refusal.Action.POSTPONE) {
+        if (refusal.action() != Refusal.Action.RELEASE || refusal.delay().isZero()) {
             return false;
         }
         Duration delay = refusal.delay();
         if (delay.compareTo(Duration.ofMillis(1)) < 0 || delay.compareTo(MAX_DELAY) > 0) {
             throw MpregRequestException.field(
                     "delayMs",
-                    "POSTPONE needs a delay of 1 ms to 1 day, was "
+                    "RELEASE takes no delay, or one of 1 ms to 1 day, was "
                             + delay
-                            + "; use RELEASE for none, or DELAY for a longer one");
+                            + "; use DELAY for a longer one");
         }
         return true;
     }

@@ -165,7 +165,7 @@ class FailingMessagesTest {
         create(stream, spec -> spec.maxInFlight(1).maxRetries(0));
         Inbox inbox = node.holding(ConsumerSpec.of("s").prefetch(1).keyAffinity(affinity));
         node.send(3, i -> QueueMessage.of("m" + i).orderingKey(i < 2 ? "slow" : "healthy"));
-        assertThatThrownBy(() -> inbox.last().nack(Refusal.postpone(Duration.ZERO, "")))
+        assertThatThrownBy(() -> inbox.last().nack(Refusal.postpone(Duration.ofDays(2), "")))
                 .hasMessageContaining("1 ms to 1 day");
 
         inbox.acks = true;

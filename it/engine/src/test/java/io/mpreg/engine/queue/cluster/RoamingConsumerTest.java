@@ -72,7 +72,7 @@ class RoamingConsumerTest {
                 ErrorCode.BAD_REQUEST,
                 () ->
                         held.get(1)
-                                .nack(new Refusal(Refusal.Action.RELEASE, Duration.ofDays(1), "")));
+                                .nack(new Refusal(Refusal.Action.RELEASE, Duration.ofDays(2), "")));
         assertThat(lab.await(held.get(1).nack(Refusal.delay(Duration.ofDays(1), "later"))))
                 .isTrue();
         assertThat(lab.await(held.get(2).extend(Duration.ofDays(1)))).isTrue();

@@ -17,6 +17,7 @@ import io.mpreg.client.ClientThreads;
 import io.mpreg.client.FailureRule;
 import io.mpreg.client.Receiver;
 import io.mpreg.client.Receivers;
+import io.mpreg.wire.queue.Postponements;
 import jakarta.ejb.NoSuchEJBException;
 import jakarta.resource.ResourceException;
 import java.net.ConnectException;
@@ -82,7 +83,10 @@ class FailedDeliveriesTest {
 
                     CompletionStage<Boolean> nack(Refusal refusal) {
                         return CompletableFuture.completedFuture(
-                                settled.add(refusal.action().name()));
+                                settled.add(
+                                        Postponements.is(refusal)
+                                                ? "POSTPONE"
+                                                : refusal.action().name()));
                     }
 
                     CompletionStage<Boolean> nack(Refusal refusal, ExceptionText unusedException) {

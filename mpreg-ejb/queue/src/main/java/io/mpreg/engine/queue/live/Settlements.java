@@ -154,8 +154,7 @@ public final class Settlements {
         long delay = Deadlines.millis(QueueArguments.notNegative("delayMs", refusal.delay()));
         if (!Postponements.is(refusal)
                 && delay > 0
-                && (refusal.action() == Refusal.Action.DEAD_LETTER
-                        || refusal.action() == Refusal.Action.RELEASE)) {
+                && refusal.action() == Refusal.Action.DEAD_LETTER) {
             throw MpregRequestException.field(
                     "delayMs", "a delay is not allowed with the action " + refusal.action());
         }
@@ -165,7 +164,7 @@ public final class Settlements {
     /** Returns whether a queue with one order takes back the deliveries behind such a rejection. */
     public static boolean recalls(Refusal refusal) {
         return refusal.action() != Refusal.Action.DEAD_LETTER
-                && refusal.action() != Refusal.Action.RELEASE;
+                && (refusal.action() != Refusal.Action.RELEASE || Postponements.is(refusal));
     }
 
     CompletableFuture<Boolean> reject(
@@ -185,10 +184,7 @@ public final class Settlements {
             return unreadable(delivery, error.substring(UnreadablePayload.REASON.length()));
         }
         if (refusal.action() == Refusal.Action.RELEASE) {
-            return all -> all.release(delivery);
-        }
-        if (refusal.action() == Refusal.Action.POSTPONE) {
-            return all -> all.postpone(delivery, delay, error);
+            return all -> delay > 0 ? all.postpone(delivery, delay, error) : all.release(delivery);
         }
         Optional<String> rollback = Rollbacks.reason(refusal);
         if (rollback.isPresent()) {
@@ -199,7 +195,7 @@ public final class Settlements {
             return all -> all.fail(delivery, rollback.get(), pause, null);
         }
         // A REQUEUE that comes with a delay is treated like DELAY: the redelivery waits for that
-        // delay instead of the queue's backoff. DEAD_LETTER and RELEASE cannot have one, because
+        // delay instead of the queue's backoff. DEAD_LETTER cannot have one, because
         // delay() has rejected that.
         boolean delayed = refusal.action() == Refusal.Action.DELAY || delay > 0;
         long wait = delayed ? delay : Deliveries.DEFAULT_PAUSE;
