@@ -148,6 +148,27 @@ class FunctionsByTopicTest {
     }
 
     @Test
+    void aResultWaitsForTheRefusedOneOfItsKey() {
+        try (TestNode node = start("0.5")) {
+            QueueClient queues = node.client().queues();
+            CopyOptions key = CopyOptions.NONE.orderingKey("k");
+            queues.create(QueueSpec.builder("out").maxDepth(2).build());
+            queues.bind(QueueBinding.of("out", "billed"));
+            List.of("x", "y").forEach(filler -> queues.send("out", filler));
+            node.client().topics().publish(order("a").copies(key));
+            node.advance(Duration.ofMinutes(1));
+
+            queues.purge("out");
+            node.client().topics().publish(order("b").copies(key));
+            node.advance(Duration.ofMinutes(1));
+
+            assertThat(queues.browse("out", 9))
+                    .extracting(one -> one.payload().text())
+                    .containsExactly("\"a\"", "\"b\"");
+        }
+    }
+
+    @Test
     void aFunctionThatIsAwayGetsAllItsCallsByPriority() {
         try (TestNode node = TestNode.start()) {
             List<String> calls = new CopyOnWriteArrayList<>();

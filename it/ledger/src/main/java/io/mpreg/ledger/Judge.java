@@ -14,12 +14,14 @@ record Judge(Tables tables) {
             "SELECT kind, id FROM %s GROUP BY kind, id HAVING COUNT(*) > 1";
     private static final String STRAY =
             "SELECT kind, id FROM %s EXCEPT SELECT kind, id FROM expected";
+
+    // A due time has no ordering key.
     private static final String REORDERED =
             """
     SELECT kind, id FROM (
       SELECT kind, id, LAG(id) OVER (PARTITION BY kind, partner ORDER BY seq) AS previous
       FROM (SELECT kind, partner, id, MIN(seq) AS seq FROM %s GROUP BY kind, partner, id) f
-    ) p WHERE id < previous AND kind NOT IN (%s)
+    ) p WHERE id < previous AND kind <> 'SCHEDULE'
     """;
 
     /**
@@ -49,10 +51,8 @@ record Judge(Tables tables) {
             found.addAll(missing("lost", table, scope));
             found.addAll(tables.violations("doubled " + table, DOUBLED.formatted(table)));
             found.addAll(tables.violations("stray " + table, STRAY.formatted(table)));
-            // Neither a due time nor the result for publishTo has an ordering key.
-            String unordered = table.equals("bookings") ? "'SCHEDULE'" : "'SCHEDULE', 'FUNCTION'";
-            found.addAll(
-                    tables.violations("reordered " + table, REORDERED.formatted(table, unordered)));
+
+            found.addAll(tables.violations("reordered " + table, REORDERED.formatted(table)));
         }
         found.addAll(
                 tables.violations(

@@ -63,7 +63,7 @@ class JudgeTest {
     stray bookings     | STREAM     | 7 | INSERT INTO booked_by_stream VALUES (99, 'STREAM', 7, 1)
     stray receipts     | SCHEDULE   | 7 | INSERT INTO receipts VALUES (99, 'SCHEDULE', 7, 1)
     reordered bookings | FUNCTION   | 1 | UPDATE booked_by_function SET seq = 99 WHERE id = 1
-    reordered receipts | CONSUMER   | 1 | UPDATE receipts SET seq = 99 WHERE kind = 'CONSUMER' AND id = 1
+    reordered receipts | FUNCTION   | 1 | UPDATE receipts SET seq = 99 WHERE kind = 'FUNCTION' AND id = 1
     """)
     void aPlantedFaultIsNamed(String rule, Kind kind, long id, String sql) throws SQLException {
         tables.execute(sql);

@@ -21,6 +21,7 @@ import io.mpreg.api.spi.BeforeBody;
 import io.mpreg.api.spi.Identity;
 import io.mpreg.api.spi.Outage;
 import io.mpreg.api.spi.RootCause;
+import io.mpreg.api.topic.CopyOptions;
 import io.mpreg.api.topic.Publication;
 import io.mpreg.client.FailureRule;
 import io.mpreg.client.Receiver;
@@ -187,6 +188,7 @@ final class FunctionCalls implements FunctionHandler {
                                 Publication.on(topic)
                                         .payload(payload)
                                         .headers(CallScope.inherit(context.headers(), Headers.NONE))
+                                        .copies(CopyOptions.in(context.headers()))
                                         .correlationId(context.correlationId())
                                         .guarantee(Guarantee.AT_LEAST_ONCE));
     }

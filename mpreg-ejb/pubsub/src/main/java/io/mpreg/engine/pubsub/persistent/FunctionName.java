@@ -1,5 +1,6 @@
 package io.mpreg.engine.pubsub.persistent;
 
+import io.mpreg.api.Guarantee;
 import io.mpreg.api.Headers;
 import io.mpreg.api.Priority;
 import io.mpreg.api.queue.Durability;
@@ -189,10 +190,26 @@ record FunctionName(
                                 null,
                                 QueueSubscription.LIVE)
                         .content();
+        // A key of its own, because a result need not wait for later calls.
+        Optional<String> key =
+                CopyOptions.in(result.headers())
+                        .orderingKey()
+                        .map(own -> RESULT + ' ' + own.hashCode());
         // Not EXACTLY_ONCE, because the publication of the result may call this function again.
         return queues.send(
                 name.queue(),
-                new SubscriptionQueues.Entry(result.id(), content, DeliveryTerms.PLAIN),
+                new SubscriptionQueues.Entry(
+                        result.id(),
+                        content,
+                        new DeliveryTerms(
+                                        Guarantee.AT_LEAST_ONCE,
+                                        QueueSubscription.LIVE,
+                                        0,
+                                        DeliveryTerms.NEVER,
+                                        key,
+                                        Optional.empty(),
+                                        1)
+                                .canonical()),
                 SubscriptionQueues.WhenFull.EXCEED);
     }
 }

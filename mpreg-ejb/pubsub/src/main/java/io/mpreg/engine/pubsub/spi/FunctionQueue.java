@@ -76,8 +76,8 @@ public interface FunctionQueue {
     CompletableFuture<?> add(UnifiedMessage call);
 
     /**
-     * Stores a result that cannot be published yet. It takes the place of its call, so no limit
-     * refuses it.
+     * Stores a result for a later publication, behind those with its ordering key. It takes the
+     * place of its call, so no limit refuses it.
      */
     CompletableFuture<?> keep(UnifiedMessage result);
 }

@@ -7,6 +7,9 @@ import io.mpreg.api.Payload;
 import io.mpreg.api.Priority;
 import io.mpreg.api.queue.Refusal;
 import io.mpreg.api.rpc.FunctionSpec;
+import io.mpreg.api.rpc.RpcRequest;
+import io.mpreg.api.topic.CopyOptions;
+import io.mpreg.api.topic.Publication;
 import io.mpreg.engine.gate.Action;
 import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.pubsub.spi.FunctionQueue;
@@ -138,7 +141,11 @@ final class FunctionConsumer implements FunctionQueue.Listener {
                 settle(delivery.ack());
                 return;
             }
-            tried = triggers.requests.tryQueued(call.request(message), call.caller(message));
+            RpcRequest request = call.request(message);
+            tried =
+                    triggers.requests.tryQueued(
+                            request.headers(keyed(request.headers(), message)),
+                            call.caller(message));
         } catch (RuntimeException e) {
             tried = CompletableFuture.failedFuture(e);
         }
@@ -150,6 +157,22 @@ final class FunctionConsumer implements FunctionQueue.Listener {
                         notBegun(message, delivery, OpenRequest.failure(failure));
                     }
                 });
+    }
+
+    /**
+     * Adds the ordering key of a message, for its result. Older editions publish that without one.
+     */
+    private Headers keyed(Headers headers, UnifiedMessage message) {
+        return CopyOptions.in(message.headers())
+                .orderingKey()
+                .filter(key -> retries)
+                .map(
+                        key ->
+                                Publication.on(message.topic().value())
+                                        .headers(headers)
+                                        .copies(CopyOptions.NONE.orderingKey(key))
+                                        .headers())
+                .orElse(headers);
     }
 
     private boolean isForbidden(String topic) {
@@ -279,7 +302,7 @@ final class FunctionConsumer implements FunctionQueue.Listener {
                         to.guarantee(),
                         Priority.NORMAL,
                         value,
-                        to.headers()
+                        keyed(to.headers(), message)
                                 .with(Headers.CORRELATION_ID, TriggerCall.correlationId(message)),
                         message.provenance(),
                         triggers.host.platform().clock().millis(),
@@ -290,25 +313,32 @@ final class FunctionConsumer implements FunctionQueue.Listener {
 
     /**
      * Publishes a result or else keeps it in the queue, so that its refusal never repeats the call.
+     * One with an ordering key always passes the queue, where an earlier one may wait.
      */
     private void handOver(UnifiedMessage result, NodeDelivery delivery) {
-        publish(result)
-                .exceptionallyComposeAsync(
-                        refusal -> queue.keep(result).thenAccept(kept -> {}), triggers.workers)
-                .whenComplete(
-                        (none, failure) -> {
-                            if (failure == null) {
-                                settle(delivery.ack());
-                            } else if (ended
-                                    || delivery.isSettled()
-                                    || triggers.requests.isClosed()) {
-                                settle(delivery.nack(Refusal.release()));
-                            } else {
-                                triggers.workers.after(
-                                        Duration.ofMillis(MIN_WAIT_MS),
-                                        () -> handOver(result, delivery));
-                            }
-                        });
+        CompletionStage<Void> safe =
+                CopyOptions.in(result.headers()).orderingKey().isPresent()
+                        ? keep(result)
+                        : publish(result)
+                                .exceptionallyComposeAsync(
+                                        refusal -> keep(result), triggers.workers);
+        safe.whenComplete(
+                (none, failure) -> {
+                    if (failure == null) {
+                        settle(delivery.ack());
+                    } else if (ended || delivery.isSettled() || triggers.requests.isClosed()) {
+                        settle(delivery.nack(Refusal.release()));
+                    } else {
+                        triggers.workers.after(
+                                Duration.ofMillis(MIN_WAIT_MS), () -> handOver(result, delivery));
+                    }
+                });
+    }
+
+    private CompletionStage<Void> keep(UnifiedMessage result) {
+        return CompletableFuture.completedFuture(result)
+                .thenCompose(queue::keep)
+                .thenAccept(kept -> {});
     }
 
     private CompletionStage<Void> publish(UnifiedMessage result) {
