@@ -46,6 +46,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The Java client acknowledges a guaranteed message when its listener has returned. */
 @Tag("slow")
@@ -306,5 +307,37 @@ class PersistentNameClientTest {
 
         awaitKept(0);
         assertThat(got).endsWith("0", "1");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aSubscriberThatHasLostItsNamePassesNoRejectedMessage(boolean replaced) throws Exception {
+        RemoteMpregClient client = connect(Dialect.BINARY, ClientThreads.own(), Edition.of("0.5"));
+        listen(client).close();
+        publish(0, 5);
+        Subscription first =
+                client.topics()
+                        .<Payload>subscribe(
+                                NAME.id("s"),
+                                Payload.class,
+                                message -> {
+                                    got.add(message.body().text());
+                                    hang.await();
+                                    throw new IllegalStateException("not yet");
+                                });
+        expect(0, 1);
+        if (replaced) {
+            client.topics()
+                    .subscribe(SubscriptionSpec.of("other").id("s"), Payload.class, message -> {});
+        } else {
+            listen(connect(Dialect.BINARY, ClientThreads.own()));
+            expect(0, 5);
+        }
+        hang.countDown();
+        first.ended()
+                .toCompletableFuture()
+                .exceptionally(displaced -> null)
+                .get(TIMEOUT_S, TimeUnit.SECONDS);
+        assertThat(got).isEmpty();
     }
 }

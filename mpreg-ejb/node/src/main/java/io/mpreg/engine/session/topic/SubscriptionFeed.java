@@ -14,6 +14,7 @@ import io.mpreg.wire.text.LogText;
 import io.mpreg.wire.topic.TopicForms;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
+import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -44,6 +45,9 @@ final class SubscriptionFeed extends Recipient implements BatchedListener {
 
     /** Null if the client acknowledges by itself, or there is nothing to acknowledge. */
     private final @Nullable ReadProofs proofs;
+
+    /** The last mark of this feed, or of those that it has replaced. */
+    private final AtomicLong lastMark = new AtomicLong();
 
     private volatile boolean live = true;
 
@@ -127,6 +131,10 @@ final class SubscriptionFeed extends Recipient implements BatchedListener {
         return tag;
     }
 
+    long lastMark() {
+        return lastMark.get();
+    }
+
     boolean isLive() {
         return live;
     }
@@ -193,6 +201,7 @@ final class SubscriptionFeed extends Recipient implements BatchedListener {
         for (int i = 0; i < batch.count(); i++) {
             UnifiedMessage message = batch.get(i);
             if (batch.mark(i) != MessageBatch.NO_MARK) {
+                lastMark.set(batch.mark(i));
                 session.send(new MarkNotice(this, message, batch.mark(i)), false);
             }
             session.push(this, only -> message, 1, batch.isReplayed(i) ? 1 : 0);
@@ -329,6 +338,7 @@ final class SubscriptionFeed extends Recipient implements BatchedListener {
     void replaced(SubscriptionFeed other, Subscription made) {
         successor = new Successor(other, made);
         live = false;
+        other.lastMark.accumulateAndGet(lastMark(), Math::max);
     }
 
     /** The subscription that replaced this one. */

@@ -24,8 +24,8 @@ import io.mpreg.engine.session.core.PendingReply;
 import io.mpreg.engine.session.core.SessionCore;
 import io.mpreg.wire.Fields;
 import io.mpreg.wire.topic.TopicForms;
-import java.util.HashSet;
-import java.util.Set;
+import java.util.HashMap;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** The pub/sub operations of one session, with its subscriptions. */
@@ -43,9 +43,10 @@ public final class TopicOperations {
 
     /**
      * The names whose subscriptions were replaced by others without that name. The outbox has then
-     * discarded single messages, which an acknowledgement of later ones must not end.
+     * discarded single messages, which an acknowledgement of later ones must not end. Each has its
+     * last mark.
      */
-    private final Set<String> abandoned = new HashSet<>(0);
+    private final Map<String, Long> abandoned = new HashMap<>(0);
 
     public TopicOperations(SessionCore session) {
         this.session = session;
@@ -166,10 +167,10 @@ public final class TopicOperations {
         acknowledges |= request.acks() && spec.persistent();
         SubscriptionFeed before = feeds.put(feed);
         if (before != null) {
-            if (before.acknowledges()) {
-                abandoned.add(before.durable());
-            }
             before.replaced(feed, subscription);
+            if (before.acknowledges()) {
+                abandoned.put(before.durable(), before.lastMark());
+            }
         }
         abandoned.remove(feed.durable());
         Runnable confirm =
@@ -220,7 +221,7 @@ public final class TopicOperations {
                     "mark",
                     "this connection has got none; subscribe under a persistent name with acks first");
         }
-        if (!abandoned.contains(ack.durable())) {
+        if (!abandoned.containsKey(ack.durable())) {
             if (ack.rejected().isPresent()) {
                 return new TopicForms.Acknowledged(
                         session.client().reject(ack.durable(), ack.mark(), ack.rejected().get()));
@@ -230,7 +231,8 @@ public final class TopicOperations {
                             error -> session.client().unreadable(ack.durable(), ack.mark(), error));
             session.client().acknowledge(ack.durable(), ack.mark());
         }
-        return new TopicForms.Acknowledged(0);
+        return new TopicForms.Acknowledged(
+                ack.rejected().isPresent() ? abandoned.getOrDefault(ack.durable(), 0L) : 0);
     }
 
     private boolean unsubscribe(String id) {

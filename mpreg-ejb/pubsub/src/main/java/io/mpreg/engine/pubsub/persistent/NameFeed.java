@@ -241,29 +241,30 @@ final class NameFeed implements CooperativeTask {
         releaseIfIdle();
     }
 
-    /**
-     * Rejects the message with a mark, and ends those before it.
-     *
-     * @return the last mark whose message the queue has taken back; 0 for an unknown mark
-     */
-    long reject(long mark, Rejection rejection) {
+    /** Rejects the message with a mark, and ends those before it; false for an unknown mark. */
+    boolean reject(long mark, Rejection rejection) {
         List<NodeDelivery> through;
         synchronized (lock) {
             through = window.removeThrough(mark);
         }
         if (through.isEmpty()) {
-            return 0;
+            return false;
         }
         settle(through.subList(0, through.size() - 1));
         var unused =
                 through.get(through.size() - 1).reject(rejection.refusal(), rejection.exception());
-        long last;
         synchronized (lock) {
-            last = window.dropVoidMarks();
+            window.dropVoidMarks();
         }
         wake();
         releaseIfIdle();
-        return last;
+        return true;
+    }
+
+    long validMarkAfter(long mark) {
+        synchronized (lock) {
+            return window.validMarkAfter(mark);
+        }
     }
 
     /** Gives the message with a mark back to the queue, because the client cannot decode it. */

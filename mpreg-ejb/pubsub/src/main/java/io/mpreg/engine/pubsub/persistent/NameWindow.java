@@ -40,8 +40,6 @@ final class NameWindow {
     /** The credit that the queue has. */
     private int asked;
 
-    private long lastVoidMark;
-
     private NameStart start = NameStart.EMPTY;
 
     /** The deliveries since the start. */
@@ -117,12 +115,20 @@ final class NameWindow {
         marked.add(new Marked(mark, item));
     }
 
-    /** Forgets the first marks whose deliveries have ended, and returns the last such mark ever. */
-    long dropVoidMarks() {
+    /** Forgets the first marks whose deliveries have ended. */
+    void dropVoidMarks() {
         while (!marked.isEmpty() && marked.element().item.delivery.isSettled()) {
-            lastVoidMark = marked.remove().mark;
+            marked.remove();
         }
-        return lastVoidMark;
+    }
+
+    /** Returns the first mark above one whose delivery goes on; the highest number for none. */
+    long validMarkAfter(long mark) {
+        return marked.stream()
+                .filter(one -> one.mark > mark && !one.item.delivery.isSettled())
+                .mapToLong(Marked::mark)
+                .findFirst()
+                .orElse(Long.MAX_VALUE);
     }
 
     Optional<Item> withMark(long mark) {

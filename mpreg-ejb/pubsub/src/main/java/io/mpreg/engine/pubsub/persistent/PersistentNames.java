@@ -360,11 +360,26 @@ public final class PersistentNames implements AutoCloseable {
 
     /** Rejects the message with a mark, and returns the last mark that is void now; 0 for none. */
     public long reject(Caller caller, String durable, long mark, Rejection rejection) {
+        String queue = null;
+        for (NameFeed feed : feeds(caller, durable)) {
+            if (feed.reject(mark, rejection)) {
+                queue = feed.queue();
+            }
+        }
+        // A move or a takeover may have voided the mark and its successors, which no feed knows any
+        // more. So every mark that is given by now is void, up to the first that a feed still has.
+        // The feeds are listed after the count is read, because a new one may give marks meanwhile.
+        long last = shared.marks.get();
+        for (NameFeed feed : queue == null ? feeds(caller, durable) : directory.feeds(queue)) {
+            last = Math.min(last, feed.validMarkAfter(mark) - 1);
+        }
+        return last > mark ? last : 0;
+    }
+
+    private List<NameFeed> feeds(Caller caller, String durable) {
         return directory.of(caller, durable).stream()
                 .flatMap(receiver -> directory.feeds(receiver.queue()).stream())
-                .mapToLong(feed -> feed.reject(mark, rejection))
-                .max()
-                .orElse(0);
+                .toList();
     }
 
     /** Keeps the message with a mark for a subscriber that can decode it. */
