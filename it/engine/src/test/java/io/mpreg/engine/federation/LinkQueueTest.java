@@ -25,6 +25,8 @@ import java.util.function.Consumer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 @Tag("slow")
 class LinkQueueTest extends FederationFixture {
@@ -281,5 +283,29 @@ class LinkQueueTest extends FederationFixture {
         assertThat(world.link("b", "a").node()).isEqualTo("a-2");
         world.node("a-1").stay();
         world.until(() -> world.link("b", "a").node().equals("a-1"));
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"AT_LEAST_ONCE", "BROADCAST"})
+    void aFullOnwardLinkRefusesAnArrivalBeforeAnyoneHasIt(Guarantee guarantee) {
+        MpregClient a = start("a", "b", QUAKES.to("b"));
+        world.start(
+                "b",
+                with(
+                        SimulatedFederation.linked("a c", QUAKES.to("c")),
+                        FederationMode.EXPLICIT_BRIDGING,
+                        true,
+                        2,
+                        1 << 20));
+        List<Integer> heard = subscribe("b", "quakes.#");
+        upTo(5).forEach(i -> a.topics().publish(sure(i).guarantee(guarantee)));
+        // The window of the deduplication passes meanwhile.
+        world.advance(400_000);
+        assertThat(heard).isEqualTo(upTo(2));
+
+        start("c", "b");
+        List<Integer> beyond = subscribe("c", "quakes.#");
+        world.until(() -> queued("a", "b") + queued("b", "c") == 0);
+        assertThat(List.of(heard, beyond)).containsOnly(upTo(5));
     }
 }

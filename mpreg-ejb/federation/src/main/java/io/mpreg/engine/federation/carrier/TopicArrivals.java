@@ -48,7 +48,10 @@ public final class TopicArrivals {
         Publication publication = publication(envelope, ForeignIdentity.inbound(envelope));
         return carrier.onward(
                 envelope,
-                clients.of(envelope.source()).publishAsync(publication).toCompletableFuture());
+                () ->
+                        clients.of(envelope.source())
+                                .publishAsync(publication)
+                                .toCompletableFuture());
     }
 
     /**
@@ -70,7 +73,12 @@ public final class TopicArrivals {
             var unused = burst.end();
         }
         for (int i = 0; i < run.size(); i++) {
-            outcomes.accept(run.get(i), carrier.onward(run.get(i), published.get(i)));
+            CompletableFuture<?> here = published.get(i);
+            outcomes.accept(
+                    run.get(i),
+                    here.isCompletedExceptionally()
+                            ? here
+                            : carrier.onward(run.get(i), () -> here));
         }
     }
 

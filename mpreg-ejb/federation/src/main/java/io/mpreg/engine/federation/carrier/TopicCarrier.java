@@ -33,6 +33,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -289,18 +290,19 @@ public final class TopicCarrier implements PublicationExport {
         return made;
     }
 
-    /** Forwards an arrival by this cluster's rules, unless it was refused here. */
-    CompletionStage<?> onward(Envelope envelope, CompletableFuture<?> here) {
+    /**
+     * Publishes an arrival here, and then forwards it by this cluster's rules unless it was
+     * refused. A full link queue refuses it first, because its source will repeat it.
+     */
+    CompletionStage<?> onward(Envelope envelope, Supplier<CompletableFuture<?>> publishHere) {
         List<Export> all = exports(envelope.message().name());
-        return all.isEmpty()
-                        || here.isCompletedExceptionally()
-                        || envelope.message().covered().contains(envelope.source())
-                ? here
-                : forwardArrival(envelope, all, here);
+        return all.isEmpty() || envelope.message().covered().contains(envelope.source())
+                ? publishHere.get()
+                : forwardArrival(envelope, all, publishHere);
     }
 
     private CompletionStage<?> forwardArrival(
-            Envelope envelope, List<Export> all, CompletableFuture<?> here) {
+            Envelope envelope, List<Export> all, Supplier<CompletableFuture<?>> publishHere) {
         FederationMessage message = envelope.message();
         List<String> path = envelope.path();
         List<Export> open =
@@ -311,7 +313,7 @@ public final class TopicCarrier implements PublicationExport {
                                                 && !message.covered().contains(export.cluster()))
                         .toList();
         if (open.isEmpty()) {
-            return here;
+            return publishHere.get();
         }
         TopicName topic = TopicName.of(message.name());
         List<Target> targets =
@@ -327,7 +329,17 @@ public final class TopicCarrier implements PublicationExport {
                                                 message.priority(),
                                                 message.guarantee()))
                         .toList();
-        CompletableFuture<?> stored = here;
+        if (message.guarantee() != Guarantee.FIRE_AND_FORGET) {
+            try {
+                chosen.forEach(export -> queues.checkRoom(export.cluster()));
+            } catch (MpregException e) {
+                return CompletableFuture.failedFuture(e);
+            }
+        }
+        CompletableFuture<?> stored = publishHere.get();
+        if (stored.isCompletedExceptionally()) {
+            return stored;
+        }
         for (Export export : chosen) {
             FederationMessage onward =
                     new FederationMessage(
@@ -346,7 +358,7 @@ public final class TopicCarrier implements PublicationExport {
                 send(export, onward, chosen.size() > 1);
                 continue;
             }
-            CompletableFuture<?> write = queues.store(export, onward, chosen.size() > 1, false);
+            CompletableFuture<?> write = queues.store(export, onward, chosen.size() > 1, true);
             if (write.isCompletedExceptionally()) {
                 return write;
             }
