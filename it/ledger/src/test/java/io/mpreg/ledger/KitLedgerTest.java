@@ -39,7 +39,7 @@ class KitLedgerTest {
         pool = KitSite.pool(database.database());
     }
 
-    private static int freePort() throws IOException {
+    static int freePort() throws IOException {
         try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             return socket.getLocalPort();
         }

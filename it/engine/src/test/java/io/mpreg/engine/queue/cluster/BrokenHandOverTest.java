@@ -94,4 +94,31 @@ class BrokenHandOverTest {
             assertThat(apart.waiting("b", "q")).containsExactlyInAnyOrder(1, 2);
         }
     }
+
+    /** The inbox recognises a message by its queue, epoch and id. */
+    @Test
+    void theCopiesThatABrokenMergeDoublesHaveOneIdentity() {
+        try (OwnerSteps apart = OwnerSteps.serving()) {
+            apart.isolate("c");
+            apart.create("a", "q");
+            Ulid id = apart.send("c", "q", 0, 1).get(0).messageId();
+            apart.network().heal();
+            for (int i = 0; i < 100_000 && apart.waiting("a", "q").isEmpty(); i++) {
+                apart.advance(Duration.ofNanos(100_000));
+            }
+            apart.kill("c");
+            apart.lose("a");
+            apart.rejoin("a");
+            List<List<Object>> got = new ArrayList<>();
+            apart.at("b")
+                    .<Integer>consume(
+                            ConsumerSpec.of("q").autoAck(true),
+                            Integer.class,
+                            one -> got.add(List.of(one.queue(), one.epoch(), one.messageId())));
+            apart.pass(5_000);
+            apart.rejoin("c");
+            apart.pass(5_000);
+            assertThat(got).hasSize(2).containsOnly(List.of("q", 0L, id));
+        }
+    }
 }
