@@ -58,6 +58,19 @@ public final class MemoryAccount {
         return fits;
     }
 
+    /** Returns whether bytes would fit now, and books nothing. */
+    public boolean hasRoom(long bytes) {
+        if (budget.used() + bytes <= ceiling) {
+            return true;
+        }
+        // Only a reservation makes the budget reclaim memory.
+        boolean fits = reserve(bytes);
+        if (fits) {
+            release(bytes);
+        }
+        return fits;
+    }
+
     /** Books bytes even if they exceed the budget. */
     public void add(long bytes) {
         // Book the account first: the budget may start a reclaim, which reads it.

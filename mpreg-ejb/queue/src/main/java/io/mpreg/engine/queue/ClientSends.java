@@ -4,6 +4,7 @@ import io.mpreg.api.Correlation;
 import io.mpreg.api.Headers;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.MpregLimitException;
+import io.mpreg.api.Payload;
 import io.mpreg.api.Ulid;
 import io.mpreg.api.queue.QueueMessage;
 import io.mpreg.api.queue.RoutedReceipt;
@@ -31,6 +32,7 @@ import io.mpreg.engine.queue.spi.client.OrderedSends;
 import io.mpreg.engine.route.UnifiedMessage;
 import io.mpreg.engine.topic.TopicName;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -120,7 +122,8 @@ final class ClientSends {
     }
 
     void checkRoom(String queue, QueueMessage copy) {
-        checkRoom(queue, copy, context.encode(copy.payload()).size(), () -> checked(copy));
+        Payload encoded = (Payload) Objects.requireNonNull(copy.payload());
+        checkRoom(queue, copy, encoded.size(), () -> checked(copy));
     }
 
     /* A temporary queue ends if it is full, and an arrival waits in a holding queue. */

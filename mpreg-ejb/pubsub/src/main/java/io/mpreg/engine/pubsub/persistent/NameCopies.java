@@ -42,8 +42,7 @@ public final class NameCopies {
         this.directory = directory;
     }
 
-    /** Returns the names that want a message. */
-    public List<NameReceiver> receivers(UnifiedMessage message) {
+    private List<Target> candidates(UnifiedMessage message) {
         if (directory.all().isEmpty()) {
             return List.of();
         }
@@ -52,8 +51,13 @@ public final class NameCopies {
                 message.targetCluster().isEmpty()
                         ? shared.router.prepare(message.topic(), message.priority())
                         : shared.router.route(message).index();
+        return index.candidates(message.priority(), message.headers());
+    }
+
+    /** Returns the names that want a message. */
+    public List<NameReceiver> receivers(UnifiedMessage message) {
         List<NameReceiver> names = new ArrayList<>();
-        for (Target target : index.candidates(message.priority(), message.headers())) {
+        for (Target target : candidates(message)) {
             if (target.interest() instanceof NameReceiver name && name.wants(message)) {
                 names.add(name);
             }
@@ -63,7 +67,10 @@ public final class NameCopies {
 
     /** Records the refusal of each name that is known to be full, and may not miss a message. */
     public void checkRoom(UnifiedMessage message, StorageOutcomes refusals) {
-        for (NameReceiver name : receivers(message)) {
+        for (Target target : candidates(message)) {
+            if (!(target.interest() instanceof NameReceiver name && name.wants(message))) {
+                continue;
+            }
             MpregException refusal = refusal(name, message);
             if (refusal != null
                     && !(refusal.code() == ErrorCode.LIMIT_REACHED && directory.mayMiss(name))) {

@@ -141,8 +141,7 @@ public final class GuaranteedPublisher {
         if (shipment != null && message.targetCluster().isPresent()) {
             outcomes.exclude(queue -> true);
         }
-        List<String> bound =
-                queues.isEmpty() ? List.of() : List.copyOf(bound(message, outcomes::excludes));
+        List<String> bound = queues.isEmpty() ? List.of() : bound(message, outcomes::excludes);
         boolean arrival = publisher.isArrival(context.caller());
         QueueMessage copy = bound.isEmpty() ? null : copy(publication, message, arrival);
         if (arrival) {
@@ -301,18 +300,21 @@ public final class GuaranteedPublisher {
     }
 
     /** Returns the names of the queues whose bindings match. */
-    private Set<String> bound(UnifiedMessage message, Predicate<String> denied) {
+    private List<String> bound(UnifiedMessage message, Predicate<String> denied) {
+        List<Target> targets = shared.router.route(message.withKind(MessageKind.QUEUE)).targets();
+        if (targets.isEmpty()) {
+            return List.of();
+        }
         Set<String> queues = new LinkedHashSet<>();
-        for (Target target : shared.router.route(message.withKind(MessageKind.QUEUE)).targets()) {
+        for (Target target : targets) {
             Interest interest = target.interest();
             if (interest.kind() == InterestKind.QUEUE_BINDING
                     && !denied.test(interest.id())
                     && interest.selects(message)) {
-
                 queues.add(interest.id());
             }
         }
-        return queues;
+        return List.copyOf(queues);
     }
 
     /**

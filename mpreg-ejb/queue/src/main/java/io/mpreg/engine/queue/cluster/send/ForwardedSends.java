@@ -129,17 +129,13 @@ public final class ForwardedSends {
         }
         if (served != null && !served.writer().hasRoom(size)) {
             served.writer().checkRoom(send.get());
-        } else if (owner != null) {
+        } else if (served == null && owner != null) {
             full.check(owner, queue, send);
         }
     }
 
     private boolean hasMemory(String queue, int bytes) {
-        if (!hasShare(queue) || !context.memory().reserve(bytes)) {
-            return false;
-        }
-        context.memory().release(bytes);
-        return true;
+        return hasShare(queue) && context.memory().hasRoom(bytes);
     }
 
     /* Sends for queues without an owner leave half of the memory to those that can go on. */

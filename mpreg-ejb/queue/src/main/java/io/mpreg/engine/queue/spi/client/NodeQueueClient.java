@@ -74,7 +74,8 @@ public interface NodeQueueClient extends QueueClient {
     CompletionStage<Optional<Ulid>> dropOldest(String queue, List<Ulid> spared);
 
     /**
-     * Throws if this node knows that a queue would refuse the copy of a fan-out. It does not block.
+     * Throws if this node knows that a queue would refuse the encoded copy of a fan-out. It does
+     * not block.
      */
     void checkRoom(String queue, QueueMessage copy);
 
