@@ -45,6 +45,7 @@ public record QueueSystem(QueueEngine engine, QueueStore store, ReplicaDisk repl
                                 node.cluster().map(cluster -> membership(node, cluster, disk))));
         node.gate().findQueuePatternsBy(engine::patternsOf);
         monitor.gauge("queue.leftOut", engine::leftOut);
+        monitor.gauge("queue.beyondLimits", engine::beyondLimits);
         monitor.activities().add(MpregSystem.QUEUE, engine::activities);
         if (store instanceof JournalStore journal) {
             registerGauges(monitor, journal);

@@ -19,7 +19,6 @@ import io.mpreg.engine.queue.live.QueueArguments;
 import io.mpreg.engine.queue.live.QueueContext;
 import io.mpreg.engine.queue.live.QueueSend;
 import io.mpreg.engine.queue.live.SendTerms;
-import io.mpreg.engine.queue.spi.DeliveryTerms;
 import io.mpreg.engine.queue.spi.MessageContent;
 import io.mpreg.engine.queue.spi.QueueEngineSettings;
 import io.mpreg.engine.queue.spi.SendOrigin;
@@ -79,9 +78,6 @@ public final class DeferredSends {
         private MessageContent content;
         private final boolean restored;
 
-        /** True for the copy of a fan-out, which its queue takes even if it is full by then. */
-        private final boolean admitted;
-
         /** True for the copy of a temporary queue, which looks for room only in the commit. */
         private final boolean additional;
 
@@ -95,7 +91,6 @@ public final class DeferredSends {
             this.restored = restored;
             this.additional = copy && TemporaryQueue.isTemporary(name);
             this.name = name;
-            this.admitted = (copy && !additional) || isForName();
             this.message = message;
             this.content = content(message);
         }
@@ -266,7 +261,7 @@ public final class DeferredSends {
 
     private Reservation reserveRoom(String queue, QueueMessage given, boolean copy) {
         QueueMessage message = withDefaults(queue, given);
-        DeliveryTerms terms = SendTerms.of(message, shared);
+        SendTerms.of(message, shared);
         Reservation reservation = new Reservation(queue, message, false, copy);
         if (reservation.additional) {
             return reservation;
@@ -287,15 +282,6 @@ public final class DeferredSends {
         }
         try {
             placement.parking().checkRoom(queue);
-            if (copy && !destination.name().equals(queue)) {
-                placement.checkRoom(
-                        queue,
-                        reservation.size(),
-                        true,
-                        () ->
-                                new QueueSend(
-                                        reservation.messageId(), reservation.content, terms, true));
-            }
             if (message.topic().isEmpty()) {
                 destination.writer().checkGuarantee(message.guarantee());
             }
@@ -474,7 +460,10 @@ public final class DeferredSends {
                     Parking.wrap(
                             reservation.additional ? send.asAdditional() : send,
                             reservation.firstSender,
-                            reservation.admitted);
+                            reservation.isForName());
+        }
+        if (reservation.queue == null && send.terms().guarantee() != Guarantee.FIRE_AND_FORGET) {
+            queue.writer().countIfFull(send.content().size());
         }
         reservation.take(queue, send.content().size(), true);
         return new AtomicSends.Member(

@@ -368,6 +368,11 @@ public final class QueueEngine implements AutoCloseable {
         return topics.leftOut();
     }
 
+    /** Returns the number of messages that full queues have taken. */
+    public long beyondLimits() {
+        return served.shared().beyondLimits.sum();
+    }
+
     /** Reports the deliveries that consumers of this node's queues have and have not settled. */
     public void activities(Consumer<Activity> sink) {
         served.all().forEach(queue -> queue.activities(sink));

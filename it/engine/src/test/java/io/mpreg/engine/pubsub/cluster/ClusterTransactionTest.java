@@ -1,7 +1,6 @@
 package io.mpreg.engine.pubsub.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.mpreg.api.Guarantee;
 import io.mpreg.api.Ulid;
@@ -14,6 +13,7 @@ import io.mpreg.api.transaction.DeferredOperation;
 import io.mpreg.api.transaction.DeferredOperations;
 import io.mpreg.api.transaction.TransactionClient;
 import java.time.Clock;
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -84,16 +84,15 @@ class ClusterTransactionTest extends ThreeNodes {
     }
 
     @Test
-    void aQueueOfAnotherNodeThatHasJustFilledTakesItsCopyAndRefusesTheNext() {
+    void aFullQueueOfAnotherNodeGetsItsCopyWhenItHasRoom() {
         Heard heard = listen("c", "t");
         QueueClient far = bind("b", "far");
         far.configure(QueueSpec.builder("far").maxDepth(1).build());
         far.send("far", 0);
         assertThat(at("a").commit(prepare(1, Guarantee.EXACTLY_ONCE))).isTrue();
-        assertThatThrownBy(() -> prepare(2, Guarantee.EXACTLY_ONCE))
-                .hasMessageContaining("capacity of 1");
-        settle();
-        assertThat(far.browse("far", 9)).hasSize(2);
+        far.purge("far");
+        nodes.advance(Duration.ofSeconds(5));
+        assertThat(far.browse("far", 9)).hasSize(1);
         assertThat(heard.numbers()).containsExactly(1);
     }
 }

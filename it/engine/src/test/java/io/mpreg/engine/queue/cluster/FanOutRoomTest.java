@@ -55,6 +55,8 @@ class FanOutRoomTest {
         OwnerSteps.fails(ErrorCode.LIMIT_REACHED, () -> lab.await(publish(9)));
         assertThat(List.of(lab.waiting("b", "near"), lab.waiting("b", "far")))
                 .containsOnly(OwnerSteps.numbers(0, 9));
+        assertThat(lab.client(lab.owner("b", "far")).monitor().metrics())
+                .containsEntry("queue.beyondLimits", 7L);
     }
 
     @Test

@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.LongAdder;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -69,6 +70,9 @@ public final class QueueContext {
     /** The bytes that were read ahead and are not delivered yet. */
     public final BoundedCounter readAhead;
 
+    /** The messages that full queues have taken. */
+    public final LongAdder beyondLimits;
+
     /**
      * True once the node stops. A listener that throws from then on may have been refused by it.
      */
@@ -114,6 +118,7 @@ public final class QueueContext {
         this.suspects = new SuspectTurns();
         this.journalBytes = store::maxBytes;
         this.stopping = new AtomicBoolean();
+        this.beyondLimits = new LongAdder();
         this.workers = new Scheduler(platform.workers(), platform, stopping::get);
         this.watchers = new CopyOnWriteArrayList<>();
         this.takeOverWatchers = new CopyOnWriteArrayList<>();
@@ -144,6 +149,7 @@ public final class QueueContext {
         this.journalBytes = own.journalBytes;
         this.largeCursors = own.largeCursors;
         this.stopping = own.stopping;
+        this.beyondLimits = own.beyondLimits;
         this.memory = own.memory;
         this.account = own.account;
         this.contentMemory = own.contentMemory;

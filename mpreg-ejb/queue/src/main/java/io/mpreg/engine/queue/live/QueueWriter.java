@@ -250,6 +250,9 @@ public final class QueueWriter {
                 return first.outcome().thenApply(sent -> duplicate(message, first));
             }
         }
+        if (beyondLimits) {
+            countIfFull(pending.size);
+        }
         try {
             if (subscription != null) {
                 subscription.admit(pending, beyondLimits);
@@ -468,6 +471,15 @@ public final class QueueWriter {
                 false,
                 false,
                 original.offset());
+    }
+
+    /** Counts a message that is about to be stored, if it exceeds the limits. */
+    public void countIfFull(int size) {
+        if (!hasRoom(size)
+                && (queue.subscription().isEmpty()
+                        || queue.call(s -> s.subscription().isFullOfGuaranteed()))) {
+            shared.beyondLimits.increment();
+        }
     }
 
     /** Takes the capacity of a message even beyond the limits. */

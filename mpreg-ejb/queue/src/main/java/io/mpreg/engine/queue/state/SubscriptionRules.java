@@ -141,8 +141,7 @@ public final class SubscriptionRules {
                         ? terms.onSlow() == SlowConsumerPolicy.BLOCK
                                 && hasConsumer()
                                 && isBeyondLimits(messages() + 1, bytes())
-                        : messages() - unguaranteed >= limits.messages()
-                                || bytes() - unguaranteedBytes >= limits.bytes();
+                        : isFullOfGuaranteed();
         if (full && QueueKind.of(queue) == QueueKind.AWAITED_EVENTS && !hasConsumer()) {
             throw MpregLimitException.refusal(
                     "queue '"
@@ -165,6 +164,12 @@ public final class SubscriptionRules {
                     limits.messages(),
                     RETRY_AFTER_MS);
         }
+    }
+
+    /** Returns whether the guaranteed messages alone fill the queue. */
+    public boolean isFullOfGuaranteed() {
+        return messages() - unguaranteed >= terms.limits().messages()
+                || bytes() - unguaranteedBytes >= terms.limits().bytes();
     }
 
     /** Returns the copy behind which all others wait. */
@@ -273,8 +278,11 @@ public final class SubscriptionRules {
         if (!hasConsumer()) {
             return messages > limits.messages() || bytes >= limits.bytes();
         }
-        return messages - Math.max(limits.messages(), backlog) > limits.buffer()
-                || bytes - Math.max(limits.bytes(), backlogBytes) >= limits.bufferBytes();
+        // Guaranteed messages that were admitted beyond the limits take nothing from the buffer.
+        long kept = Math.max(limits.messages(), messages() - unguaranteed);
+        long keptBytes = Math.max(limits.bytes(), bytes() - unguaranteedBytes);
+        return messages - Math.max(kept, backlog) > limits.buffer()
+                || bytes - Math.max(keptBytes, backlogBytes) >= limits.bufferBytes();
     }
 
     private boolean isBeyondBuffer(Copy arriving) {

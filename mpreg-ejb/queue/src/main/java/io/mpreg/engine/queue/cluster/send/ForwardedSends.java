@@ -124,9 +124,7 @@ public final class ForwardedSends {
             refused.increment();
             throw location.refusal(queue, false);
         }
-        if (parking.isAhead(queue)) {
-            parking.checkRoom(queue);
-        }
+        parking.checkRoom(queue);
         if (served != null && !served.writer().hasRoom(size)) {
             served.writer().checkRoom(send.get());
         } else if (served == null && owner != null) {

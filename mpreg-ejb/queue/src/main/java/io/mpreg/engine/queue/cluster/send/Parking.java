@@ -78,7 +78,7 @@ public final class Parking implements ParkedSends {
      * Returns a send in the form in which a parking queue stores it.
      *
      * @param firstSender the node that may have sent it already
-     * @param admitted true for the copy of a fan-out, which even a full queue takes
+     * @param admitted true if even a full queue takes it
      */
     public static QueueSend wrap(QueueSend send, Optional<String> firstSender, boolean admitted) {
         return wrap(new SendBatch.Item(send, firstSender.isPresent(), firstSender, admitted));
