@@ -41,6 +41,7 @@ public final class Receivers implements AutoCloseable {
 
     private final Set<Receiver> all = ConcurrentHashMap.newKeySet();
 
+    private final Set<String> durable = ConcurrentHashMap.newKeySet();
     private volatile @Nullable ClientThreads clock;
     private volatile long silentUntil = Long.MIN_VALUE;
 
@@ -61,6 +62,25 @@ public final class Receivers implements AutoCloseable {
         all.add(added);
         reportIfDue();
         return added;
+    }
+
+    /**
+     * Adds a durable receiver of an adapter, before the application starts and declares them all.
+     *
+     * @param entry as for {@link io.mpreg.api.spi.ApplicationDeclarer#declareReceivers}
+     * @since 0.5
+     */
+    public void addDurable(String entry) {
+        durable.add(entry);
+    }
+
+    /**
+     * Returns the entries of {@link #addDurable}.
+     *
+     * @since 0.5
+     */
+    public Set<String> durable() {
+        return Set.copyOf(durable);
     }
 
     /** Measures the times of the receivers from now on, also if they are never reported. */

@@ -70,6 +70,11 @@ final class Channels {
     Publisher<Message<?>> incoming(Config config) {
         IncomingSettings settings = IncomingSettings.read(config, payloadTypes);
         String channel = Attributes.incoming(config).channel();
+        if (settings.origin() instanceof IncomingSettings.FromQueue from) {
+            // Both servers wire the channels while they validate the deployment, before it starts.
+            receivers.addDurable(
+                    "group " + from.consumer().queue() + " " + from.consumer().group().orElse(""));
+        }
         return subscriber -> {
             Objects.requireNonNull(subscriber, "subscriber");
             Receiver receiver =

@@ -10,6 +10,7 @@ import io.mpreg.api.schedule.ScheduleClient;
 import io.mpreg.api.spi.ApplicationDeclarer;
 import io.mpreg.engine.cluster.spi.ReleaseLevel;
 import io.mpreg.engine.registry.RegistrySteps;
+import io.mpreg.wire.name.ArchiveName;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -41,7 +42,9 @@ class DeclaringApplicationsTest {
                                         Edition.of("0.5")))
                         .schedules();
         Runnable stop =
-                ((ApplicationDeclarer) client).declareReceivers(application, List.of(receivers));
+                ((ApplicationDeclarer) client)
+                        .declareReceivers(
+                                ArchiveName.withoutVersion(application), List.of(receivers));
         lab.pass(100);
         return stop;
     }

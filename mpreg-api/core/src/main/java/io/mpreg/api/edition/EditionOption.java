@@ -52,9 +52,10 @@ public enum EditionOption {
     LONG_RETRIES(false, false, false, true),
 
     /**
-     * The persistent names, consumer groups and functions by topic of annotated methods stay while
-     * their application is away, and become orphans when it runs without them. If false, they are
-     * treated like those that code registers.
+     * The persistent names, consumer groups and functions by topic of annotated methods and
+     * channels, and the durable subscriptions of message-driven beans, stay while their application
+     * is away, and become orphans when it runs without them. If false, they are treated like those
+     * that code registers.
      */
     DECLARED_RECEIVERS(false, false, false, true),
 

@@ -4,6 +4,7 @@ import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregClient;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.edition.Edition;
+import io.mpreg.api.edition.EditionOption;
 import io.mpreg.api.spi.NodeRegistry;
 import io.mpreg.client.Receiver;
 import io.mpreg.client.Receivers;
@@ -21,6 +22,7 @@ import jakarta.jms.MessageListener;
 import jakarta.resource.spi.endpoint.MessageEndpointFactory;
 import java.lang.reflect.Method;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
@@ -104,6 +106,45 @@ final class Activation {
                 place.application().isEmpty() ? login.application() : place.application(),
                 scope.threads().forClient(),
                 this::clientForReport);
+    }
+
+    /** Returns its part of its application's declaration; empty if that makes none. */
+    Optional<DeclaredBeans.Part> declaration() {
+        Edition edition = scope.edition().get();
+        if (!edition.has(EditionOption.DECLARED_RECEIVERS) || place.application().isEmpty()) {
+            return Optional.empty();
+        }
+        String application = place.application();
+        try {
+            return Optional.of(
+                    new DeclaredBeans.Part(
+                            application,
+                            edition.has(EditionOption.VERSIONLESS_NAME)
+                                    ? BeanName.withoutVersion(application)
+                                    : application,
+                            bean.login(),
+                            durableQueues()));
+        } catch (JMSException wrongName) {
+            // The attempt to open its consumer reports that.
+            return Optional.empty();
+        }
+    }
+
+    /* A plain queue is left out: as the orphan of an inactive bean, it would drop direct sends. */
+    private List<String> durableQueues() throws JMSException {
+        if (!destination.isTopic() || !kind.durable() || destination.isTemporary()) {
+            return List.of();
+        }
+        Sources sources = new Sources(scope, settings.text("clientId"));
+        String selector = settings.text("messageSelector");
+        // Only the node can tell whether the bean has inherited the subscription of its class.
+        return hasDefaultSubscription()
+                ? List.of(
+                        sources.durableQueue(destination, name, selector),
+                        sources.durableQueue(destination, place.subscription(), selector))
+                : List.of(
+                        sources.durableQueue(
+                                destination, settings.text("subscriptionName"), selector));
     }
 
     /**

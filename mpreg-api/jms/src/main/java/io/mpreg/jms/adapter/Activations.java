@@ -29,12 +29,17 @@ final class Activations {
     private static final Duration DEPLOYMENT = Duration.ofSeconds(2);
 
     private final Map<Key, Activation> active = new ConcurrentHashMap<>();
+    private final DeclaredBeans declared;
 
     /** The node that all beans have tried; weak, so that a stopped one can be unloaded. */
     private volatile WeakReference<MpregNode> tried = new WeakReference<>(null);
 
     /** The last attempt that has taken longer than that. Until it ends, no deployment waits. */
     private volatile CompletableFuture<?> stalled = CompletableFuture.completedFuture(true);
+
+    Activations(DeclaredBeans declared) {
+        this.declared = declared;
+    }
 
     /**
      * Begins the deliveries to a bean.
@@ -52,6 +57,14 @@ final class Activations {
                             + " in one module would share the messages of one subscription; give each a name");
         }
         active.put(new Key(endpoints, spec), activation);
+        activation
+                .declaration()
+                .ifPresent(
+                        part ->
+                                declared.add(
+                                        activation,
+                                        endpoints.getEndpointClass().getClassLoader(),
+                                        part));
         tried = new WeakReference<>(null);
         CompletableFuture<Optional<JMSException>> attempt = activation.open();
         if (!stalled.isDone()) {
@@ -83,7 +96,11 @@ final class Activations {
     void remove(MessageEndpointFactory endpoints, ActivationSpec spec) {
         Activation activation = active.remove(new Key(endpoints, spec));
         if (activation != null) {
-            activation.close();
+            try {
+                activation.close();
+            } finally {
+                declared.remove(activation);
+            }
         }
     }
 

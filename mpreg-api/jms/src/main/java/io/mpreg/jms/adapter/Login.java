@@ -4,6 +4,10 @@ import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.spi.Identity;
 import io.mpreg.client.RemoteOptions;
+import io.mpreg.jms.link.ConnectionThreads;
+import io.mpreg.jms.link.LocalLink;
+import io.mpreg.jms.link.NodeLink;
+import io.mpreg.jms.link.OwnedClient;
 import jakarta.resource.spi.ConnectionRequestInfo;
 import java.io.Serializable;
 import java.util.Arrays;
@@ -80,6 +84,13 @@ record Login(
 
     RemoteOptions remote() {
         return RemoteOptions.to(urls.split(",", -1)).application(application);
+    }
+
+    /** Opens a link with a client of its own. It waits for a remote node. */
+    NodeLink connect(ConnectionThreads threads) {
+        return isLocal()
+                ? new LocalLink(application, actsAs())
+                : OwnedClient.remote(remote(), user.isEmpty() ? null : user, password, threads);
     }
 
     Identity actsAs() {

@@ -42,11 +42,12 @@ public final class MpregResourceAdapter extends AdapterProperties implements Res
         } catch (MpregException e) {
             throw new ResourceAdapterInternalException(JmsErrors.of(e).getMessage(), e);
         }
+        SharedClients clients = new SharedClients();
         running =
                 new Running(
-                        new SharedClients(),
+                        clients,
                         new CurrentTransaction(server.getTransactionSynchronizationRegistry()),
-                        new Activations(),
+                        new Activations(new DeclaredBeans(clients.threads())),
                         new ConcurrentHashMap<>());
     }
 

@@ -8,7 +8,6 @@ import io.mpreg.jms.link.ConnectionScope;
 import io.mpreg.jms.link.ConnectionThreads;
 import io.mpreg.jms.link.LocalLink;
 import io.mpreg.jms.link.NodeLink;
-import io.mpreg.jms.link.OwnedClient;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -60,6 +59,10 @@ final class SharedClients {
         Handle handle = new Handle(shared, user);
         shared.handles++;
         return shared.scope.sibling(handle, options);
+    }
+
+    ConnectionThreads threads() {
+        return threads;
     }
 
     static MpregException stopped() {
@@ -137,8 +140,7 @@ final class SharedClients {
 
         /* Without a lock, so that the waits of several callers for an absent node do not add up. */
         private NodeLink connect() {
-            String user = login.user().isEmpty() ? null : login.user();
-            NodeLink made = OwnedClient.remote(login.remote(), user, login.password(), threads);
+            NodeLink made = login.connect(threads);
             NodeLink other = remote.compareAndExchange(null, made);
             if (other != null || ended) {
                 made.close();

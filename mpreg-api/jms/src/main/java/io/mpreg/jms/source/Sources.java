@@ -152,6 +152,12 @@ public final class Sources {
         return own;
     }
 
+    /** Returns the queue of a shared durable subscription, without a request to the node. */
+    public String durableQueue(MpregDestination topic, String name, String selector)
+            throws JMSException {
+        return named(true, name).queue(true, interest(topic, selector, false));
+    }
+
     /** Deletes a durable subscription. */
     public void unsubscribe(String name) throws JMSException {
         named(true, name).unsubscribe(scope.client());

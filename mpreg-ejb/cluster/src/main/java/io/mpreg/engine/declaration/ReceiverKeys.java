@@ -65,10 +65,11 @@ public final class ReceiverKeys {
             throw MpregRequestException.field(
                     "application", "it must have 1 to " + MAX_LENGTH + " characters");
         }
+        // A resource adapter speaks for several applications, under its own name.
         String name =
                 by.origin() == Caller.Origin.REMOTE
                         ? claimed
-                        : by.baseName().orElse(by.application());
+                        : by.baseName().orElse(by.application()) + " " + claimed;
         return by.origin() + " " + by.principal().length() + " " + by.principal() + " " + name;
     }
 }

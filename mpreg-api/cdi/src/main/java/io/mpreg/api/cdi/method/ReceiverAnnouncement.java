@@ -4,15 +4,19 @@ import io.mpreg.api.Registration;
 import io.mpreg.api.cdi.node.TrackedRegistration;
 import io.mpreg.api.spi.ApplicationDeclarer;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
 
 /** The statement to a node that an instance of the application runs with some durable receivers. */
 record ReceiverAnnouncement(Runnable withdraw) implements Registration {
 
     static TrackedRegistration<Registration> tracked(
-            String application, List<ServedMethod> methods) {
+            String application, List<ServedMethod> methods, Set<String> ofAdapters) {
         List<String> receivers =
-                methods.stream()
-                        .flatMap(method -> method.durableReceiver().stream())
+                Stream.concat(
+                                methods.stream()
+                                        .flatMap(method -> method.durableReceiver().stream()),
+                                ofAdapters.stream())
                         .distinct()
                         .sorted()
                         .toList();

@@ -157,7 +157,9 @@ public final class ServedMethods {
         List<TrackedRegistration<?>> all = new ArrayList<>();
         if (node.application().settings().edition().has(EditionOption.DECLARED_RECEIVERS)) {
             // It ends with the client, so the node never sees these methods without it.
-            all.add(ReceiverAnnouncement.tracked(node.application().identity(), found));
+            all.add(
+                    ReceiverAnnouncement.tracked(
+                            node.application().identity(), found, node.receivers().durable()));
         }
         for (TopicObserver observer : observers) {
             Class<?> type = observer.observer().getBeanClass();
