@@ -1,6 +1,7 @@
 package io.mpreg.faults.cluster;
 
 import io.mpreg.faults.load.FlowArrivals;
+import io.mpreg.faults.load.RecordedFlow;
 import io.mpreg.faults.load.RecordedLoad;
 import io.mpreg.faults.once.OnceLoad;
 import io.mpreg.faults.rig.Fault;
@@ -10,6 +11,7 @@ import io.mpreg.history.DeliveryAudit;
 import io.mpreg.history.StreamAudit;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -21,7 +23,7 @@ final class FaultRun implements AutoCloseable {
     private static final int ROUNDS_BETWEEN_RESTS = 10;
 
     private final Rig rig;
-    private final DeliveryAudit audit = new DeliveryAudit();
+    private final DeliveryAudit audit;
     private final RecordedLoad load;
     private final OnceLoad once;
     private int rounds;
@@ -29,10 +31,19 @@ final class FaultRun implements AutoCloseable {
 
     /** Starts the servers. */
     FaultRun(Rig rig, int rate, long seed) throws IOException, InterruptedException {
+        this(rig, rate, seed, new DeliveryAudit(), List.of());
+    }
+
+    /** Starts the servers, for a load with further flows that record in an audit. */
+    FaultRun(Rig rig, int rate, long seed, DeliveryAudit audit, List<RecordedFlow> further)
+            throws IOException, InterruptedException {
+        this.audit = audit;
         this.rig = rig;
         RecordedLoad.checkRate(rate);
         rig.makeWhole();
-        load = new RecordedLoad(rig, audit, RecordedLoad.allFlows(rig, audit, seed), rate);
+        List<RecordedFlow> flows = new ArrayList<>(further);
+        flows.addAll(RecordedLoad.allFlows(rig, audit, seed));
+        load = new RecordedLoad(rig, audit, flows, rate);
         once = new OnceLoad(rig, seed);
     }
 

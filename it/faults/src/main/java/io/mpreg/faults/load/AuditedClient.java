@@ -37,7 +37,10 @@ public final class AuditedClient implements AutoCloseable {
     /** A connection of its own, because an attachment that waits holds back the later requests. */
     private final NodeProbe receiving;
 
-    /** The receivers by the ids of their consumers and subscriptions. */
+    /**
+     * The receivers by the ids of their consumers and subscriptions, or the names of their
+     * functions.
+     */
     private final Map<String, Receiver> attached = new ConcurrentHashMap<>();
 
     /** The observers of the deliveries to the groups of streams. */
@@ -200,8 +203,10 @@ public final class AuditedClient implements AutoCloseable {
     }
 
     private static boolean names(Fields receipt, Receiver receiver) {
-        return receipt.texts(receiver.kind() == Receiver.Kind.DURABLE ? "durables" : "queues")
-                .contains(receiver.name());
+        // No receipt names a function.
+        return receiver.kind() == Receiver.Kind.FUNCTION
+                || receipt.texts(receiver.kind() == Receiver.Kind.DURABLE ? "durables" : "queues")
+                        .contains(receiver.name());
     }
 
     private CompletableFuture<Boolean> record(
@@ -275,7 +280,11 @@ public final class AuditedClient implements AutoCloseable {
     }
 
     private static String attachOperation(Receiver receiver) {
-        return receiver.kind() == Receiver.Kind.DURABLE ? "subscribe" : "queue.consume";
+        return switch (receiver.kind()) {
+            case DURABLE -> "subscribe";
+            case FUNCTION -> "rpc.register";
+            default -> "queue.consume";
+        };
     }
 
     private String id(Receiver receiver) {
@@ -286,6 +295,10 @@ public final class AuditedClient implements AutoCloseable {
 
     /** Expects the pushes for a receiver, and returns the fields of the request for them. */
     private Map<String, Object> prepare(Receiver receiver) {
+        if (receiver.kind() == Receiver.Kind.FUNCTION) {
+            attached.put(receiver.name(), receiver);
+            return receiver.registration();
+        }
         String id = id(receiver);
         attached.put(id, receiver);
         if (receiver.kind() == Receiver.Kind.DURABLE) {
@@ -306,12 +319,16 @@ public final class AuditedClient implements AutoCloseable {
     }
 
     private void take(Fields push) {
-        Receiver receiver = attached.get(push.text("consumer", push.text("subscription", "")));
+        Receiver receiver =
+                attached.get(
+                        push.text(
+                                "consumer", push.text("subscription", push.text("function", ""))));
         if (receiver == null) {
             return;
         }
         switch (push.text("op")) {
             case "delivery" -> acknowledge(receiver, delivered(receiver, push), push);
+            case "rpc.invoke" -> FunctionFlow.succeed(receiving, receiver, push, audit);
             case "message" -> {
                 int number = delivered(receiver, push);
                 // After a crash a durable name may repeat what an earlier subscriber has read.

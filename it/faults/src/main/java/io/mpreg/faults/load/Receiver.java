@@ -8,9 +8,9 @@ import java.util.Map;
 /**
  * Something that gets its own copy of a message.
  *
- * @param name the queue, or the durable name
+ * @param name the queue, the durable name or the function
  * @param part the consumer group, which is empty for the default one; the id of the addressee; or
- *     the topic of the durable name
+ *     the topic of the durable name or function
  * @param replicated whether its messages survive the loss of a disk
  */
 public record Receiver(Kind kind, String name, String part, boolean replicated) {
@@ -21,7 +21,8 @@ public record Receiver(Kind kind, String name, String part, boolean replicated) 
         /** A group of a stream that gets its messages again after each seek. */
         SOUGHT_GROUP,
         ADDRESSEE,
-        DURABLE
+        DURABLE,
+        FUNCTION
     }
 
     /** Returns the default group of a queue. */
@@ -41,6 +42,16 @@ public record Receiver(Kind kind, String name, String part, boolean replicated) 
     /** Returns a persistent durable name. */
     public static Receiver durable(String name, String topic, int replicas) {
         return new Receiver(Kind.DURABLE, name, topic, replicas > 1);
+    }
+
+    /** Returns a function by topic. */
+    static Receiver function(String name, String topic) {
+        return new Receiver(Kind.FUNCTION, name, topic, false);
+    }
+
+    /** Returns the fields with which a function is registered. */
+    Map<String, Object> registration() {
+        return Map.of("function", name, "topics", List.of(part));
     }
 
     /** Returns the fields with which a durable name is subscribed to. */

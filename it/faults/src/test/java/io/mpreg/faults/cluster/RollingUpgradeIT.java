@@ -7,12 +7,14 @@ import static org.assertj.core.api.Assertions.contentOf;
 import io.mpreg.bench.Await;
 import io.mpreg.bench.report.Lines;
 import io.mpreg.bench.server.Build;
+import io.mpreg.faults.load.FunctionFlow;
 import io.mpreg.faults.load.NameFlow;
 import io.mpreg.faults.rig.Fault;
 import io.mpreg.faults.rig.Rig;
 import io.mpreg.faults.rig.RigNode;
 import io.mpreg.faults.rig.RigPlan;
 import io.mpreg.faults.tier.FaultTier;
+import io.mpreg.history.DeliveryAudit;
 import io.mpreg.wire.Fields;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -42,7 +44,9 @@ class RollingUpgradeIT extends FaultTier {
             rig.archiveClasses();
             rig.beginWith(old);
             rig.deploy(rig.far().orElseThrow(), Optional.of(old));
-            try (FaultRun run = new FaultRun(rig, 9, seed())) {
+            DeliveryAudit audit = new DeliveryAudit();
+            FunctionFlow functions = new FunctionFlow(audit);
+            try (FaultRun run = new FaultRun(rig, 9, seed(), audit, List.of(functions))) {
                 RigNode first = rig.nodes().get(seed() % plan.nodes());
                 RigNode second = rig.next(first);
                 RigNode third = rig.next(second);
@@ -60,6 +64,7 @@ class RollingUpgradeIT extends FaultTier {
 
                 run.round(Fault.STOP, third, Duration.ZERO);
                 assertServes(rig, run, List.of());
+                functions.collect(first);
                 FaultsWorkload.judge(run, lines, Map.of("seed", seed()));
             }
             assertRefusesTheLastRelease(rig, rig.nodes().get(0));
