@@ -4,10 +4,14 @@ import static io.mpreg.engine.released.DataRecorder.guaranteed;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.mpreg.api.codec.ApplicationCodec;
+import io.mpreg.api.codec.Codecs;
+import io.mpreg.api.edition.Edition;
 import io.mpreg.api.rpc.FunctionSpec;
 import io.mpreg.api.schedule.ScheduleInfo;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
@@ -40,6 +44,36 @@ class ReleasedDefinitionsTest extends OpenedArchive {
                                         call -> call.args().get(0).as(String.class)));
         nodes.eventually(
                 () -> assertThat(nodes.waiting("a", "greetings")).containsOnlyOnce("carl"));
+    }
+
+    @Test
+    void aStoredCallGetsTheRetriesOfItsNewProvider() throws IOException {
+        open(SOON);
+        AtomicInteger tries = new AtomicInteger();
+        nodes.run(
+                () ->
+                        nodes.node("a")
+                                .client(
+                                        "shop",
+                                        Codecs.inEdition(
+                                                new ApplicationCodec.Unbound(Codecs.plain()),
+                                                Edition.of("0.5")),
+                                        Runnable::run)
+                                .rpc()
+                                .register(
+                                        FunctionSpec.named("greet")
+                                                .topics("signups")
+                                                .publishTo("greeted"),
+                                        call -> {
+                                            if (tries.incrementAndGet() == 1) {
+                                                throw new IllegalStateException("no mail server");
+                                            }
+                                            return call.args().get(0).as(String.class);
+                                        }));
+        // The stored call looks for a provider once a minute.
+        nodes.idle(Duration.ofMinutes(1));
+        nodes.eventually(() -> assertThat(nodes.waiting("a", "greetings")).containsExactly("bob"));
+        assertThat(tries).hasValue(2);
     }
 
     @Test

@@ -4,6 +4,7 @@ import io.mpreg.bench.server.NodeProbe;
 import io.mpreg.faults.rig.RigNode;
 import io.mpreg.history.DeliveryAudit;
 import io.mpreg.wire.Fields;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -18,6 +19,9 @@ public final class FunctionFlow implements RecordedFlow {
     private static final Receiver PRESENT = Receiver.function("bill", "calls.present");
     private static final Receiver ABSENT = Receiver.function("remind", "calls.absent");
     private static final int STORED_CALLS = 20;
+
+    /** A call that was stored as a workflow looks for a provider only once a minute. */
+    private static final Duration PATIENCE = Duration.ofMinutes(2);
 
     private final DeliveryAudit audit;
 
@@ -82,8 +86,7 @@ public final class FunctionFlow implements RecordedFlow {
                             List.of(ABSENT.part()),
                             "longRetries",
                             true));
-            FlowArrivals.await(
-                    FlowArrivals.AFTER_FAULTS, () -> audit.missing(0, ABSENT.label()::equals));
+            FlowArrivals.await(PATIENCE, () -> audit.missing(0, ABSENT.label()::equals));
             FlowArrivals.awaitEmpty(node, NameFlow.QUEUES + "function." + ABSENT.name());
         }
     }
