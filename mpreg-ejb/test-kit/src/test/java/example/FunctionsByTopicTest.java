@@ -169,6 +169,29 @@ class FunctionsByTopicTest {
     }
 
     @Test
+    void aDeadLetterNamesTheRootCauseAndTheThrownClass() {
+        try (TestNode node =
+                TestNode.start(
+                        Map.of("mpreg.client.compatibility", "0.5", "mpreg.queue.max-retries", "0"),
+                        Billing.class)) {
+            node.bean(Billing.class)
+                    .failures()
+                    .put(
+                            "a",
+                            new IllegalStateException(
+                                    "not stored", new ArithmeticException("too large")));
+            Ulid id = node.client().topics().publish(order("a")).messageId();
+            node.settle();
+
+            QueueClient queues = node.client().queues();
+            assertThat(queues.deadLetter(QUEUE, id).orElseThrow().reason())
+                    .contains("not stored: too large");
+            assertThat(queues.deadLetterException(QUEUE, id).orElseThrow().type())
+                    .endsWith("IllegalStateException");
+        }
+    }
+
+    @Test
     void aFunctionThatIsAwayGetsAllItsCallsByPriority() {
         try (TestNode node = TestNode.start()) {
             List<String> calls = new CopyOnWriteArrayList<>();

@@ -2,6 +2,7 @@ package io.mpreg.api.queue;
 
 import io.mpreg.api.spi.RootCause;
 import java.util.List;
+import java.util.concurrent.ExecutionException;
 
 /**
  * The class and stack of the exception for which a delivery is rejected. A dead letter keeps those
@@ -35,6 +36,13 @@ public record ExceptionText(String type, String stack) {
      * cause gets a share of the room, so that a deep stack does not hide the root cause.
      */
     public static ExceptionText of(Throwable failure) {
+        if (failure instanceof ExecutionException && failure.getCause() != null) {
+            return describe(failure.getCause());
+        }
+        return describe(failure);
+    }
+
+    private static ExceptionText describe(Throwable failure) {
         List<Throwable> causes = RootCause.chain(failure);
         StringBuilder text = new StringBuilder();
         for (int i = 0; i < causes.size(); i++) {

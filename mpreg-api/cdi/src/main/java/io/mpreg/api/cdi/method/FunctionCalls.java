@@ -224,11 +224,13 @@ final class FunctionCalls implements FunctionHandler {
             if (rule.judge(message.get(), cause).isPresent()) {
                 return lost("cannot run it now", failure);
             }
-            // The node must not take the lost provider of a nested call for this one.
-            return cause instanceof MpregException nested
-                            && nested.code() == ErrorCode.PROVIDER_UNREACHABLE
-                    ? new ExecutionException(nested)
-                    : null;
+            // The wrapper shows the root cause, such as that of a failed commit. It also keeps the
+            // node from taking the lost provider of a nested call for this one.
+            boolean wraps =
+                    cause instanceof MpregException typed
+                            ? typed.code() == ErrorCode.PROVIDER_UNREACHABLE
+                            : RootCause.chain(cause).size() > 1;
+            return wraps ? new ExecutionException(RootCause.describe(cause), cause) : null;
         }
         receiver.failed(cause);
         if (message.isPresent() && BeforeBody.of(cause, method.signature().method()).isPresent()) {

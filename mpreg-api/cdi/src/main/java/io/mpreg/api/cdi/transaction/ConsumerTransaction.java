@@ -220,7 +220,8 @@ public final class ConsumerTransaction {
      */
     public boolean publishByOutbox(Publication publication) {
         boolean possible = transactions.outbox().isPresent();
-        if (possible) {
+        // The commit of a doomed transaction reports that.
+        if (possible && !Objects.requireNonNull(transactions.findJta()).isDoomed()) {
             transactions.defer(operations -> operations.publish(publication));
         }
         return possible;
