@@ -11,7 +11,7 @@ import { actions, List, numeric, prose, sparse, text } from "../ui/table.js";
 export const BROWSE_MS = 8000;
 
 const stackOf = ({ exception, cause, stack }) =>
-  exception && html`<p>${exception}: ${cause}</p><pre class="panel padded" tabindex="0">${stack}</pre>`;
+  exception && html`<p>${exception}: ${cause}</p><pre class="panel padded stack" tabindex="0">${stack}</pre>`;
 
 /** Shows a message, which is the first item at an address unless it is gone. */
 export async function showPayload(address, messageId) {

@@ -14,8 +14,15 @@ import { definitionActions, pendingReplicas } from "./queue-settings.js";
 import { headersField, moveBacklog, parseHeaders, repairs, tryNow, Why } from "./repairs.js";
 import { Groups, groupName, isStream, RetainedMessages, retained, StreamCards } from "./stream.js";
 
+/** The queue of a name or a function has the node's retries, whatever its own settings say. */
+const withoutRetries = (settings) =>
+  Object.fromEntries(Object.entries(settings).filter(([name]) => !["maxRetries", "backoffMs"].includes(name)));
+
 /* A stream can get the kind of retention that it lacks. */
-const settingsOf = (data) => ({ ...(isStream(data) && { retainMs: undefined, retainBytes: undefined }), ...data.settings });
+const settingsOf = (data) => ({
+  ...(isStream(data) && { retainMs: undefined, retainBytes: undefined }),
+  ...(data.queue.startsWith("mpreg.durable.") ? withoutRetries(data.settings) : data.settings),
+});
 
 function toolbar(data, address) {
   const { queue, paused, may, ready, delayed, unacknowledged, dead, consumers } = data;

@@ -88,7 +88,7 @@ export function edit(queue, row) {
   });
 }
 
-/** The actions on a message that is ready or delayed. Those of a stream can only be released. */
+/** The actions on a message that is ready or delayed. Those of a stream can only be released or rejected. */
 export function repairs({ queue, may, nextOffset }, row) {
   const { messageId, state } = row;
   if (!may.includes("administer") || !["ready", "delayed"].includes(state)) return null;
@@ -99,6 +99,9 @@ export function repairs({ queue, may, nextOffset }, row) {
   const retained = nextOffset !== undefined;
   return [
     state === "delayed" && confirmed("Release", `Makes message ${messageId} ready now.`, change("release", "released")),
+    state === "delayed" &&
+      Boolean(row.lastError) &&
+      confirmed("Reject", `Makes message ${messageId} a dead letter now, so that those behind it go on.`, change("reject", "rejected")),
     !retained &&
       may.includes("send") && [
         edit(queue, row),

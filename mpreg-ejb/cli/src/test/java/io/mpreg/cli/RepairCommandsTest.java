@@ -23,6 +23,14 @@ class RepairCommandsTest extends ScriptedNode {
     }
 
     @Test
+    void aRejectionNamesTheMessageThatDidNotWait() {
+        replies.add("{'rejected':['M1']}");
+        var result = run("queue", "reject", "q", "--id", "M1", "--id", "M2", "--yes");
+        assertThat(requests.get(0)).contains("/queues/q/messages/reject");
+        assertThat(result.err()).contains("M2", "does not wait for another try");
+    }
+
+    @Test
     void aRetryAsksAndCounts() {
         assertThat(run("queue", "retry", "q").exit()).isNotZero();
         assertThat(requests).isEmpty();

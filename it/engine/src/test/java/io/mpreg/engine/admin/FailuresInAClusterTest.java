@@ -215,6 +215,53 @@ class FailuresInAClusterTest extends BackupFixture {
     }
 
     @Test
+    void anOperatorSetsAsideTheMessageThatHoldsAName() {
+        begin("a", "b");
+        TopicClient topics =
+                nodes.node("b")
+                        .client(
+                                "shop",
+                                Codecs.inEdition(
+                                        new ApplicationCodec.Unbound(Codecs.plain()),
+                                        Edition.of("0.5")))
+                        .topics();
+        topics.<Integer>subscribe(
+                SubscriptionSpec.of("t").durable("audit").persistent(true),
+                Integer.class,
+                message -> {
+                    attempts.add(message.body());
+                    if (attempts.size() == 1) {
+                        throw new IllegalStateException("no VAT number");
+                    }
+                });
+        Publication order = Publication.on("t").guarantee(Guarantee.AT_LEAST_ONCE);
+        Ulid bad = topics.publish(order.payload(1)).messageId();
+        Ulid next = topics.publish(order.payload(2)).messageId();
+        pass(100);
+        String queue = "/queues/mpreg.durable.app-shop.audit";
+
+        assertThat(
+                        send(
+                                200,
+                                "POST "
+                                        + queue
+                                        + "/messages/reject {'messageIds':['"
+                                        + next
+                                        + "','"
+                                        + bad
+                                        + "']}"))
+                .containsEntry("rejected", List.of(bad.toString()));
+        pass(5_000);
+        assertThat(attempts).containsExactly(1, 2);
+        assertThat(only(queue + "/dead-letters?messageId=" + bad).text("stack"))
+                .contains("anOperatorSetsAside");
+
+        send(200, "POST " + queue + "/dead-letters/redrive {}");
+        pass(1_000);
+        assertThat(attempts).containsExactly(1, 2, 1);
+    }
+
+    @Test
     void anOlderOwnerRefusesLongRetriesAndIsNotAskedToPostpone() {
         nodes = new SimulatedNodes(1, data).inMemory();
         nodes.network().installRelease(ReleaseLevel.V0_4, "a");

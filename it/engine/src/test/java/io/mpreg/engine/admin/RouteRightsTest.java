@@ -45,6 +45,7 @@ class RouteRightsTest extends RestFixture {
             client | monitor on queue.list | GET /messages?filter=secret
             operator | administer on q | POST /queues/q/messages/release {'messageIds':['ID']}
             operator | administer on q | POST /queues/q/messages/retry
+            operator | administer on q | POST /queues/q/messages/reject {'messageIds':['ID']}
             operator | administer on q | POST /queues/q/messages/edit {'messageId':'ID','payload':1}
             operator | browse on q | POST /queues/q/messages/edit {'messageId':'ID','payload':2}
             operator | send on q | POST /queues/q/messages/edit {'messageId':'ID','payload':3}

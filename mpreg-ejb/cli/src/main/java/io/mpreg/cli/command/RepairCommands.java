@@ -46,7 +46,14 @@ public final class RepairCommands extends BaseCommand {
 
     /** Returns the commands. */
     public List<Object> all() {
-        return List.of(new Why(), new Find(), new Remove(), new Release(), new Retry(), new Edit());
+        return List.of(
+                new Why(),
+                new Find(),
+                new Remove(),
+                new Release(),
+                new Retry(),
+                new Reject(),
+                new Edit());
     }
 
     @Command(name = "why", description = "Explains why a queue is not delivering.")
@@ -133,6 +140,19 @@ public final class RepairCommands extends BaseCommand {
             terminal.result(
                     reply,
                     Formats.count((long) reply.number("retried"), "message") + " made ready.");
+        }
+    }
+
+    @Command(name = "reject", description = "Makes failed or postponed messages dead letters now.")
+    final class Reject implements Runnable {
+        @Mixin Named named = new Named();
+        @Mixin Confirmation confirmation = new Confirmation();
+
+        @Override
+        public void run() {
+            confirmation.require(
+                    terminal, named.text() + " will not be tried again until a redrive.");
+            change(named, "reject", "rejected", "does not wait for another try");
         }
     }
 

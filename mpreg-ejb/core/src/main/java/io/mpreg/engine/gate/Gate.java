@@ -191,9 +191,11 @@ public final class Gate {
                         "queue");
             }
             String reason =
-                    QueueKind.of(queue).isSubscription()
-                            ? "is reserved for a persistent name: subscribe under the name to create it, set its patterns and get its messages, and publish to fill it; its limits are the keys mpreg.pubsub.durable-*"
-                            : "belongs to the node: only the node uses queues below 'mpreg.'; choose a name with another prefix";
+                    QueueKind.of(queue) == QueueKind.FUNCTION
+                            ? "is reserved for a function by topic: register the function to create it, and publish to fill it; its limits are the keys mpreg.rpc.durable-*"
+                            : QueueKind.of(queue).isSubscription()
+                                    ? "is reserved for a persistent name: subscribe under the name to create it, set its patterns and get its messages, and publish to fill it; its limits are the keys mpreg.pubsub.durable-*"
+                                    : "belongs to the node: only the node uses queues below 'mpreg.'; choose a name with another prefix";
             throw reserved(
                     caller, Action.ADMINISTER, queue, "queue '" + queue + "' " + reason, "queue");
         }

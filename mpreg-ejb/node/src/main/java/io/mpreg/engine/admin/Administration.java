@@ -156,6 +156,7 @@ public final class Administration implements AutoCloseable {
                                     "fence",
                                     "value",
                                     "released",
+                                    "rejected",
                                     "due",
                                     "task",
                                     "restore",

@@ -23,10 +23,12 @@ import java.util.stream.Stream;
 /**
  * The reason for which a queue stands, as one sentence.
  *
+ * @param editable false for a queue of the node, such as that of a name or a function
  * @param readable false to leave out the messages, their keys and their errors
  * @param now the time of the reading
  */
-public record Diagnosis(FlowReading flow, QueueSettings settings, boolean readable, Instant now) {
+public record Diagnosis(
+        FlowReading flow, QueueSettings settings, boolean editable, boolean readable, Instant now) {
     /** The age from which a delivery or a hold counts as stuck, rather than as work. */
     private static final long STUCK_MS = 10_000;
 
@@ -164,8 +166,7 @@ public record Diagnosis(FlowReading flow, QueueSettings settings, boolean readab
             String remedy =
                     settings.isStream()
                             ? "release it, or seek beyond it"
-                            : (holder.orderingKey().isPresent() ? "edit, " : "")
-                                    + "release or remove it";
+                            : (editable ? "edit, " : "reject, ") + "release or remove it";
             return found(Reason.KEY_FAILING, group)
                     .at(message)
                     .says(

@@ -90,6 +90,11 @@ public final class MessageAdministration {
         return placement.await(new MessageRepair(queues.own(queue)).release(ids));
     }
 
+    /** Makes failed or postponed messages dead letters, and returns the ids of those that were. */
+    public List<Ulid> reject(String queue, List<Ulid> ids) {
+        return placement.await(new MessageRepair(queues.own(queue)).reject(ids));
+    }
+
     /** Makes all failed and postponed messages ready, and returns their number. */
     public int retry(String queue) {
         return placement.await(new MessageRepair(queues.own(queue)).retry());
@@ -156,7 +161,7 @@ public final class MessageAdministration {
                     "queue",
                     "'"
                             + queue
-                            + "' belongs to the node, so its waiting messages can only be removed or released");
+                            + "' belongs to the node, so its waiting messages can only be removed, released or rejected");
         }
         return live;
     }

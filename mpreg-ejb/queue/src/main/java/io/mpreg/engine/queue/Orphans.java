@@ -230,7 +230,7 @@ public final class Orphans implements NameStanding {
                 + ". Deploy the receiver again, or discard its messages with 'mpreg queue "
                 + (all ? "rm " : "rm-group ")
                 + queue.name()
-                + (all ? "'" : " --group=GROUP'");
+                + (all ? "'" : " --group=" + LogText.of(groups.get(0)) + "'");
     }
 
     private void mark(LiveQueue queue) {

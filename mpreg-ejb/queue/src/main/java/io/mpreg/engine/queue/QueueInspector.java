@@ -5,6 +5,7 @@ import io.mpreg.engine.queue.live.LiveQueue;
 import io.mpreg.engine.queue.spi.client.Standstill;
 import io.mpreg.engine.queue.state.FlowReading;
 import io.mpreg.engine.queue.state.QueueReadings;
+import io.mpreg.engine.topic.QueueKind;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -38,6 +39,7 @@ final class QueueInspector {
         return new Diagnosis(
                         flow,
                         queue.settings(),
+                        !QueueKind.of(queue.name()).isSubscription(),
                         readable,
                         Instant.ofEpochMilli(queue.shared().millis()))
                 .standstill();

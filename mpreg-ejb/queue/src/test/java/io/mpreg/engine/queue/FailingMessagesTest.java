@@ -17,6 +17,7 @@ import io.mpreg.api.transaction.Acknowledgement;
 import io.mpreg.engine.RecordCopy;
 import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.queue.QueueFixture.Inbox;
+import io.mpreg.engine.queue.repair.MessageRepair;
 import io.mpreg.engine.queue.spi.HoldId;
 import io.mpreg.engine.queue.spi.client.FailingMessages;
 import io.mpreg.engine.queue.spi.client.HoldOutcome;
@@ -112,6 +113,32 @@ class FailingMessagesTest {
         send("bad");
         pass(30, Duration.ofMinutes(1));
         assertThat(got).hasSize(tries);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void anOperatorsRejectionEndsOnlyTheFailingCopy(boolean stream) {
+        create(stream, spec -> spec);
+        consume(node.newestClient(), "failing");
+        Inbox slow = node.holding(StreamSteps.group("slow"));
+        send("bad");
+
+        var rejected = new MessageRepair(node.queue()).reject(List.of(slow.last().messageId()));
+        node.settle();
+        assertThat(rejected).isCompleted();
+        node.crash();
+
+        assertThat(dead())
+                .extracting(DeadLetter::reason)
+                .containsExactly("rejected by an operator: no VAT number");
+        assertThat(node.acking(StreamSteps.group("slow")).bodies()).containsExactly("bad");
+    }
+
+    @Test
+    void aQueueWithoutDeadLettersRefusesAnOperatorsRejection() {
+        create(false, spec -> spec.deadLetter(false));
+        assertThatThrownBy(() -> node.messages().reject("s", List.of()))
+                .hasMessageContaining("keeps no dead letters");
     }
 
     @Test

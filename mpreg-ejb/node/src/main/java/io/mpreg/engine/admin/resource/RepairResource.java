@@ -44,6 +44,7 @@ final class RepairResource {
         table.add("POST /queues/{queue}/messages/remove", RepairResource::remove);
         table.addAt("POST /queues/{queue}/messages/release", holder, RepairResource::release);
         table.addAt("POST /queues/{queue}/messages/retry", holder, RepairResource::retry);
+        table.addAt("POST /queues/{queue}/messages/reject", holder, RepairResource::reject);
         table.addAt("POST /queues/{queue}/messages/edit", holder, RepairResource::edit);
     }
 
@@ -100,6 +101,14 @@ final class RepairResource {
                         MessageForms.REMOVE,
                         named -> in.queues().messages().release(named.queue(), named.messageIds()));
         return new Row().with("released", released.stream().map(Ulid::toString).toList());
+    }
+
+    private static Row reject(Inquiry in) {
+        List<Ulid> rejected =
+                in.perform(
+                        MessageForms.REMOVE,
+                        named -> in.queues().messages().reject(named.queue(), named.messageIds()));
+        return new Row().with("rejected", rejected.stream().map(Ulid::toString).toList());
     }
 
     private static Row retry(Inquiry in) {

@@ -56,6 +56,18 @@ public final class MessageRepair {
         return change(ids, List.of(MessageState.DELAYED), Repairs::release);
     }
 
+    /** Ends the tries of messages, and returns the ids of those that were waiting for one. */
+    public CompletableFuture<List<Ulid>> reject(List<Ulid> ids) {
+        if (!queue.settings().deadLetter()) {
+            throw MpregRequestException.field(
+                    "queue",
+                    "'"
+                            + queue.name()
+                            + "' keeps no dead letters; move or remove the message instead");
+        }
+        return change(ids, List.of(MessageState.DELAYED), Repairs::reject);
+    }
+
     /** Ends the pauses of all copies that wait for another try, and returns their number. */
     public CompletableFuture<Integer> retry() {
         return asJob(

@@ -23,7 +23,7 @@ public final class DeadLetters {
 
     // Causes stay on the heap and in the snapshots of replicas, so the stacks have limits. One
     // fault or group must not use up the room of the next.
-    private static final int MAX_STACKS = 256;
+    static final int MAX_STACKS = 256;
     private static final int MAX_EQUAL_STACKS = 32;
     private static final int RESERVED_STACKS = 8;
     private static final int MAX_REMARK = 80;

@@ -118,13 +118,13 @@ public final class Deliveries {
         return copies.awaitsTry(copy) && lengthened.isLengthenedAt(copy.failed);
     }
 
-    /** Makes a schedule's copy that pauses a dead letter ahead of its time. */
-    private void endRetries(Copy copy) {
+    /** Makes a copy that pauses a dead letter ahead of its time. */
+    void endRetries(Copy copy, String why) {
         String error = copies.notes.error(copy);
         copies.giveUp(
                 copy,
                 new DeadLetterCause(
-                        "not processed by its schedule's next due time: " + error,
+                        why + ": " + error,
                         copy.failed,
                         error,
                         step.millis(),
@@ -147,7 +147,7 @@ public final class Deliveries {
                                                 == MessageSeries.numberOf(due)
                                         && copy.id().compareTo(due) < 0)
                 .toList()
-                .forEach(this::endRetries);
+                .forEach(copy -> endRetries(copy, "not processed by its schedule's next due time"));
     }
 
     private boolean pausesForLongConsumer(Copy copy) {
@@ -297,8 +297,8 @@ public final class Deliveries {
         }
         counters.requeued++;
         step.effects().report(delivery, Optional.of(error), Optional.empty());
-        if (copy.terms.seriesKey(copy.id()) != null) {
-            // Only these copies can come to endRetries.
+        if (copies.notes.failing().size() <= DeadLetters.MAX_STACKS) {
+            // For endRetries.
             delivery.exception.ifPresent(exception -> copies.notes.threw(copy, exception));
         }
         long given = pause == ROLLBACK_PAUSE ? rollbackPause(copy, delivery.number) : pause;

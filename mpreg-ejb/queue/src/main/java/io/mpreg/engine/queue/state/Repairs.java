@@ -110,6 +110,19 @@ public final class Repairs {
         return released;
     }
 
+    /**
+     * Makes those copies of a message dead letters that wait for another try, and returns whether
+     * there were any. The copies of a BROADCAST or QUORUM end together, and are left alone.
+     */
+    public boolean reject(Copy seen) {
+        List<Copy> failing =
+                copiesOf(seen).stream()
+                        .filter(copy -> copies.awaitsTry(copy) && !copy.terms.isDirected())
+                        .toList();
+        failing.forEach(copy -> deliveries.endRetries(copy, "rejected by an operator"));
+        return !failing.isEmpty();
+    }
+
     /** Returns the copies that wait for another try, in the order of delivery. */
     public List<Copy> awaitingTry() {
         return copies.notes.failing().stream()

@@ -224,6 +224,7 @@ public final class QueueValidator {
                                 QueueReadings.flow(state),
                                 QueueEngineSettings.defaults().queue(),
                                 true,
+                                true,
                                 Instant.EPOCH)
                         .standstill();
         assertThat(why.reason() == Standstill.Reason.EMPTY && !waiting.isEmpty()).isFalse();
