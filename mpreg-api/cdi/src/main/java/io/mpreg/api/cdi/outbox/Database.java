@@ -123,21 +123,6 @@ final class Database {
         return lowersIsolation && dialect != Dialect.POSTGRESQL;
     }
 
-    /** Runs a read that also sees the rows of open transactions. PostgreSQL has no such level. */
-    <T> T uncommitted(Work<T> read) {
-        try (Connection connection = connect()) {
-            connection.setAutoCommit(true);
-            connection.setTransactionIsolation(Connection.TRANSACTION_READ_UNCOMMITTED);
-            try {
-                return read.run(connection);
-            } finally {
-                connection.setTransactionIsolation(isolation);
-            }
-        } catch (SQLException e) {
-            throw failed(e);
-        }
-    }
-
     private void lowerForTransaction(Connection connection) throws SQLException {
         try (Statement statement = connection.createStatement()) {
             statement.execute("SET TRANSACTION ISOLATION LEVEL READ COMMITTED");

@@ -1,6 +1,5 @@
 package io.mpreg.api.cdi.outbox;
 
-import io.mpreg.api.cdi.outbox.BacklogIndex.Block;
 import io.mpreg.api.cdi.outbox.OutboxRow.Head;
 import io.mpreg.api.spi.Backoff;
 import java.sql.Connection;
@@ -16,7 +15,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.LongSupplier;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
@@ -32,8 +30,7 @@ import java.util.stream.Collectors;
  */
 final class DueRows {
     private static final System.Logger LOG = System.getLogger(DueRows.class.getName());
-    private static final long MAX_PAUSE_MS = 500;
-    private static final Backoff PAUSES = new Backoff(2, MAX_PAUSE_MS);
+    private static final Backoff PAUSES = new Backoff(2, 500);
     private static final int MAX_WAITS = 100;
 
     /** Room for the ended waits, one batch of new rows and one of the sweep. */
@@ -46,7 +43,6 @@ final class DueRows {
 
     private final Database database;
     private final OutboxTable table;
-    private final BacklogIndex index;
     private final LongSupplier millis;
     private final Map<String, Wait> waits = new LinkedHashMap<>();
     private final Set<String> open = new LinkedHashSet<>();
@@ -63,8 +59,7 @@ final class DueRows {
     /** The pause of a destination, which doubles while the same row is the first to wait. */
     private record Wait(long sequence, long pauseMs, long until) {}
 
-    DueRows(Database database, OutboxTable table, BacklogIndex index, LongSupplier millis) {
-        this.index = index;
+    DueRows(Database database, OutboxTable table, LongSupplier millis) {
         this.database = database;
         this.table = table;
         this.millis = millis;
@@ -83,36 +78,11 @@ final class DueRows {
                     }
                 });
         Dialect dialect = database.dialect();
-        long takeover = takesOver ? table.takeoverTime() : 0;
-        Predicate<Block> hasOthers = block -> !waiting.containsAll(block.destinations());
         if (!crowded) {
-            return Optional.of(
-                            index.search(
-                                    connection,
-                                    Span.ALL,
-                                    hasOthers,
-                                    1,
-                                    span ->
-                                            table.due(
-                                                    connection,
-                                                    dialect,
-                                                    span,
-                                                    takeover,
-                                                    waiting,
-                                                    limit)))
+            return Optional.of(table.due(connection, dialect, takesOver, waiting, limit))
                     .filter(rows -> !rows.isEmpty());
         }
-        List<Head> found =
-                index.search(
-                        connection,
-                        Span.ALL,
-                        block ->
-                                !waiting.containsAll(block.untried())
-                                        || !Collections.disjoint(block.destinations(), open),
-                        1,
-                        span ->
-                                table.untriedOrFor(
-                                        connection, dialect, span, takeover, open, waiting, limit));
+        List<Head> found = table.untriedOrFor(connection, dialect, takesOver, open, waiting, limit);
         // Any other destination may have earlier rows that this search has left out.
         List<Head> rows =
                 found.stream().takeWhile(row -> open.contains(row.destination())).toList();
@@ -127,24 +97,7 @@ final class DueRows {
                 credit >= OutboxTable.BATCH_ROWS
                         && (found.isEmpty() || found.get(0).sequence() > swept);
         if (sweeps) {
-            sweep(
-                    index
-                            .search(
-                                    connection,
-                                    new Span(swept, Long.MAX_VALUE),
-                                    hasOthers,
-                                    OutboxTable.BATCH_ROWS,
-                                    span ->
-                                            table.due(
-                                                    connection,
-                                                    dialect,
-                                                    span,
-                                                    takeover,
-                                                    waiting,
-                                                    OutboxTable.BATCH_ROWS))
-                            .stream()
-                            .limit(OutboxTable.BATCH_ROWS)
-                            .toList());
+            sweep(table.dueAfter(connection, dialect, takesOver, swept, waiting));
         }
         return found.isEmpty() && !sweeps ? Optional.empty() : Optional.of(rows);
     }
@@ -183,12 +136,6 @@ final class DueRows {
 
     boolean hasRefused() {
         return crowded || waits.containsValue(REFUSED);
-    }
-
-    /** Returns whether rows wait for more than a moment. */
-    boolean holdsRows() {
-        return hasRefused()
-                || waits.values().stream().anyMatch(wait -> wait.pauseMs == MAX_PAUSE_MS);
     }
 
     boolean isCrowded() {

@@ -13,7 +13,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
@@ -38,7 +37,6 @@ final class KeyOrder {
 
     private final Database database;
     private final OutboxTable table;
-    private final BacklogIndex index;
     private final SharedReceivers receivers;
 
     /** The keys of earlier rows, which only their bodies have. The oldest entry goes first. */
@@ -49,8 +47,7 @@ final class KeyOrder {
 
     private long backlogsUntil;
 
-    KeyOrder(Database database, OutboxTable table, BacklogIndex index, SharedReceivers receivers) {
-        this.index = index;
+    KeyOrder(Database database, OutboxTable table, SharedReceivers receivers) {
         this.database = database;
         this.table = table;
         this.receivers = receivers;
@@ -78,7 +75,13 @@ final class KeyOrder {
         Set<Head> earlier = new LinkedHashSet<>();
         Set<Head> unexamined = new HashSet<>();
         for (Map.Entry<Set<String>, List<Head>> group : byUnrelatedBacklogs(keyed).entrySet()) {
-            List<Head> found = sendsBefore(connection, group.getValue(), group.getKey());
+            List<Head> found =
+                    table.sendsBefore(
+                            connection,
+                            database.dialect(),
+                            group.getValue(),
+                            group.getKey(),
+                            MAX_EARLIER);
             earlier.addAll(found);
             if (found.size() == MAX_EARLIER) {
                 long last = found.get(MAX_EARLIER - 1).sequence();
@@ -115,37 +118,6 @@ final class KeyOrder {
             }
         }
         return ready;
-    }
-
-    /**
-     * Returns the oldest messages that precede the last of some, and may share a receiver with one
-     * of them.
-     */
-    private List<Head> sendsBefore(Connection connection, List<Head> sends, Set<String> except)
-            throws SQLException {
-        Set<String> own = sends.stream().map(Head::destination).collect(Collectors.toSet());
-        Set<String> queues = own.stream().allMatch(OutboxTable::isQueue) ? own : Set.of();
-        Predicate<String> isRelated =
-                other ->
-                        !except.contains(other)
-                                && (queues.isEmpty()
-                                        || queues.contains(other)
-                                        || !OutboxTable.isQueue(other));
-        List<Head> found =
-                index.search(
-                        connection,
-                        new Span(Long.MIN_VALUE, sends.get(sends.size() - 1).sequence() - 1),
-                        block -> block.ofMessages().stream().anyMatch(isRelated),
-                        MAX_EARLIER,
-                        span ->
-                                table.messages(
-                                        connection,
-                                        database.dialect(),
-                                        span,
-                                        queues,
-                                        except,
-                                        MAX_EARLIER));
-        return found.subList(0, Math.min(MAX_EARLIER, found.size()));
     }
 
     /** Groups rows by the backlogs that they need not follow, so that those cannot hold them up. */

@@ -53,7 +53,6 @@ final class OutboxRelay {
     private final KeyOrder order;
     private final Edition edition;
     private final DueRows due;
-    private final BacklogIndex index;
 
     /** The rows whose messages the node has, but their queues not yet, in the order of locking. */
     private final Set<Long> parked = new TreeSet<>();
@@ -85,9 +84,8 @@ final class OutboxRelay {
         this.database = database;
         this.table = table;
         this.millis = millis;
-        this.index = new BacklogIndex(database, table);
-        this.order = new KeyOrder(database, table, index, new SharedReceivers(routes, millis));
-        this.due = new DueRows(database, table, index, millis);
+        this.order = new KeyOrder(database, table, new SharedReceivers(routes, millis));
+        this.due = new DueRows(database, table, millis);
     }
 
     /** The node, as the relay sees it. */
@@ -106,7 +104,6 @@ final class OutboxRelay {
 
     /** Relays one batch, and returns whether there may be more. */
     boolean relay(Receiver node) {
-        index.keep(due.holdsRows(), millis);
         long now = millis.getAsLong();
         if (now < nextSearch) {
             pauseMs = nextSearch - now;
@@ -160,8 +157,8 @@ final class OutboxRelay {
                         : OutboxTable.BATCH_ROWS;
         List<OutboxRow> ready = order.ready(connection, batch, now, due::pause);
         if (due.hasRefused() && caughtUp) {
-            // The database passes over the refused rows that the index lacks. A rest lets several
-            // commits share the next search.
+            // The database passes over all refused rows in each search. A rest lets several commits
+            // share the next one.
             long searched = millis.getAsLong();
             nextSearch = searched + Math.min(MAX_REST_MS, 3 * (searched - now));
         }

@@ -42,9 +42,6 @@ record OutboxTable(RowOwner owner, InstantSource clock, Duration takeover, Appli
 
     static final int BATCH_ROWS = 200;
 
-    /** The destination of a call that a release before 0.5 has written. */
-    static final String UNNAMED_CALL = "CALL";
-
     private static final int BATCH_BYTES = 256 * 1024;
     private static final int FETCH_ROWS = 25;
     private static final int NAME_LENGTH = 255;
@@ -70,10 +67,6 @@ record OutboxTable(RowOwner owner, InstantSource clock, Duration takeover, Appli
         CharBuffer rest = CharBuffer.wrap(text);
         StandardCharsets.UTF_8.newEncoder().encode(rest, ByteBuffer.allocate(REFUSAL_BYTES), true);
         return text.substring(0, rest.position());
-    }
-
-    static boolean isMessage(String destination) {
-        return destination.startsWith("SEND") || destination.startsWith("PUBLISH ");
     }
 
     static boolean isQueue(String destination) {
@@ -124,75 +117,47 @@ record OutboxTable(RowOwner owner, InstantSource clock, Duration takeover, Appli
         }
     }
 
-    /** A row as the {@link BacklogIndex} knows it. */
-    record Entry(long sequence, String destination, boolean untried) {}
-
-    /** Returns the oldest rows that any search could find, now or after an operator's retry. */
-    List<Entry> entries(Connection connection, Dialect dialect, Span span, int limit)
-            throws SQLException {
-        List<Object> values = new ArrayList<>();
-        String sql =
-                "SELECT SEQ, DESTINATION, ATTEMPTS FROM MPREG_OUTBOX WHERE "
-                        + isWithin(span, values)
-                        + " ORDER BY SEQ"
-                        + dialect.limit(limit);
-        try (PreparedStatement query = connection.prepareStatement(sql)) {
-            bind(query, values);
-            try (ResultSet result = query.executeQuery()) {
-                List<Entry> entries = new ArrayList<>();
-                while (result.next()) {
-                    entries.add(
-                            new Entry(
-                                    result.getLong(1), result.getString(2), result.getInt(3) == 0));
-                }
-                return entries;
-            }
-        }
-    }
-
-    private String isWithin(Span span, List<Object> values) {
-        String application = ofApplication(values);
-        values.add(owner.origin());
-        return "("
-                + application
-                + " OR ORIGIN = ?)"
-                + (span.equals(Span.ALL) ? "" : " AND " + span.condition(values));
-    }
-
-    /** Returns the time before which the rows of other servers are due now. */
-    long takeoverTime() {
-        return clock.millis() - Millis.of(takeover);
-    }
-
     /**
      * Returns the oldest rows that are due, except those for some destinations.
      *
-     * @param takeoverTime 0 if no rows of other servers are due
+     * @param takesOver whether the old rows of other servers are due too
      */
     List<Head> due(
             Connection connection,
             Dialect dialect,
-            Span span,
-            long takeoverTime,
+            boolean takesOver,
             Set<String> except,
             int limit)
             throws SQLException {
         List<Object> values = new ArrayList<>();
-        return heads(connection, dialect, span, isDue(takeoverTime, values), values, except, limit);
+        return heads(connection, dialect, isDue(takesOver, values), values, except, limit);
+    }
+
+    /** Returns one batch of the {@link #due} rows that follow a row. */
+    List<Head> dueAfter(
+            Connection connection,
+            Dialect dialect,
+            boolean takesOver,
+            long sequence,
+            Set<String> except)
+            throws SQLException {
+        List<Object> values = new ArrayList<>();
+        String due = isDue(takesOver, values);
+        values.add(sequence);
+        return heads(connection, dialect, due + " AND SEQ > ?", values, except, BATCH_ROWS);
     }
 
     /** Returns the {@link #due} rows that were never locked, or are for some destinations. */
     List<Head> untriedOrFor(
             Connection connection,
             Dialect dialect,
-            Span span,
-            long takeoverTime,
+            boolean takesOver,
             Set<String> destinations,
             Set<String> except,
             int limit)
             throws SQLException {
         List<Object> values = new ArrayList<>();
-        String due = isDue(takeoverTime, values);
+        String due = isDue(takesOver, values);
         String named =
                 destinations.isEmpty()
                         ? ""
@@ -200,44 +165,36 @@ record OutboxTable(RowOwner owner, InstantSource clock, Duration takeover, Appli
         return heads(
                 connection,
                 dialect,
-                span,
                 due + " AND (ATTEMPTS = 0" + named + ")",
                 values,
                 except,
                 limit);
     }
 
-    private String isDue(long takeoverTime, List<Object> values) {
+    private String isDue(boolean takesOver, List<Object> values) {
         String application = ofApplication(values);
         values.add(owner.origin());
-        values.add(takeoverTime);
+        values.add(takesOver ? clock.millis() - Millis.of(takeover) : 0L);
         return "(" + application + " AND ORIGIN = ? OR CREATED < ?)";
     }
 
     /**
-     * Returns the oldest messages of any server for topics and for some queues.
-     *
-     * @param queues empty for all
+     * Returns the oldest messages of any server that precede the last of some, and may share a
+     * receiver with one of them.
      */
-    List<Head> messages(
-            Connection connection,
-            Dialect dialect,
-            Span span,
-            Set<String> queues,
-            Set<String> except,
-            int limit)
+    List<Head> sendsBefore(
+            Connection connection, Dialect dialect, List<Head> sends, Set<String> except, int limit)
             throws SQLException {
-        List<Object> values = new ArrayList<>();
-        String related =
-                queues.isEmpty()
-                        ? "DESTINATION LIKE 'SEND%'"
-                        : "DESTINATION LIKE 'SEND_VIA %' OR DESTINATION "
-                                + in(List.copyOf(queues), values);
+        List<Object> values = new ArrayList<>(List.of(sends.get(sends.size() - 1).sequence()));
+        String related = "DESTINATION LIKE 'SEND%'";
+        if (sends.stream().map(Head::destination).allMatch(OutboxTable::isQueue)) {
+            List<String> queues = sends.stream().map(Head::destination).distinct().toList();
+            related = "DESTINATION LIKE 'SEND_VIA %' OR DESTINATION " + in(queues, values);
+        }
         return heads(
                 connection,
                 dialect,
-                span,
-                "(DESTINATION LIKE 'PUBLISH %' OR " + related + ")",
+                "SEQ < ? AND (DESTINATION LIKE 'PUBLISH %' OR " + related + ")",
                 values,
                 except,
                 limit);
@@ -247,21 +204,21 @@ record OutboxTable(RowOwner owner, InstantSource clock, Duration takeover, Appli
     private List<Head> heads(
             Connection connection,
             Dialect dialect,
-            Span span,
             String condition,
             List<Object> arguments,
             Set<String> except,
             int limit)
             throws SQLException {
         List<Object> values = new ArrayList<>();
-        String within = isWithin(span, values);
+        String application = ofApplication(values);
+        values.add(owner.origin());
         values.addAll(arguments);
         String sql =
                 "SELECT SEQ, DESTINATION, CREATED, "
                         + dialect.size("BODY")
-                        + " FROM MPREG_OUTBOX WHERE REFUSAL IS NULL AND "
-                        + within
-                        + " AND "
+                        + " FROM MPREG_OUTBOX WHERE REFUSAL IS NULL AND ("
+                        + application
+                        + " OR ORIGIN = ?) AND "
                         + condition
                         + (except.isEmpty()
                                 ? ""
@@ -349,7 +306,7 @@ record OutboxTable(RowOwner owner, InstantSource clock, Duration takeover, Appli
                 rows.stream()
                         .filter(
                                 row ->
-                                        row.head.destination().equals(UNNAMED_CALL)
+                                        row.head.destination().equals("CALL")
                                                 && row.damage().isEmpty())
                         .map(
                                 row ->

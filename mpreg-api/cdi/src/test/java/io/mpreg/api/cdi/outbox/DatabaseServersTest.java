@@ -249,14 +249,7 @@ class DatabaseServersTest {
             int locked =
                     database.local(
                             late -> {
-                                var rows =
-                                        table.due(
-                                                late,
-                                                Dialect.MYSQL,
-                                                Span.ALL,
-                                                table.takeoverTime(),
-                                                Set.of(),
-                                                9);
+                                var rows = table.due(late, Dialect.MYSQL, true, Set.of(), 9);
                                 assertThat(rows).hasSize(2);
                                 drain(relay);
                                 return table.lock(late, rows);

@@ -230,8 +230,7 @@ class OutboxTablesTest extends OutboxFixture {
                 connection -> {
                     table.refuse(
                             connection,
-                            table.due(connection, database.dialect(), Span.ALL, 0, Set.of(), 1)
-                                    .get(0),
+                            table.due(connection, database.dialect(), true, Set.of(), 1).get(0),
                             "a" + "😀".repeat(1000));
                     return true;
                 });
