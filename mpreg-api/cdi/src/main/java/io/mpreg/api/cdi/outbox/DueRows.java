@@ -90,7 +90,7 @@ final class DueRows {
             closeBeyond(IDLE_OPEN);
         } else if (rows.isEmpty()) {
             // They count as tried now, so each opens its destination only once.
-            table.lock(connection, found);
+            table.lock(connection, dialect, found);
         }
         (rows.isEmpty() ? found : rows).forEach(row -> open(row.destination()));
         boolean sweeps =

@@ -164,7 +164,11 @@ final class OutboxRelay {
         }
         List<OutboxRow> locked =
                 ready.subList(
-                        0, table.lock(connection, ready.stream().map(row -> row.head).toList()));
+                        0,
+                        table.lock(
+                                connection,
+                                database.dialect(),
+                                ready.stream().map(row -> row.head).toList()));
         OutboxOrder refused = new OutboxOrder();
         List<OutboxRow> finished = new ArrayList<>();
         int start = 0;

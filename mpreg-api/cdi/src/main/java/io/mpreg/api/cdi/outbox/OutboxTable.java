@@ -46,6 +46,16 @@ record OutboxTable(RowOwner owner, InstantSource clock, Duration takeover, Appli
     private static final int FETCH_ROWS = 25;
     private static final int NAME_LENGTH = 255;
     private static final int REFUSAL_BYTES = 1000;
+
+    /** The wait for the rows of another relay, whose server may have fallen silent. */
+    private static final int LOCK_WAIT_S = 2;
+
+    /** The speed of a distant database whose driver sends a batch row by row. */
+    private static final int SLOW_ROWS_PER_S = 10;
+
+    /** Longer than a relay waits for its node. */
+    private static final long MIN_SILENCE_MS = 60_000;
+
     private static final String INSERT =
             "INSERT INTO MPREG_OUTBOX (ID, APPLICATION, ORIGIN, DESTINATION, CREATED, CALLER, BODY) VALUES (?, ?, ?, ?, ?, ?, ?)";
 
@@ -288,13 +298,40 @@ record OutboxTable(RowOwner owner, InstantSource clock, Duration takeover, Appli
      * has finished or renewed. Waiting for locked rows keeps their order, which skipping them would
      * not.
      */
-    int lock(Connection connection, List<Head> rows) throws SQLException {
+    int lock(Connection connection, Dialect dialect, List<Head> rows) throws SQLException {
+        if (dialect == Dialect.POSTGRESQL && !rows.isEmpty()) {
+            limitSilence(connection);
+        }
+        // Another relay can hold only old rows. H2 has a limit of its own, and would keep this one
+        // for the session.
+        long old = clock.millis() - Millis.of(takeover);
+        boolean mayWait =
+                dialect != Dialect.H2 && rows.stream().anyMatch(row -> row.created() < old);
         int[] counts =
                 count(
                         connection,
+                        mayWait ? LOCK_WAIT_S + rows.size() / SLOW_ROWS_PER_S : 0,
                         "UPDATE MPREG_OUTBOX SET ATTEMPTS = ATTEMPTS + 1 WHERE SEQ = ? AND CREATED = ? AND REFUSAL IS NULL",
                         rows.stream().map(row -> List.of(row.sequence(), row.created())).toList());
         return (int) Arrays.stream(counts).takeWhile(count -> count > 0).count();
+    }
+
+    /**
+     * Lets the database end the transaction if this server falls silent, unless it has a limit for
+     * that already.
+     */
+    private void limitSilence(Connection connection) throws SQLException {
+        try (PreparedStatement limit =
+                connection.prepareStatement(
+                        "SELECT set_config('idle_in_transaction_session_timeout', ?, true) WHERE current_setting('idle_in_transaction_session_timeout') = '0'")) {
+            limit.setString(
+                    1,
+                    String.valueOf(
+                            Math.min(
+                                    Integer.MAX_VALUE,
+                                    Math.max(MIN_SILENCE_MS, Millis.of(takeover)))));
+            limit.execute();
+        }
     }
 
     /**
@@ -324,6 +361,7 @@ record OutboxTable(RowOwner owner, InstantSource clock, Duration takeover, Appli
         int[] counts =
                 count(
                         connection,
+                        0,
                         "UPDATE MPREG_OUTBOX SET APPLICATION = ?, ORIGIN = ?, CREATED = ?, ATTEMPTS = ATTEMPTS + 1 WHERE SEQ = ? AND REFUSAL IS NULL",
                         sequences.stream()
                                 .map(one -> List.of(owner.application(), owner.origin(), now, one))
@@ -375,9 +413,10 @@ record OutboxTable(RowOwner owner, InstantSource clock, Duration takeover, Appli
      * Runs a repeatable update for each list of values, and returns the numbers of rows. A driver
      * need not report them for a batch; single statements ask again then.
      */
-    private static int[] count(Connection connection, String sql, List<? extends List<?>> values)
+    private static int[] count(
+            Connection connection, int timeoutSeconds, String sql, List<? extends List<?>> values)
             throws SQLException {
-        int[] counts = batch(connection, sql, values);
+        int[] counts = batch(connection, timeoutSeconds, sql, values);
         if (Arrays.stream(counts).anyMatch(count -> count < 0)) {
             try (PreparedStatement statement = connection.prepareStatement(sql)) {
                 for (int i = 0; i < counts.length; i++) {
@@ -391,10 +430,20 @@ record OutboxTable(RowOwner owner, InstantSource clock, Duration takeover, Appli
 
     private static int[] batch(Connection connection, String sql, List<? extends List<?>> values)
             throws SQLException {
+        return batch(connection, 0, sql, values);
+    }
+
+    /** Runs a statement for each list of values. A timeout of 0 leaves that of the data source. */
+    private static int[] batch(
+            Connection connection, int timeoutSeconds, String sql, List<? extends List<?>> values)
+            throws SQLException {
         if (values.isEmpty()) {
             return new int[0];
         }
         try (PreparedStatement statement = connection.prepareStatement(sql)) {
+            if (timeoutSeconds > 0) {
+                statement.setQueryTimeout(timeoutSeconds);
+            }
             for (List<?> one : values) {
                 bind(statement, one);
                 statement.addBatch();

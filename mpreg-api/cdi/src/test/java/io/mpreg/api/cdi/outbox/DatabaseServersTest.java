@@ -19,6 +19,7 @@ import java.util.Set;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 /** The behaviour of outbox and inbox that only a real server and its driver show. */
 @Tag("external")
@@ -157,6 +158,47 @@ class DatabaseServersTest {
         }
 
         @Test
+        @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+        void theLockOfASilentServerStopsOnlyItsOwnRows() throws Exception {
+            write(table("shop", "there"), "q", 1);
+            now.addAndGet(PAST_TAKEOVER_MS);
+            try (Connection frozen = server.connect();
+                    Statement lock = frozen.createStatement()) {
+                frozen.setAutoCommit(false);
+                lock.executeUpdate("UPDATE MPREG_OUTBOX SET ATTEMPTS = 1");
+                write(table, "q", 2);
+
+                assertThatThrownBy(() -> drain(relay)).isInstanceOf(MpregStorageException.class);
+                drain(relay);
+                assertThat(node.delivered).containsExactly("q 2");
+                frozen.rollback();
+            }
+            now.addAndGet(PAST_TAKEOVER_MS);
+            drain(relay);
+            assertThat(node.delivered).containsExactly("q 2", "q 1");
+        }
+
+        @Test
+        void theDatabaseEndsOnlyTheTransactionOfASilentRelay() throws Exception {
+            write(table, "q", 1);
+            try (Connection connection = server.connect();
+                    Statement show = connection.createStatement()) {
+                connection.setAutoCommit(false);
+                table.lock(
+                        connection,
+                        Dialect.POSTGRESQL,
+                        table.due(connection, Dialect.POSTGRESQL, true, Set.of(), 9));
+                for (String limit : List.of("1min", "0")) {
+                    try (ResultSet value =
+                            show.executeQuery("SHOW idle_in_transaction_session_timeout")) {
+                        assertThat(value.next() ? value.getString(1) : "").isEqualTo(limit);
+                    }
+                    connection.commit();
+                }
+            }
+        }
+
+        @Test
         void theRelayLowersTheIsolationOfItsTransactionAndNotOfTheSession() {
             connectSerializable();
 
@@ -252,7 +294,7 @@ class DatabaseServersTest {
                                 var rows = table.due(late, Dialect.MYSQL, true, Set.of(), 9);
                                 assertThat(rows).hasSize(2);
                                 drain(relay);
-                                return table.lock(late, rows);
+                                return table.lock(late, Dialect.MYSQL, rows);
                             });
             assertThat(locked).isZero();
             assertThat(node.delivered).containsExactly("q 1", "q 2");
