@@ -154,13 +154,12 @@ final class ChannelSubscription implements Subscription {
                 break;
             }
             demand.decrementAndGet();
-            CleanCall clean = CleanCall.begin();
             receiver.callBegins();
             try {
                 if (hasMethod) {
                     channels.awaitStartup(this);
                 }
-                target.onNext(message);
+                message.passTo(target, channels.transaction());
             } catch (RuntimeException | Error e) {
                 LOG.log(
                         System.Logger.Level.ERROR,
@@ -171,7 +170,6 @@ final class ChannelSubscription implements Subscription {
                 thrown = true;
                 message.reject(e);
             } finally {
-                clean.end();
                 receiver.callReturned();
             }
         }

@@ -1,5 +1,6 @@
 package io.mpreg.reactive;
 
+import io.mpreg.api.spi.ThreadTransaction;
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregClient;
 import io.mpreg.api.MpregException;
@@ -38,6 +39,7 @@ final class Channels {
     private final Function<String, Set<Type>> payloadTypes;
     private final ChannelMethods methods;
     private final Receivers receivers;
+private final ThreadTransaction transaction;
     private final ChannelThreads threads = new ChannelThreads();
     private final List<ChannelSubscription> incoming = new CopyOnWriteArrayList<>();
     private final List<OutgoingChannel> outgoing = new CopyOnWriteArrayList<>();
@@ -57,7 +59,10 @@ final class Channels {
             MpregClient client,
             Function<String, Set<Type>> payloadTypes,
             ChannelMethods methods,
-            Receivers receivers) {
+            Receivers receivers) { this(client, payloadTypes, methods, receivers, ThreadTransaction.ofServer()); }
+
+Channels(MpregClient client, Function<String, Set<Type>> payloadTypes, ChannelMethods methods, Receivers receivers, ThreadTransaction transaction) {
+this.transaction = transaction;
         this.methods = methods;
         this.receivers = receivers;
         this.client = client;
@@ -132,7 +137,9 @@ final class Channels {
         return client;
     }
 
-    ChannelThreads threads() {
+    ThreadTransaction transaction() { return transaction; }
+
+ChannelThreads threads() {
         return threads;
     }
 

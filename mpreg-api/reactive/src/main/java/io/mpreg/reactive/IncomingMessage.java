@@ -1,5 +1,9 @@
 package io.mpreg.reactive;
 
+import org.reactivestreams.Subscriber;
+import org.jspecify.annotations.Nullable;
+import io.mpreg.api.spi.ThreadTransaction;
+import io.mpreg.api.spi.CleanCall;
 import io.mpreg.api.MpregException;
 import java.util.Map;
 import java.util.Objects;
@@ -20,6 +24,21 @@ abstract class IncomingMessage implements Message<Object> {
 
     private final Object payload;
 
+/** The call of its subscriber, while that runs. */
+private volatile @Nullable Call call;
+
+private volatile boolean rejected;
+
+/** The state of that call, which only its thread changes. */
+private static final class Call {
+final Thread thread = Thread.currentThread();
+final ThreadTransaction transaction;
+boolean returned;
+boolean acknowledged;
+
+Call(ThreadTransaction transaction) { this.transaction = transaction; }
+}
+
     IncomingMessage(Object payload) {
         this.payload = payload;
     }
@@ -30,6 +49,23 @@ abstract class IncomingMessage implements Message<Object> {
 
     abstract void reject(Throwable reason);
 
+/**
+ * Makes a {@link CleanCall} of a subscriber. A server acknowledges as soon as the method returns, even if that has left its transaction open. So an acknowledgement within a transaction waits for the end of the call, and the rollback rejects the message instead.
+ */
+void passTo(Subscriber<? super Message<?>> subscriber, ThreadTransaction transaction) {
+Call current = new Call(transaction);
+call = current;
+try {
+CleanCall.call(transaction, () -> { subscriber.onNext(this); current.returned = true; return true; });
+} catch (MpregException e) {
+if (!current.returned) { throw e; }
+if (!rejected) { var unused = nack(e); }
+} finally {
+call = null;
+}
+if (current.acknowledged && !rejected) { acknowledge(); }
+}
+
     @Override
     public Object getPayload() {
         return payload;
@@ -37,7 +73,10 @@ abstract class IncomingMessage implements Message<Object> {
 
     @Override
     public CompletionStage<Void> ack() {
-        acknowledge();
+Call current = call;
+if (current != null && current.thread == Thread.currentThread() && current.transaction.inTransaction()) {
+current.acknowledged = true;
+} else if (!rejected) { acknowledge(); }
         return CompletableFuture.completedFuture(null);
     }
 
@@ -46,7 +85,7 @@ abstract class IncomingMessage implements Message<Object> {
         if (Objects.isNull(reason)) {
             throw new IllegalArgumentException("a rejection needs a reason");
         }
-        reject(reason);
+        rejected = true; reject(reason);
         return CompletableFuture.completedFuture(null);
     }
 

@@ -1,5 +1,11 @@
 package io.mpreg.reactive;
 
+import java.util.Set;
+import io.mpreg.client.ApplicationRuntime;
+import io.mpreg.client.Receivers;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicBoolean;
+import io.mpreg.api.spi.ThreadTransaction;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -47,6 +53,33 @@ class IncomingTest extends ChannelCase {
     }
 
     @Test
+void aTransactionThatAMethodLeavesOpenIsRolledBackAndItsMessageComesAgain() {
+AtomicBoolean open = new AtomicBoolean();
+ThreadTransaction transaction = new ThreadTransaction() {
+@Override public boolean inTransaction() { return open.get(); }
+
+@Override public void rollBack() { open.set(false); }
+};
+Channels channels = stoppedLater(new Channels(rig.bean(MpregClient.class), any -> Set.of(int.class), new ChannelMethods(), new Receivers(), transaction));
+channels.start(rig.bean(ApplicationRuntime.class));
+List<Boolean> foundOpen = new CopyOnWriteArrayList<>();
+Downstream method = new Downstream() {
+@Override public void onNext(Message<?> message) {
+foundOpen.add(open.getAndSet(true));
+message.ack();
+// Only the second call commits.
+open.set(foundOpen.size() == 1);
+}
+};
+channels.incoming(ChannelConfig.of(name)).subscribe(method);
+method.subscription.request(9);
+other.queues().send(name, 1);
+
+await().until(() -> stats().acknowledged() == 1 && !open.get());
+assertThat(foundOpen).containsExactly(false, false);
+}
+
+@Test
     void recordsArriveInOrderWithTheirHeaders() throws Exception {
         Downstream orders = consume(Order.class, 2);
         other.queues()

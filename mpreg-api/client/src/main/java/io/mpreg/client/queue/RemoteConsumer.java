@@ -214,12 +214,7 @@ final class RemoteConsumer<T> implements Consumer, DistantConsumer, Restorable {
             if (spec.autoAck()) {
                 settled(delivery.ack());
             }
-            CleanCall clean = CleanCall.begin();
-            try {
-                listener.listener().onDelivery(delivery);
-            } finally {
-                clean.end();
-            }
+            CleanCall.run(() -> listener.listener().onDelivery(delivery));
         } catch (Exception | AssertionError | LinkageError | StackOverflowError e) {
             logRejection(e);
             settled(delivery.nack(Refusal.requeue(reason(e)), ExceptionText.of(e)));

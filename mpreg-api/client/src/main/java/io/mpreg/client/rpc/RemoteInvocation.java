@@ -1,5 +1,7 @@
 package io.mpreg.client.rpc;
 
+import io.mpreg.api.spi.ThreadTransaction;
+import io.mpreg.api.spi.CleanCall;
 import io.mpreg.api.Correlation;
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.Headers;
@@ -118,7 +120,7 @@ final class RemoteInvocation implements RpcContext, WaitingCall {
                 metered ? ThreadUsage.start() : Optional::empty;
         Object before = enter();
         try {
-            return handler.invoke(this);
+            return CleanCall.<@Nullable Object, Exception>call(ThreadTransaction.ofServer(), () -> handler.invoke(this));
         } finally {
             Correlation.leave(before);
             usage = meter.get();

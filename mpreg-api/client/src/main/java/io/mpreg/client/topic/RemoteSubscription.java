@@ -316,11 +316,10 @@ final class RemoteSubscription<T> implements Subscription, Restorable {
                 Correlation.enter(
                         TraceScope.ofMessage(
                                 given != null ? given : message.id(), message.headers()));
-        CleanCall clean = CleanCall.begin();
         try {
             Message<T> decoded = decode(message);
             if (decoded != null) {
-                KeptListener.call(listener.listener(), decoded, marked);
+                CleanCall.run(() -> KeptListener.call(listener.listener(), decoded, marked));
             }
         } catch (ListenerStop e) {
             stopped = true;
@@ -337,7 +336,6 @@ final class RemoteSubscription<T> implements Subscription, Restorable {
                     "the listener of subscription '" + id + "' failed on " + message.topic(),
                     LogText.of(e));
         } finally {
-            clean.end();
             ThreadScope.restoreSpan(before);
         }
     }

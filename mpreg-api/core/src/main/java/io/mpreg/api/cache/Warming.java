@@ -1,5 +1,7 @@
 package io.mpreg.api.cache;
 
+import io.mpreg.api.spi.ThreadTransaction;
+import io.mpreg.api.spi.CleanCall;
 import io.mpreg.api.Correlation;
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
@@ -132,7 +134,7 @@ final class Warming<T> {
                         type,
                         missing -> {
                             mine[0] = true;
-                            return loader.load(missing);
+                            return CleanCall.<@Nullable T, Exception>call(ThreadTransaction.ofServer(), () -> loader.load(missing));
                         },
                         options.put());
             }

@@ -1,5 +1,6 @@
 package io.mpreg.wire.lock;
 
+import io.mpreg.api.spi.CleanCall;
 import io.mpreg.wire.text.LogText;
 import java.lang.System.Logger;
 import java.time.Duration;
@@ -64,7 +65,7 @@ public record LeaseThreads(
         execute(
                 () -> {
                     try {
-                        code.run();
+                        CleanCall.run(code::run);
                         returned.complete(true);
                     } catch (RuntimeException e) {
                         LOG.log(

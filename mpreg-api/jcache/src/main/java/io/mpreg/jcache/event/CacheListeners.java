@@ -1,5 +1,6 @@
 package io.mpreg.jcache.event;
 
+import io.mpreg.api.spi.CleanCall;
 import io.mpreg.api.Correlation;
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.Message;
@@ -140,7 +141,7 @@ public final class CacheListeners<K, V> implements AutoCloseable {
                             change.value().orElse(null),
                             expired || cause.endsWith(EXPIRY));
             if (event != null) {
-                listener.tell(event);
+                CleanCall.run(() -> listener.tell(event));
             }
         } catch (RuntimeException e) {
             failures.add(e.toString());

@@ -42,9 +42,8 @@ record Handover(IncomingMessages messages, Acknowledger acknowledger) {
     }
 
     private static boolean fails(MessageListener listener, Message message, Received received) {
-        CleanCall clean = CleanCall.begin();
         try {
-            listener.onMessage(message);
+            CleanCall.run(() -> listener.onMessage(message));
             return false;
         } catch (Throwable e) {
             received.failed(e);
@@ -53,9 +52,7 @@ record Handover(IncomingMessages messages, Acknowledger acknowledger) {
                     "a listener failed for message " + received.delivery().messageId(),
                     e);
             return true;
-        } finally {
-            clean.end();
-        }
+        } 
     }
 
     /** Returns the message of a delivery; null if it has expired, which settles it. */

@@ -1,5 +1,6 @@
 package io.mpreg.jms.link;
 
+import io.mpreg.api.spi.CleanCall;
 import io.mpreg.jms.error.JmsErrors;
 import jakarta.jms.ExceptionListener;
 import jakarta.jms.JMSException;
@@ -65,7 +66,7 @@ public final class ExceptionReports {
             ExceptionListener told = listener;
             try {
                 if (told != null) {
-                    told.onException(report);
+                    JMSException current = report; CleanCall.run(() -> told.onException(current));
                 }
             } catch (RuntimeException | Error e) {
                 LOG.log(System.Logger.Level.WARNING, "the exception listener failed", e);

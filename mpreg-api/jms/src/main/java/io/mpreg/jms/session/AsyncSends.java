@@ -1,5 +1,6 @@
 package io.mpreg.jms.session;
 
+import io.mpreg.api.spi.CleanCall;
 import io.mpreg.jms.error.JmsErrors;
 import io.mpreg.jms.link.ConnectionThreads;
 import io.mpreg.jms.link.Waits;
@@ -90,11 +91,7 @@ final class AsyncSends {
     private void run() {
         for (OpenSend send = next(); send != null; send = next()) {
             try {
-                if (send.failure == null) {
-                    send.listener.onCompletion(send.message);
-                } else {
-                    send.listener.onException(send.message, JmsErrors.of(send.failure));
-                }
+                CleanCall.run(send::complete);
             } catch (Throwable e) {
                 LOG.log(System.Logger.Level.WARNING, "a completion listener failed", e);
             }
@@ -124,5 +121,7 @@ final class AsyncSends {
             this.weight = weight;
             this.listener = listener;
         }
+
+void complete() { if (failure == null) { listener.onCompletion(message); } else { listener.onException(message, JmsErrors.of(failure)); } }
     }
 }

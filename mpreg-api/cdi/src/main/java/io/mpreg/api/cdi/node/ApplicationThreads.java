@@ -1,5 +1,6 @@
 package io.mpreg.api.cdi.node;
 
+import io.mpreg.api.spi.CleanCall;
 import io.mpreg.client.ClientThreads;
 import java.time.Duration;
 import java.util.concurrent.Executor;
@@ -19,7 +20,7 @@ record ApplicationThreads(ClientThreads own, Executor context) implements Client
      */
     @Override
     public Executor callbacks() {
-        return task -> own.callbacks().execute(() -> context.execute(task));
+        return task -> own.callbacks().execute(() -> context.execute(() -> CleanCall.run(task::run)));
     }
 
     @Override

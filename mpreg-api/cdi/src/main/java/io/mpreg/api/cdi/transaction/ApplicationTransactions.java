@@ -1,5 +1,6 @@
 package io.mpreg.api.cdi.transaction;
 
+import io.mpreg.api.spi.ThreadTransaction;
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregConfigException;
 import io.mpreg.api.MpregException;
@@ -193,19 +194,10 @@ public final class ApplicationTransactions {
     }
 
     /**
-     * Makes a {@link CleanCall} of a receiver. A transaction that it leaves open is rolled back and
-     * fails the call, because the next calls on this thread would join it.
-     */
-    public @Nullable Object callClean(Callable<?> receiver) throws Exception {
-        Jta service = jta;
-        CleanCall clean = CleanCall.begin();
-        try {
-            return service == null || service.inTransaction()
-                    ? receiver.call()
-                    : service.leavingNone(receiver);
-        } finally {
-            clean.end();
-        }
+     * Makes a {@link CleanCall} of a receiver. */
+public @Nullable Object callClean(Callable<?> receiver) throws Exception {
+Jta service = jta;
+return CleanCall.<@Nullable Object, Exception>call(service == null ? ThreadTransaction.ofServer() : service, receiver::call);
     }
 
     /** Works like {@link #joins}, but never warns. */

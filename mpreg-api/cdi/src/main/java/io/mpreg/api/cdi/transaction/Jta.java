@@ -1,5 +1,6 @@
 package io.mpreg.api.cdi.transaction;
 
+import io.mpreg.api.spi.ThreadTransaction;
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.cdi.node.ApplicationHost;
@@ -27,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p><b>Threads.</b> Thread-safe; each method concerns the transaction of the calling thread.
  */
-final class Jta {
+final class Jta implements ThreadTransaction {
 
     /** The longest timeout whose milliseconds fit into an int. */
     private static final int MAX_TIMEOUT_SECONDS = Integer.MAX_VALUE / 1000;
@@ -45,7 +46,7 @@ final class Jta {
         this.falseCommits = new FalseCommits(registry);
     }
 
-    /** Returns whether there is a transaction that has not committed. */
+    @Override public
     boolean inTransaction() {
         int status = registry.getTransactionStatus();
         // WildFly keeps the transaction on the thread while it calls AFTER_SUCCESS observers.
@@ -164,26 +165,11 @@ final class Jta {
         }
     }
 
-    /** Runs work that must end each transaction which it begins. */
-    @Nullable Object leavingNone(Callable<?> work) throws Exception {
-        try {
-            Object result = work.call();
-            if (inTransaction()) {
-                throw MpregException.of(
-                        ErrorCode.CONFLICT,
-                        "the method has left its transaction open, so that is rolled back; commit it before the method returns");
-            }
-            return result;
-        } catch (Exception | Error e) {
-            rollBackAfter(e);
-            throw e;
-        }
-    }
+    @Override public void rollBack() throws NamingException, SystemException { userTransaction().rollback(); }
 
-    private void rollBackAfter(Throwable failure) {
+private void rollBackAfter(Throwable failure) {
         try {
-            if (registry.getTransactionStatus() != Status.STATUS_NO_TRANSACTION) {
-                userTransaction().rollback();
+            if (registry.getTransactionStatus() != Status.STATUS_NO_TRANSACTION) { rollBack();
             }
         } catch (NamingException | SystemException | RuntimeException second) {
             failure.addSuppressed(second);
