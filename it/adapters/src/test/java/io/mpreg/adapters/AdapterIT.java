@@ -27,6 +27,8 @@ import java.util.Collections;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
@@ -293,6 +295,46 @@ class AdapterIT {
 
         await().atMost(Cell.PATIENCE)
                 .until(() -> queues.info("older").orElseThrow().stats().acknowledged() == 1);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void receiversWaitForTheObserversOfAllModules(Product product) {
+        List<String> reports = new CopyOnWriteArrayList<>();
+        try (RemoteMpregClient client = connect(product)) {
+            client.queues().create(QueueSpec.named("modules.report"));
+            client.queues()
+                    .consume(
+                            "modules.report",
+                            String.class,
+                            delivery -> {
+                                reports.add(delivery.body());
+                                var unused = delivery.ack();
+                            });
+            await().atMost(Cell.PATIENCE).until(() -> Set.copyOf(reports).size() >= 2);
+        }
+        assertThat(reports).containsOnly("consumer after 2", "bean after 2");
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aChannelThatLeavesItsTransactionOpenFailsEachTry(Product product) {
+        QueueClient queues = all.get(product).client().queues();
+        await().atMost(Cell.PATIENCE).until(() -> queues.info("careless").isPresent());
+        queues.configure(
+                QueueSpec.builder("careless").maxRetries(1).backoff(Duration.ofMillis(10)).build());
+        List.of("a", "b").forEach(text -> queues.send("careless", text));
+
+        await().atMost(Cell.PATIENCE)
+                .untilAsserted(
+                        () ->
+                                assertThat(queues.deadLetters("careless", 9))
+                                        .hasSize(2)
+                                        .allMatch(
+                                                letter ->
+                                                        letter.toString()
+                                                                .contains(
+                                                                        "left its transaction open")));
     }
 
     static Stream<Product> redeployments() {

@@ -90,6 +90,7 @@ final class AdapterServer implements AutoCloseable {
         List<Path> all = new ArrayList<>(applications);
         all.add(archives.war(folder));
         all.add(archives.ear(folder));
+        all.add(archives.modules(folder));
         servers.install(
                 spec,
                 new ServerSetup(Optional.empty(), List.of(), ServerSetup.Profile.LEAN)

@@ -32,6 +32,7 @@ final class ChannelsArchive {
             mp.messaging.outgoing.listed.queue=lists
             mp.messaging.incoming.lists.connector=mpreg
             mp.messaging.incoming.notes.connector=mpreg
+            mp.messaging.incoming.careless.connector=mpreg
             mp.messaging.outgoing.secret.connector=mpreg
 
             mp.messaging.connector.mpreg.prefetch=8

@@ -2,10 +2,14 @@ package io.mpreg.adapters;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import io.mpreg.adapters.modules.Migration;
+import io.mpreg.adapters.modules.Stock;
+import io.mpreg.adapters.modules.StockListener;
 import io.mpreg.bench.server.Database;
 import io.mpreg.bench.server.Product;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.net.URISyntaxException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -90,6 +94,39 @@ final class TableArchives {
                 "lib/configuration.jar",
                 zip(Map.of("META-INF/microprofile-config.properties", configuration), "ear"));
         return Files.writeString(folder.resolve("table-ear.ear"), zip(files, "ear"), ISO_8859_1);
+    }
+
+    /** Returns an EAR whose two modules observe {@code Startup}. */
+    Path modules(Path folder) throws IOException {
+        Map<String, String> files =
+                Map.of(
+                        "META-INF/jboss-deployment-structure.xml",
+                                structure(
+                                        "<sub-deployment name='stock.jar'>"
+                                                + API
+                                                + "</sub-deployment><sub-deployment name='migration.war'>"
+                                                + API
+                                                + "</sub-deployment>"),
+                        "stock.jar", module("", Stock.class, StockListener.class),
+                        "migration.war", module("WEB-INF/classes/", Migration.class),
+                        "lib/configuration.jar",
+                                zip(
+                                        Map.of(
+                                                "META-INF/microprofile-config.properties",
+                                                "mpreg.client.patience=2m"),
+                                        "ear"));
+        return Files.writeString(folder.resolve("modules.ear"), zip(files, "ear"), ISO_8859_1);
+    }
+
+    private static String module(String root, Class<?>... types) throws IOException {
+        Map<String, String> files = new LinkedHashMap<>();
+        for (Class<?> type : types) {
+            String name = type.getName().replace('.', '/') + ".class";
+            try (InputStream in = type.getResourceAsStream("/" + name)) {
+                files.put(root + name, new String(in.readAllBytes(), ISO_8859_1));
+            }
+        }
+        return zip(files, "ear");
     }
 
     private static String structure(String more) {

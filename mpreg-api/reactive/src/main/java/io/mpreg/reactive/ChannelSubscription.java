@@ -1,6 +1,6 @@
 package io.mpreg.reactive;
 
-import io.mpreg.api.spi.CleanCall;
+import io.mpreg.api.spi.StartupHold;
 import io.mpreg.client.FailureRule;
 import io.mpreg.client.Receiver;
 import io.mpreg.reactive.IncomingSettings.FromQueue;
@@ -41,6 +41,7 @@ final class ChannelSubscription implements Subscription {
     private volatile @Nullable RuntimeException failure;
     private boolean ended;
     private boolean thrown;
+    private @Nullable StartupHold hold;
 
     ChannelSubscription(
             Channels channels,
@@ -156,9 +157,10 @@ final class ChannelSubscription implements Subscription {
             demand.decrementAndGet();
             receiver.callBegins();
             try {
-                if (hasMethod) {
-                    channels.awaitStartup(this);
+                if (hold == null) {
+                    hold = hasMethod ? channels.hold(settings) : StartupHold.NONE;
                 }
+                hold.await();
                 message.passTo(target, channels.transaction());
             } catch (RuntimeException | Error e) {
                 LOG.log(

@@ -1,10 +1,11 @@
 package io.mpreg.reactive;
 
-import io.mpreg.api.spi.ThreadTransaction;
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregClient;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.spi.EjbLifecycle;
+import io.mpreg.api.spi.StartupHold;
+import io.mpreg.api.spi.ThreadTransaction;
 import io.mpreg.client.ApplicationRuntime;
 import io.mpreg.client.FailureRule;
 import io.mpreg.client.Receiver;
@@ -12,6 +13,7 @@ import io.mpreg.client.Receivers;
 import java.lang.reflect.Method;
 import java.lang.reflect.Type;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -19,7 +21,6 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.eclipse.microprofile.config.Config;
@@ -39,7 +40,7 @@ final class Channels {
     private final Function<String, Set<Type>> payloadTypes;
     private final ChannelMethods methods;
     private final Receivers receivers;
-private final ThreadTransaction transaction;
+    private final ThreadTransaction transaction;
     private final ChannelThreads threads = new ChannelThreads();
     private final List<ChannelSubscription> incoming = new CopyOnWriteArrayList<>();
     private final List<OutgoingChannel> outgoing = new CopyOnWriteArrayList<>();
@@ -48,7 +49,7 @@ private final ThreadTransaction transaction;
     private volatile boolean stopping;
     private volatile boolean draining;
     private volatile boolean held;
-    private volatile Consumer<Object> startup = channel -> {};
+    private volatile Function<Set<String>, StartupHold> holds = addresses -> StartupHold.NONE;
 
     /**
      * Creates the channels.
@@ -59,10 +60,17 @@ private final ThreadTransaction transaction;
             MpregClient client,
             Function<String, Set<Type>> payloadTypes,
             ChannelMethods methods,
-            Receivers receivers) { this(client, payloadTypes, methods, receivers, ThreadTransaction.ofServer()); }
+            Receivers receivers) {
+        this(client, payloadTypes, methods, receivers, ThreadTransaction.ofServer());
+    }
 
-Channels(MpregClient client, Function<String, Set<Type>> payloadTypes, ChannelMethods methods, Receivers receivers, ThreadTransaction transaction) {
-this.transaction = transaction;
+    Channels(
+            MpregClient client,
+            Function<String, Set<Type>> payloadTypes,
+            ChannelMethods methods,
+            Receivers receivers,
+            ThreadTransaction transaction) {
+        this.transaction = transaction;
         this.methods = methods;
         this.receivers = receivers;
         this.client = client;
@@ -137,9 +145,11 @@ this.transaction = transaction;
         return client;
     }
 
-    ThreadTransaction transaction() { return transaction; }
+    ThreadTransaction transaction() {
+        return transaction;
+    }
 
-ChannelThreads threads() {
+    ChannelThreads threads() {
         return threads;
     }
 
@@ -157,7 +167,7 @@ ChannelThreads threads() {
      * {@link #start}.
      */
     void follow(EjbLifecycle ejbs, Duration grace) {
-        startup = ejbs::awaitStartup;
+        holds = ejbs::hold;
         if (methods.beanClasses().stream().anyMatch(ejbs::limits)) {
             held = true;
             ejbs.started().thenRun(this::release);
@@ -169,8 +179,15 @@ ChannelThreads threads() {
         }
     }
 
-    void awaitStartup(ChannelSubscription channel) {
-        startup.accept(channel);
+    StartupHold hold(IncomingSettings channel) {
+        Set<String> addresses = new HashSet<>();
+        if (channel.origin() instanceof IncomingSettings.FromQueue queue) {
+            addresses.add(StartupHold.queue(queue.consumer().queue()));
+        }
+        if (channel.hearsTopics()) {
+            addresses.add(StartupHold.TOPICS);
+        }
+        return holds.apply(addresses);
     }
 
     private void release() {

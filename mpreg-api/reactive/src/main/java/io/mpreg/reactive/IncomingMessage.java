@@ -1,10 +1,8 @@
 package io.mpreg.reactive;
 
-import org.reactivestreams.Subscriber;
-import org.jspecify.annotations.Nullable;
-import io.mpreg.api.spi.ThreadTransaction;
-import io.mpreg.api.spi.CleanCall;
 import io.mpreg.api.MpregException;
+import io.mpreg.api.spi.CleanCall;
+import io.mpreg.api.spi.ThreadTransaction;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
@@ -12,6 +10,8 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.eclipse.microprofile.reactive.messaging.Message;
+import org.jspecify.annotations.Nullable;
+import org.reactivestreams.Subscriber;
 
 /**
  * A message as the application gets it.
@@ -24,20 +24,22 @@ abstract class IncomingMessage implements Message<Object> {
 
     private final Object payload;
 
-/** The call of its subscriber, while that runs. */
-private volatile @Nullable Call call;
+    /** The call of its subscriber, while that runs. */
+    private volatile @Nullable Call call;
 
-private volatile boolean rejected;
+    private volatile boolean rejected;
 
-/** The state of that call, which only its thread changes. */
-private static final class Call {
-final Thread thread = Thread.currentThread();
-final ThreadTransaction transaction;
-boolean returned;
-boolean acknowledged;
+    /** The state of that call, which only its thread changes. */
+    private static final class Call {
+        final Thread thread = Thread.currentThread();
+        final ThreadTransaction transaction;
+        boolean returned;
+        boolean acknowledged;
 
-Call(ThreadTransaction transaction) { this.transaction = transaction; }
-}
+        Call(ThreadTransaction transaction) {
+            this.transaction = transaction;
+        }
+    }
 
     IncomingMessage(Object payload) {
         this.payload = payload;
@@ -49,22 +51,36 @@ Call(ThreadTransaction transaction) { this.transaction = transaction; }
 
     abstract void reject(Throwable reason);
 
-/**
- * Makes a {@link CleanCall} of a subscriber. A server acknowledges as soon as the method returns, even if that has left its transaction open. So an acknowledgement within a transaction waits for the end of the call, and the rollback rejects the message instead.
- */
-void passTo(Subscriber<? super Message<?>> subscriber, ThreadTransaction transaction) {
-Call current = new Call(transaction);
-call = current;
-try {
-CleanCall.call(transaction, () -> { subscriber.onNext(this); current.returned = true; return true; });
-} catch (MpregException e) {
-if (!current.returned) { throw e; }
-if (!rejected) { var unused = nack(e); }
-} finally {
-call = null;
-}
-if (current.acknowledged && !rejected) { acknowledge(); }
-}
+    /**
+     * Makes a {@link CleanCall} of a subscriber. A server acknowledges as soon as the method
+     * returns, even if that has left its transaction open. So an acknowledgement within a
+     * transaction waits for the end of the call, and the rollback rejects the message instead.
+     */
+    void passTo(Subscriber<? super Message<?>> subscriber, ThreadTransaction transaction) {
+        Call current = new Call(transaction);
+        call = current;
+        try {
+            CleanCall.call(
+                    transaction,
+                    () -> {
+                        subscriber.onNext(this);
+                        current.returned = true;
+                        return true;
+                    });
+        } catch (MpregException e) {
+            if (!current.returned) {
+                throw e;
+            }
+            if (!rejected) {
+                var unused = nack(e);
+            }
+        } finally {
+            call = null;
+        }
+        if (current.acknowledged && !rejected) {
+            acknowledge();
+        }
+    }
 
     @Override
     public Object getPayload() {
@@ -73,10 +89,14 @@ if (current.acknowledged && !rejected) { acknowledge(); }
 
     @Override
     public CompletionStage<Void> ack() {
-Call current = call;
-if (current != null && current.thread == Thread.currentThread() && current.transaction.inTransaction()) {
-current.acknowledged = true;
-} else if (!rejected) { acknowledge(); }
+        Call current = call;
+        if (current != null
+                && current.thread == Thread.currentThread()
+                && current.transaction.inTransaction()) {
+            current.acknowledged = true;
+        } else if (!rejected) {
+            acknowledge();
+        }
         return CompletableFuture.completedFuture(null);
     }
 
@@ -85,7 +105,8 @@ current.acknowledged = true;
         if (Objects.isNull(reason)) {
             throw new IllegalArgumentException("a rejection needs a reason");
         }
-        rejected = true; reject(reason);
+        rejected = true;
+        reject(reason);
         return CompletableFuture.completedFuture(null);
     }
 

@@ -1,11 +1,5 @@
 package io.mpreg.reactive;
 
-import java.util.Set;
-import io.mpreg.client.ApplicationRuntime;
-import io.mpreg.client.Receivers;
-import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.atomic.AtomicBoolean;
-import io.mpreg.api.spi.ThreadTransaction;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -15,13 +9,19 @@ import io.mpreg.api.Payload;
 import io.mpreg.api.queue.DeadLetter;
 import io.mpreg.api.queue.QueueMessage;
 import io.mpreg.api.queue.QueueSpec;
+import io.mpreg.api.spi.ThreadTransaction;
 import io.mpreg.api.topic.Publication;
+import io.mpreg.client.ApplicationRuntime;
+import io.mpreg.client.Receivers;
 import java.lang.reflect.Type;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.eclipse.microprofile.reactive.messaging.Message;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -53,33 +53,49 @@ class IncomingTest extends ChannelCase {
     }
 
     @Test
-void aTransactionThatAMethodLeavesOpenIsRolledBackAndItsMessageComesAgain() {
-AtomicBoolean open = new AtomicBoolean();
-ThreadTransaction transaction = new ThreadTransaction() {
-@Override public boolean inTransaction() { return open.get(); }
+    void aTransactionThatAMethodLeavesOpenIsRolledBackAndItsMessageComesAgain() {
+        AtomicBoolean open = new AtomicBoolean();
+        ThreadTransaction transaction =
+                new ThreadTransaction() {
+                    @Override
+                    public boolean inTransaction() {
+                        return open.get();
+                    }
 
-@Override public void rollBack() { open.set(false); }
-};
-Channels channels = stoppedLater(new Channels(rig.bean(MpregClient.class), any -> Set.of(int.class), new ChannelMethods(), new Receivers(), transaction));
-channels.start(rig.bean(ApplicationRuntime.class));
-List<Boolean> foundOpen = new CopyOnWriteArrayList<>();
-Downstream method = new Downstream() {
-@Override public void onNext(Message<?> message) {
-foundOpen.add(open.getAndSet(true));
-message.ack();
-// Only the second call commits.
-open.set(foundOpen.size() == 1);
-}
-};
-channels.incoming(ChannelConfig.of(name)).subscribe(method);
-method.subscription.request(9);
-other.queues().send(name, 1);
+                    @Override
+                    public void rollBack() {
+                        open.set(false);
+                    }
+                };
+        Channels channels =
+                stoppedLater(
+                        new Channels(
+                                rig.bean(MpregClient.class),
+                                any -> Set.of(int.class),
+                                new ChannelMethods(),
+                                new Receivers(),
+                                transaction));
+        channels.start(rig.bean(ApplicationRuntime.class));
+        List<Boolean> foundOpen = new CopyOnWriteArrayList<>();
+        Downstream method =
+                new Downstream() {
+                    @Override
+                    public void onNext(Message<?> message) {
+                        foundOpen.add(open.getAndSet(true));
+                        message.ack();
+                        // Only the second call commits.
+                        open.set(foundOpen.size() == 1);
+                    }
+                };
+        channels.incoming(ChannelConfig.of(name)).subscribe(method);
+        method.subscription.request(9);
+        other.queues().send(name, 1);
 
-await().until(() -> stats().acknowledged() == 1 && !open.get());
-assertThat(foundOpen).containsExactly(false, false);
-}
+        await().until(() -> stats().acknowledged() == 1 && !open.get());
+        assertThat(foundOpen).containsExactly(false, false);
+    }
 
-@Test
+    @Test
     void recordsArriveInOrderWithTheirHeaders() throws Exception {
         Downstream orders = consume(Order.class, 2);
         other.queues()

@@ -24,6 +24,7 @@ import io.mpreg.api.topic.SubscriptionSpec;
 import io.mpreg.concurrent.Futures;
 import io.mpreg.engine.node.LocalNode;
 import io.mpreg.wire.rpc.CallDenial;
+import io.mpreg.wire.rpc.CallRefusal;
 import io.mpreg.wire.topic.KeptListener;
 import io.mpreg.wire.topic.ListenerStop;
 import java.lang.reflect.Method;
@@ -328,7 +329,10 @@ final class HandlerWatch implements ApplicationHost {
 
     /* After a denial or in a stop, the method was not called. */
     private void record(Object work, String handler, Throwable failure) {
-        if (!down && !CallDenial.is(failure) && !(failure instanceof ListenerStop)) {
+        if (!down
+                && !CallDenial.is(failure)
+                && !CallRefusal.is(failure)
+                && !(failure instanceof ListenerStop)) {
             failures.add(work, new HandlerFailure(id, handler, failure));
         }
     }

@@ -1,9 +1,11 @@
 package io.mpreg.adapters.channels;
 
+import jakarta.annotation.Resource;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.event.Observes;
 import jakarta.enterprise.event.Startup;
 import jakarta.inject.Inject;
+import jakarta.transaction.UserTransaction;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -53,6 +55,8 @@ public class Shop {
     @Channel("secret")
     Emitter<String> secret;
 
+    @Resource UserTransaction transaction;
+
     private final Map<String, BlockingQueue<Object>> results = new ConcurrentHashMap<>();
     private final AtomicInteger secondOrders = new AtomicInteger();
 
@@ -63,6 +67,11 @@ public class Shop {
     @Incoming("greetings")
     public void greeted(String text) {
         results("start").add(text);
+    }
+
+    @Incoming("careless")
+    public void leaveOpen(String text) throws Exception {
+        transaction.begin();
     }
 
     @Incoming("orders")

@@ -243,6 +243,7 @@ public class MpregExtension implements Extension {
     }
 
     void bean(@Observes ProcessManagedBean<?> bean) {
+        node.startup().include(bean.getAnnotatedBeanClass().getJavaClass());
         unseen.discovered(bean.getAnnotatedBeanClass().getJavaClass());
         if (!rewriter.admit(bean.getAnnotatedBeanClass().getJavaClass())) {
             return;
@@ -263,6 +264,9 @@ public class MpregExtension implements Extension {
 
     void injected(@Observes ProcessInjectionPoint<?, ?> point) {
         InjectionPoint injected = point.getInjectionPoint();
+        if (injected.getMember() != null) {
+            node.startup().include(injected.getMember().getDeclaringClass());
+        }
         services.inspect(injected);
         regions.inspect(injected, rewriter);
         senders.inspect(injected);
@@ -281,10 +285,7 @@ public class MpregExtension implements Extension {
                         : DefinitionErrors.name(observer.getAnnotatedMethod().getJavaMember());
         payloads.inspect(method, name);
         ejbUsers.inspect(method);
-        if (method.getObservedType() == Startup.class
-                && !Extension.class.isAssignableFrom(method.getBeanClass())) {
-            gate.expectObserver();
-        }
+        gate.expect(observer);
         methods.inspect(
                 method,
                 name,
@@ -446,7 +447,6 @@ public class MpregExtension implements Extension {
             logMissingEdition();
             transactions.start(methods.consumerTransactions());
             node.regions().start();
-            gate.limitHold(node.application().threads());
             methods.start(manager, node, gate);
             monitors.start(manager, node, gate);
             serving = true;
@@ -485,20 +485,12 @@ public class MpregExtension implements Extension {
     }
 
     void initializing(@Observes @Priority(0) @Initialized(ApplicationScoped.class) Object event) {
-        gate.enterStartup();
-    }
-
-    void starting(@Observes @Priority(0) Startup event) {
-        gate.enterStartup();
+        node.startup().enter();
     }
 
     /* Open Liberty serves calls of EJBs from just after Startup until just after Shutdown. */
     void startup(@Observes @Priority(Integer.MAX_VALUE) Startup event) {
-        if (serving) {
-            gate.open();
-        } else {
-            gate.openNow();
-        }
+        gate.open(serving);
     }
 
     /*

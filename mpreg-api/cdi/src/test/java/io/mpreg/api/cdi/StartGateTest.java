@@ -132,7 +132,7 @@ class StartGateTest {
             node.awaitRegistration();
             node.awaitRegistration();
             early.start();
-            while (early.isAlive() && early.getState() != Thread.State.WAITING) {
+            while (early.isAlive() && early.getState() != Thread.State.TIMED_WAITING) {
                 early.join(1);
             }
             node.topics.publish("without", Payload.json("\"b\""));

@@ -1,7 +1,5 @@
 package io.mpreg.client.rpc;
 
-import io.mpreg.api.spi.ThreadTransaction;
-import io.mpreg.api.spi.CleanCall;
 import io.mpreg.api.Correlation;
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.Headers;
@@ -15,6 +13,8 @@ import io.mpreg.api.rpc.CommandOutcome;
 import io.mpreg.api.rpc.FunctionHandler;
 import io.mpreg.api.rpc.FunctionSpec;
 import io.mpreg.api.rpc.RpcContext;
+import io.mpreg.api.spi.CleanCall;
+import io.mpreg.api.spi.ThreadTransaction;
 import io.mpreg.api.spi.WaitingCall;
 import io.mpreg.client.connection.Connection;
 import io.mpreg.client.request.ClientFailures;
@@ -23,6 +23,7 @@ import io.mpreg.wire.Fields;
 import io.mpreg.wire.Payloads;
 import io.mpreg.wire.bin.InvokeCodec;
 import io.mpreg.wire.rpc.CallDenial;
+import io.mpreg.wire.rpc.CallRefusal;
 import io.mpreg.wire.rpc.CallScope;
 import io.mpreg.wire.rpc.FunctionFailure;
 import io.mpreg.wire.rpc.RpcForms;
@@ -120,7 +121,7 @@ final class RemoteInvocation implements RpcContext, WaitingCall {
                 metered ? ThreadUsage.start() : Optional::empty;
         Object before = enter();
         try {
-            return CleanCall.<@Nullable Object, Exception>call(ThreadTransaction.ofServer(), () -> handler.invoke(this));
+            return CleanCall.call(ThreadTransaction.ofServer(), () -> handler.invoke(this));
         } finally {
             Correlation.leave(before);
             usage = meter.get();
@@ -178,7 +179,7 @@ final class RemoteInvocation implements RpcContext, WaitingCall {
         if (CallDenial.is(thrown)) {
             fail(FunctionFailure.fault(ThrownFailures.message(thrown), CallDenial.TYPE));
         } else if (thrown instanceof MpregException typed
-                && typed.code() == ErrorCode.PROVIDER_UNREACHABLE) {
+                && (typed.code() == ErrorCode.PROVIDER_UNREACHABLE || CallRefusal.is(typed))) {
             refuse(typed.code(), ThrownFailures.message(thrown));
         } else if (isOfMessage()) {
             FunctionFailure failure = ThrownFailures.of(thrown);

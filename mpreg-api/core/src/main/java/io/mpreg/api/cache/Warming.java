@@ -1,10 +1,10 @@
 package io.mpreg.api.cache;
 
-import io.mpreg.api.spi.ThreadTransaction;
-import io.mpreg.api.spi.CleanCall;
 import io.mpreg.api.Correlation;
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
+import io.mpreg.api.spi.CleanCall;
+import io.mpreg.api.spi.ThreadTransaction;
 import io.mpreg.wire.cache.EntryOrigin;
 import java.util.ArrayDeque;
 import java.util.Collection;
@@ -134,7 +134,8 @@ final class Warming<T> {
                         type,
                         missing -> {
                             mine[0] = true;
-                            return CleanCall.<@Nullable T, Exception>call(ThreadTransaction.ofServer(), () -> loader.load(missing));
+                            return CleanCall.call(
+                                    ThreadTransaction.ofServer(), () -> loader.load(missing));
                         },
                         options.put());
             }

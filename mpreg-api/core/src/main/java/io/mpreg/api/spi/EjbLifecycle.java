@@ -1,5 +1,6 @@
 package io.mpreg.api.spi;
 
+import java.util.Set;
 import java.util.concurrent.CompletionStage;
 
 /**
@@ -22,13 +23,13 @@ public interface EjbLifecycle {
     CompletionStage<Void> started();
 
     /**
-     * Waits until the application's observers of {@code Startup} have ended, or seem to wait for a
-     * receiver, or the application stops.
+     * Creates the hold of one receiver.
      *
-     * @param receiver the same object for all calls of one receiver
      * @since 0.5
      */
-    default void awaitStartup(Object receiver) {}
+    default StartupHold hold(Set<String> addresses) {
+        return StartupHold.NONE;
+    }
 
     /** Adds an action that ends calls. The EJBs stop when it has returned. */
     void beforeStop(Runnable action);

@@ -12,8 +12,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The registry in which applications find a node that shares their API classes.
  *
- * <p>The one place in MPREG with static state: there is at most one node per class loader of this
- * class.
+ * <p>There is at most one node per class loader of this class.
  *
  * <p><b>Threads.</b> Thread-safe.
  *

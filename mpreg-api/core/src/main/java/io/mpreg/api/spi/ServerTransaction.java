@@ -6,7 +6,8 @@ import java.lang.reflect.Method;
  * The transaction manager of Open Liberty or WildFly. JNDI does not lead to it on a thread that has
  * no application's context, such as that of a JMS listener.
  */
-record ServerTransaction(Object manager, Method status, Method rollback) implements ThreadTransaction {
+record ServerTransaction(Object manager, Method status, Method rollback)
+        implements ThreadTransaction {
 
     static final ThreadTransaction FOUND = find();
 
@@ -19,13 +20,17 @@ record ServerTransaction(Object manager, Method status, Method rollback) impleme
             return new Absent();
         }
         try {
-            Method factory = ServerRuntime.isLiberty()
-                    ? Class.forName("com.ibm.tx.jta.TransactionManagerFactory").getMethod("getTransactionManager")
-                    : ofWildFly().getMethod("getInstance");
+            Method factory =
+                    ServerRuntime.isLiberty()
+                            ? Class.forName("com.ibm.tx.jta.TransactionManagerFactory")
+                                    .getMethod("getTransactionManager")
+                            : ofWildFly().getMethod("getInstance");
             Class<?> type = factory.getReturnType();
-            return new ServerTransaction(factory.invoke(null), type.getMethod("getStatus"), type.getMethod("rollback"));
+            return new ServerTransaction(
+                    factory.invoke(null), type.getMethod("getStatus"), type.getMethod("rollback"));
         } catch (ReflectiveOperationException | LinkageError e) {
-            System.getLogger(ServerTransaction.class.getName()).log(System.Logger.Level.DEBUG, "the server has no transactions", e);
+            System.getLogger(ServerTransaction.class.getName())
+                    .log(System.Logger.Level.DEBUG, "the server has no transactions", e);
             return new Absent();
         }
     }
@@ -34,8 +39,12 @@ record ServerTransaction(Object manager, Method status, Method rollback) impleme
         String name = "org.wildfly.transaction.client";
         Class<?> modules = ClassLoader.getSystemClassLoader().loadClass("org.jboss.modules.Module");
         Method boot = modules.getMethod("getBootModuleLoader");
-        Object module = boot.getReturnType().getMethod("loadModule", String.class).invoke(boot.invoke(null), name);
-        return ((ClassLoader) modules.getMethod("getClassLoader").invoke(module)).loadClass(name + ".ContextTransactionManager");
+        Object module =
+                boot.getReturnType()
+                        .getMethod("loadModule", String.class)
+                        .invoke(boot.invoke(null), name);
+        return ((ClassLoader) modules.getMethod("getClassLoader").invoke(module))
+                .loadClass(name + ".ContextTransactionManager");
     }
 
     @Override

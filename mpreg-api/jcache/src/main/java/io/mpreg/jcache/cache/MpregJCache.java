@@ -1,9 +1,9 @@
 package io.mpreg.jcache.cache;
 
-import io.mpreg.api.spi.CleanCall;
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.MpregUnavailableException;
+import io.mpreg.api.spi.CleanCall;
 import io.mpreg.api.spi.SessionPuts;
 import io.mpreg.jcache.codec.EntryCodec;
 import io.mpreg.jcache.entry.BulkOperations;
@@ -172,7 +172,17 @@ public final class MpregJCache<K, V> implements Cache<K, V> {
             boolean replaceExistingValues,
             @Nullable CompletionListener completion) {
         Collection<K> checked = call(() -> bulk.named(keys).values());
-        run(() -> owner.node().execute(() -> CleanCall.run(() -> load(checked, replaceExistingValues, completion))));
+        run(
+                () ->
+                        owner.node()
+                                .execute(
+                                        () ->
+                                                CleanCall.run(
+                                                        () ->
+                                                                load(
+                                                                        checked,
+                                                                        replaceExistingValues,
+                                                                        completion))));
     }
 
     private void load(

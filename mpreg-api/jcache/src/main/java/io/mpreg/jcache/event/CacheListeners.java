@@ -1,6 +1,5 @@
 package io.mpreg.jcache.event;
 
-import io.mpreg.api.spi.CleanCall;
 import io.mpreg.api.Correlation;
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.Message;
@@ -9,6 +8,7 @@ import io.mpreg.api.MpregException;
 import io.mpreg.api.Payload;
 import io.mpreg.api.cache.EntryEvent;
 import io.mpreg.api.cache.GuardedRegions;
+import io.mpreg.api.spi.CleanCall;
 import io.mpreg.api.topic.Subscription;
 import io.mpreg.jcache.codec.EntryCodec;
 import io.mpreg.jcache.codec.StoredKey;

@@ -6,8 +6,11 @@ import io.mpreg.api.MpregException;
 import io.mpreg.api.edition.Edition;
 import io.mpreg.api.edition.EditionOption;
 import io.mpreg.api.spi.NodeRegistry;
+import io.mpreg.api.spi.StartingApplications;
+import io.mpreg.api.spi.StartupHold;
 import io.mpreg.client.Receiver;
 import io.mpreg.client.Receivers;
+import io.mpreg.jms.destination.Destinations;
 import io.mpreg.jms.destination.MpregDestination;
 import io.mpreg.jms.error.JmsErrors;
 import io.mpreg.jms.feed.ListenerPool;
@@ -47,6 +50,7 @@ final class Activation {
     private final MpregDestination destination;
     private final ConnectionScope scope;
     private final BeanEndpoint.Bean bean;
+    private final StartupHold hold;
     private final Receivers receivers = new Receivers();
 
     // Guarded by this.
@@ -80,6 +84,10 @@ final class Activation {
                                             "messageSelector", settings.text("messageSelector")));
         }
         Class<?> type = endpoints.getEndpointClass();
+        this.hold =
+                type == null
+                        ? StartupHold.NONE
+                        : StartingApplications.hold(type, Destinations.holdAddress(destination));
         Edition edition =
                 type == null
                         ? ApplicationEdition.current()
@@ -231,6 +239,7 @@ final class Activation {
                             source(),
                             destination,
                             kind.concurrency(),
+                            hold,
                             () -> new BeanEndpoint(bean));
             if (!keep(made)) {
                 made.close();

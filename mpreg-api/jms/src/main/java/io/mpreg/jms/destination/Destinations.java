@@ -1,5 +1,6 @@
 package io.mpreg.jms.destination;
 
+import io.mpreg.api.spi.StartupHold;
 import io.mpreg.jms.error.JmsErrors;
 import jakarta.jms.Destination;
 import jakarta.jms.InvalidDestinationException;
@@ -20,6 +21,13 @@ import org.jspecify.annotations.Nullable;
 public final class Destinations {
 
     private Destinations() {}
+
+    /** Returns the address of a destination for a {@link StartupHold}. */
+    public static String holdAddress(MpregDestination destination) throws JMSException {
+        return destination.isTopic()
+                ? StartupHold.TOPICS
+                : StartupHold.queue(destination.nativeName());
+    }
 
     /**
      * Returns a destination whose name is valid. One of another provider stands for MPREG's of the

@@ -52,7 +52,7 @@ record Handover(IncomingMessages messages, Acknowledger acknowledger) {
                     "a listener failed for message " + received.delivery().messageId(),
                     e);
             return true;
-        } 
+        }
     }
 
     /** Returns the message of a delivery; null if it has expired, which settles it. */

@@ -1,6 +1,7 @@
 package io.mpreg.jms.feed;
 
 import io.mpreg.api.MpregException;
+import io.mpreg.api.spi.StartupHold;
 import io.mpreg.jms.destination.MpregDestination;
 import io.mpreg.jms.link.ConnectionScope;
 import io.mpreg.jms.link.Waits;
@@ -34,7 +35,10 @@ public final class ListenerPool {
     private final Feed feed;
     private final IncomingMessages messages;
     private final int size;
+    private final StartupHold hold;
     private final Supplier<PooledListener> listeners;
+
+    private volatile boolean closed;
 
     // Guarded by this.
     private final Deque<PooledListener> idle = new ArrayDeque<>();
@@ -50,7 +54,12 @@ public final class ListenerPool {
     private boolean failing;
 
     private ListenerPool(
-            ConnectionScope scope, Feed feed, int size, Supplier<PooledListener> listeners) {
+            ConnectionScope scope,
+            Feed feed,
+            int size,
+            StartupHold hold,
+            Supplier<PooledListener> listeners) {
+        this.hold = hold;
         this.scope = scope;
         this.feed = feed;
         this.messages = new IncomingMessages(scope.options().objectFilter());
@@ -70,6 +79,7 @@ public final class ListenerPool {
             Source source,
             MpregDestination destination,
             int size,
+            StartupHold hold,
             Supplier<PooledListener> listeners) {
         Feed feed;
         try {
@@ -85,7 +95,7 @@ public final class ListenerPool {
             source.close();
             throw e;
         }
-        ListenerPool pool = new ListenerPool(scope, feed, size, listeners);
+        ListenerPool pool = new ListenerPool(scope, feed, size, hold, listeners);
         feed.listen(pool::wake);
         feed.start();
         return pool;
@@ -110,6 +120,7 @@ public final class ListenerPool {
     }
 
     private void run() {
+        awaitStartup();
         PooledListener listener = started();
         if (!listener.open() && isBeyondLimit()) {
             listener.close();
@@ -129,7 +140,13 @@ public final class ListenerPool {
             feed.fill();
 
             listener.awaitTurn();
+            awaitStartup();
         }
+    }
+
+    /* It comes before a delivery is taken, so the server has begun no transaction. */
+    private void awaitStartup() {
+        hold.await(() -> !closed);
     }
 
     private synchronized PooledListener started() {
@@ -215,6 +232,7 @@ public final class ListenerPool {
     /** Ends the deliveries, and waits for the calls that have begun. */
     public void close() {
         feed.close();
+        closed = true;
         List<PooledListener> all;
         synchronized (this) {
             Waits.until(this, () -> running == 0);

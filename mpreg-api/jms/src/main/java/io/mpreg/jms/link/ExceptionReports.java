@@ -66,7 +66,8 @@ public final class ExceptionReports {
             ExceptionListener told = listener;
             try {
                 if (told != null) {
-                    JMSException current = report; CleanCall.run(() -> told.onException(current));
+                    JMSException current = report;
+                    CleanCall.run(() -> told.onException(current));
                 }
             } catch (RuntimeException | Error e) {
                 LOG.log(System.Logger.Level.WARNING, "the exception listener failed", e);

@@ -122,6 +122,12 @@ final class AsyncSends {
             this.listener = listener;
         }
 
-void complete() { if (failure == null) { listener.onCompletion(message); } else { listener.onException(message, JmsErrors.of(failure)); } }
+        void complete() {
+            if (failure == null) {
+                listener.onCompletion(message);
+            } else {
+                listener.onException(message, JmsErrors.of(failure));
+            }
+        }
     }
 }

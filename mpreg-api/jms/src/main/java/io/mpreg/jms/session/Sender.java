@@ -6,11 +6,13 @@ import io.mpreg.api.MpregException;
 import io.mpreg.api.jta.TransactionMode;
 import io.mpreg.api.queue.QueueMessage;
 import io.mpreg.api.queue.temporary.TemporaryQueue;
+import io.mpreg.api.spi.StartingApplications;
 import io.mpreg.api.topic.Publication;
 import io.mpreg.api.topic.TopicClient;
 import io.mpreg.api.transaction.DeferredOperation;
 import io.mpreg.api.transaction.EarlyOperations;
 import io.mpreg.api.transaction.TransactionWork;
+import io.mpreg.jms.destination.Destinations;
 import io.mpreg.jms.destination.MpregDestination;
 import io.mpreg.jms.link.ConnectionScope;
 import io.mpreg.jms.message.OutgoingMessage;
@@ -46,6 +48,9 @@ record Sender(ConnectionScope scope, Sources sources, SessionWork work, AsyncSen
             @Nullable CompletionListener listener)
             throws JMSException {
         OutgoingMessage outgoing = OutgoingMessage.of(message, to, terms);
+        if (StartingApplications.exist()) {
+            StartingApplications.sends(Destinations.holdAddress(to));
+        }
         boolean early = !to.isTemporary() && scope.client().transactions().isJoining();
         if (!early) {
             sources.prepare(to);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.mpreg.api.LogLines;
+import io.mpreg.api.cdi.startup.StartupCode;
 import io.mpreg.api.codec.Codecs;
 import io.mpreg.api.queue.QueueMessage;
 import io.mpreg.api.queue.QueueStats;
@@ -112,6 +113,29 @@ class ActivationTest {
                                                         .stats())
                                         .returns(0L, QueueStats::depth)
                                         .returns(0L, QueueStats::inFlight));
+    }
+
+    @Test
+    void aBeanWaitsForStartupCodeUntilThatWaitsForItsMessage() throws Exception {
+        StartupCode startup = new StartupCode(Clock.systemUTC());
+        startup.include(ActivationTest.class);
+        startup.begin();
+        try {
+            startup.enter();
+            adapter.endpointActivation(bean, spec);
+            send("first");
+            Thread.sleep(500);
+            adapter.endpointDeactivation(bean, spec);
+            assertThat(bean.got).isEmpty();
+
+            adapter.endpointActivation(bean, spec);
+            while (bean.got.isEmpty()) {
+                Thread.sleep(20);
+            }
+            assertThat(bean.got).containsExactly("first");
+        } finally {
+            startup.end();
+        }
     }
 
     @Test

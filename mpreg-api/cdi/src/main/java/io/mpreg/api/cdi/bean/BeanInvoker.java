@@ -1,6 +1,7 @@
 package io.mpreg.api.cdi.bean;
 
 import io.mpreg.api.cdi.definition.MethodSignature;
+import io.mpreg.api.spi.StartupHold;
 import jakarta.enterprise.context.spi.CreationalContext;
 import jakarta.enterprise.inject.spi.Bean;
 import jakarta.enterprise.inject.spi.BeanManager;
@@ -81,6 +82,11 @@ public final class BeanInvoker implements AutoCloseable {
             }
         }
         return Optional.empty();
+    }
+
+    /** Returns the {@linkplain RequestScope#hold hold} of its calls. */
+    public StartupHold hold() {
+        return requests.hold();
     }
 
     /** Calls the method and rethrows its exception unwrapped. */

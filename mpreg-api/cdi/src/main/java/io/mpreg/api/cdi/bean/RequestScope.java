@@ -1,5 +1,6 @@
 package io.mpreg.api.cdi.bean;
 
+import io.mpreg.api.spi.StartupHold;
 import jakarta.enterprise.context.control.RequestContextController;
 import jakarta.enterprise.inject.spi.Bean;
 import jakarta.enterprise.inject.spi.BeanManager;
@@ -24,6 +25,7 @@ public final class RequestScope {
      */
     private final Queue<RequestContextController> free = new ConcurrentLinkedQueue<>();
 
+    private final StartupHold hold;
     private final Around around;
 
     /** The steps before and after each call. */
@@ -32,13 +34,19 @@ public final class RequestScope {
     }
 
     public RequestScope(BeanManager manager) {
-        this(manager, Callable::call);
+        this(manager, StartupHold.NONE, Callable::call);
     }
 
-    RequestScope(BeanManager manager, Around around) {
+    RequestScope(BeanManager manager, StartupHold hold, Around around) {
+        this.hold = hold;
         this.around = around;
         this.manager = manager;
         this.controllers = manager.resolve(manager.getBeans(RequestContextController.class));
+    }
+
+    /** Returns the hold that a call passes first, before it takes a connection or a transaction. */
+    public StartupHold hold() {
+        return hold;
     }
 
     public @Nullable Object call(Callable<?> call) throws Exception {

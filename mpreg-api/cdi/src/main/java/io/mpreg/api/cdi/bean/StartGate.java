@@ -3,26 +3,29 @@ package io.mpreg.api.cdi.bean;
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.cdi.node.NodeTracker;
-import io.mpreg.api.rpc.CurrentCall;
-import io.mpreg.api.rpc.RpcContext;
+import io.mpreg.api.cdi.startup.StartupCode;
 import io.mpreg.api.spi.EjbLifecycle;
 import io.mpreg.api.spi.ServerRuntime;
+import io.mpreg.api.spi.StartupHold;
 import io.mpreg.client.ClientThreads;
-import io.mpreg.client.Receiver;
-import io.mpreg.wire.rpc.TriggeredCalls;
+import jakarta.enterprise.event.Startup;
+import jakarta.enterprise.inject.Any;
 import jakarta.enterprise.inject.spi.BeanManager;
+import jakarta.enterprise.inject.spi.Extension;
+import jakarta.enterprise.inject.spi.ObserverMethod;
+import jakarta.enterprise.inject.spi.ProcessObserverMethod;
+import jakarta.enterprise.inject.spi.ProcessSyntheticObserverMethod;
 import java.time.Duration;
-import java.util.Objects;
 import java.util.Queue;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.function.BooleanSupplier;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Holds the calls of receivers until the observers of {@code Startup} have ended, unless
- * {@linkplain StartupThread startup code waits} for them.
+ * {@linkplain StartupCode startup code waits} for them.
  *
  * <p>It also keeps calls away from EJBs that have not started or are stopping. Open Liberty starts
  * an application's CDI container before its EJBs, and stops it after them. It parks an early call
@@ -37,29 +40,23 @@ public final class StartGate implements EjbLifecycle {
 
     private static final Duration DEADLOCK_POLL = Duration.ofMillis(500);
 
-    /** A function passes sooner, because its caller has a timeout. */
-    private static final Duration FUNCTION_PATIENCE = Duration.ofMillis(20);
-
-    private static final Duration PATIENCE = Duration.ofMillis(500);
-
-    /** It ends a wait that no thread state shows, before WildFly gives a deployment up. */
-    private static final Duration LONGEST_HOLD = Duration.ofMinutes(4);
-
     private final EjbUsers users;
     private final RequestScope.Around cleanUp;
     private final NodeTracker node;
     private final CompletableFuture<Void> started = new CompletableFuture<>();
     private final Queue<Runnable> stops = new ConcurrentLinkedQueue<>();
 
+    /** The observers that have not ended, and this gate until the extension has had its event. */
+    private final Set<Object> pending = ConcurrentHashMap.newKeySet();
+
     private volatile boolean hasObservers;
-    private volatile boolean overdue;
-    private volatile @Nullable StartupThread startup;
 
     /** Creates a gate whose scopes run each call within a clean-up. */
     public StartGate(EjbUsers users, NodeTracker node, RequestScope.Around cleanUp) {
         this.cleanUp = cleanUp;
         this.node = node;
         this.users = users;
+        pending.add(this);
     }
 
     @Override
@@ -82,46 +79,20 @@ public final class StartGate implements EjbLifecycle {
      * to.
      */
     public RequestScope scopeFor(Class<?> beanClass, BeanManager manager) {
-        return scope(beanClass, manager, () -> {});
+        return scope(beanClass, manager, StartupHold.NONE);
     }
 
-    /** Returns the scope for the calls of one receiver, which also waits for startup code. */
-    public RequestScope scopeFor(Receiver.Kind kind, Class<?> beanClass, BeanManager manager) {
-        Object receiver = new Object();
-        return scope(
-                beanClass,
-                manager,
-                kind == Receiver.Kind.FUNCTION
-                        ? () -> holdCall(receiver)
-                        : () -> awaitStartup(receiver));
+    /** Returns the scope for the calls of one receiver, with its hold. */
+    public RequestScope scopeFor(Set<String> addresses, Class<?> beanClass, BeanManager manager) {
+        return scope(beanClass, manager, hold(addresses));
     }
 
-    /* A call must not time out here. After half its time it returns to its queue, or passes if it has none. */
-    void holdCall(Object function) {
-        if (!isStarting()) {
-            return;
-        }
-        RpcContext call = CurrentCall.context();
-        Duration half = call.timeLeft().dividedBy(2);
-        boolean awaited =
-                awaitStartup(
-                        function,
-                        FUNCTION_PATIENCE,
-                        () -> isStarting() && call.timeLeft().compareTo(half) > 0);
-        if (!awaited
-                && isStarting()
-                && TriggeredCalls.message(call.requestId(), call.function()).isPresent()) {
-            throw MpregException.of(
-                    ErrorCode.PROVIDER_UNREACHABLE, "its startup code has not ended");
-        }
-    }
-
-    private RequestScope scope(Class<?> beanClass, BeanManager manager, Runnable hold) {
+    private RequestScope scope(Class<?> beanClass, BeanManager manager, StartupHold hold) {
         boolean limited = limits(beanClass);
         return new RequestScope(
                 manager,
+                hold,
                 call -> {
-                    hold.run();
                     if (limited || (hasObservers && started.isCompletedExceptionally())) {
                         started.get();
                     }
@@ -129,69 +100,62 @@ public final class StartGate implements EjbLifecycle {
                 });
     }
 
-    /** Notes that the application observes {@code Startup}. No other one is held. */
-    public void expectObserver() {
+    /**
+     * Holds the receivers until an observer has ended, if it is one of {@code Startup}. Each module
+     * has its own event, which an extension does not see. So the observer itself reports its thread
+     * and its end.
+     */
+    public <T> void expect(ProcessObserverMethod<T, ?> found) {
+        ObserverMethod<T> observer = found.getObserverMethod();
+        if (observer.getObservedType() != Startup.class
+                || observer.isAsync()
+                || !observer.getObservedQualifiers().stream().allMatch(Any.class::isInstance)
+                || found instanceof ProcessSyntheticObserverMethod
+                || Extension.class.isAssignableFrom(observer.getBeanClass())) {
+            return;
+        }
         hasObservers = true;
+        pending.add(observer);
+        node.startup().begin();
+        found.setObserverMethod(
+                new WatchedObserver<>(observer, node.startup()::enter, () -> ended(observer)));
     }
 
-    /** Notes that the calling thread runs the startup code from now on. */
-    public void enterStartup() {
-        if (hasObservers && !started.isDone()) {
-            startup = new StartupThread();
+    private void ended(Object observer) {
+        pending.remove(observer);
+        if (pending.isEmpty()) {
+            node.startup().end();
+            started.complete(null);
         }
     }
 
     /** Returns whether startup code may still be preparing what the receivers need. */
     public boolean isStarting() {
-        return startup != null && !overdue && !started.isDone();
+        return node.startup().isRunning();
     }
 
     @Override
-    public void awaitStartup(Object receiver) {
-        awaitStartup(receiver, PATIENCE, this::isStarting);
+    public StartupHold hold(Set<String> addresses) {
+        return node.startup().hold(addresses);
     }
 
     /**
-     * Waits while a condition holds, and returns whether startup code has ended that wait early.
-     */
-    private boolean awaitStartup(Object receiver, Duration patience, BooleanSupplier holds) {
-        try {
-            while (holds.getAsBoolean()) {
-                StartupThread current = Objects.requireNonNull(startup);
-                if (current.awaitDemand(
-                        receiver, patience, () -> holds.getAsBoolean() && startup == current)) {
-                    return true;
-                }
-            }
-        } catch (InterruptedException stopping) {
-            Thread.currentThread().interrupt();
-        }
-        return false;
-    }
-
-    /** Begins the longest time for which receivers are held. */
-    public void limitHold(ClientThreads threads) {
-        if (isStarting()) {
-            started.thenRun(threads.after(LONGEST_HOLD, () -> overdue = true));
-        }
-    }
-
-    /**
-     * Opens after the event {@code Startup} of one module, as soon as the other modules have had
+     * Opens after the extension's own {@code Startup}, as soon as the other modules have had
      * theirs.
+     *
+     * @param serving whether the application has threads of MPREG
      */
-    public void open() {
-        if (node.host().startsEjbsLate()
+    public void open(boolean serving) {
+        if (!node.host().startsEjbsLate()) {
+            ended(this);
+        } else if (serving
                 && !started.isDone()
                 && ServerRuntime.isStarting(node.application().name())) {
-            node.executeLater(POLL, this::open);
+            node.executeLater(POLL, () -> open(true));
         } else {
-            openNow();
+            started.complete(null);
+            ended(this);
         }
-    }
-
-    public void openNow() {
-        started.complete(null);
     }
 
     /** Ends the deadlocks of calls that bypass this gate, until it has opened. */
@@ -214,6 +178,7 @@ public final class StartGate implements EjbLifecycle {
                 MpregException.of(
                         ErrorCode.UNAVAILABLE,
                         "the application has stopped before it has started"));
+        node.startup().end();
         for (Runnable stop = stops.poll(); stop != null; stop = stops.poll()) {
             stop.run();
         }

@@ -28,6 +28,7 @@ import io.mpreg.api.queue.pull.PullConsumer;
 import io.mpreg.api.queue.temporary.TemporaryQueue;
 import io.mpreg.api.spi.EarlyDeclarer;
 import io.mpreg.api.spi.Identity;
+import io.mpreg.api.spi.StartupHold;
 import io.mpreg.api.stream.StreamPage;
 import io.mpreg.api.stream.StreamPosition;
 import io.mpreg.api.stream.StreamStart;
@@ -123,6 +124,7 @@ final class InjectedQueues implements QueueClient {
             ofApplication().bind(binding);
             return;
         }
+        node.startup().binds(binding.queue());
         node.early().bind(binding);
     }
 
@@ -133,6 +135,7 @@ final class InjectedQueues implements QueueClient {
 
     @Override
     public SendReceipt send(String queue, QueueMessage message) {
+        node.startup().sendsTo(queue);
         return joining.joins(message.transactions())
                 ? joining.defer(operations -> operations.send(queue, message)).receipt()
                 : node.early()
@@ -149,6 +152,7 @@ final class InjectedQueues implements QueueClient {
 
     @Override
     public CompletionStage<SendReceipt> sendAsync(String queue, QueueMessage message) {
+        node.startup().sendsTo(queue);
         return joining.joins(message.transactions())
                 ? joining.completed(() -> send(queue, message))
                 : joining.async(
@@ -159,6 +163,7 @@ final class InjectedQueues implements QueueClient {
 
     /** Returns the queues once they have the application's declared bindings. */
     private QueueClient bound() {
+        node.startup().sends(StartupHold.TOPICS);
         node.prerequisites().meet();
         return queues();
     }
@@ -186,6 +191,7 @@ final class InjectedQueues implements QueueClient {
             Optional<TransactionMode> mode,
             Function<DeferredOperations, DeferredOperation.SendVia> later,
             Supplier<RoutedReceipt> now) {
+        node.startup().sends(StartupHold.TOPICS);
         return joining.joins(mode)
                 ? joining.defer(later).receipt()
                 : node.early()

@@ -16,8 +16,10 @@ import io.mpreg.api.rpc.RpcPlan;
 import io.mpreg.api.rpc.RpcRequest;
 import io.mpreg.api.rpc.RpcResult;
 import io.mpreg.api.spi.EarlyDeclarer;
+import io.mpreg.api.spi.StartupHold;
 import io.mpreg.api.spi.WorkflowFunctions;
 import io.mpreg.api.transaction.DeferredOperation;
+import io.mpreg.api.workflow.Compensation;
 import io.mpreg.api.workflow.Signal;
 import io.mpreg.api.workflow.WorkflowPage;
 import io.mpreg.api.workflow.WorkflowQuery;
@@ -27,6 +29,7 @@ import io.mpreg.wire.transaction.DeferredCall;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The RPC system of the current node. Functions survive its replacement. */
@@ -48,28 +51,62 @@ final class InjectedRpc implements RpcClient {
         return node.client().rpc();
     }
 
+    /** Notes a request for whose end startup code may wait later. */
+    private void noteStart(RpcRequest request) {
+        if (node.startup().isRunning()) {
+            addresses(request).forEach(node.startup()::sends);
+        }
+    }
+
+    private static List<String> addresses(RpcRequest request) {
+        return request.commands().stream()
+                .flatMap(
+                        command ->
+                                Stream.concat(
+                                        Stream.of(command.function()),
+                                        command
+                                                .compensation()
+                                                .map(Compensation::function)
+                                                .stream()))
+                .map(StartupHold::function)
+                .distinct()
+                .toList();
+    }
+
     @Override
     public Value call(String function, @Nullable Object... args) {
-        return rpc().call(function, args);
+        return node.startup().isRunning()
+                ? node.startup()
+                        .calling(
+                                List.of(StartupHold.function(function)),
+                                () -> rpc().call(function, args))
+                : rpc().call(function, args);
     }
 
     @Override
     public CompletionStage<Value> callAsync(String function, @Nullable Object... args) {
+        if (node.startup().isRunning()) {
+            node.startup().sends(StartupHold.function(function));
+        }
         return rpc().callAsync(function, args);
     }
 
     @Override
     public RpcResult execute(RpcRequest request) {
-        return rpc().execute(request);
+        return node.startup().isRunning()
+                ? node.startup().calling(addresses(request), () -> rpc().execute(request))
+                : rpc().execute(request);
     }
 
     @Override
     public CompletionStage<RpcResult> executeAsync(RpcRequest request) {
+        noteStart(request);
         return rpc().executeAsync(request);
     }
 
     @Override
     public String submit(RpcRequest request) {
+        noteStart(request);
         if (joining.joins(request.transactions())) {
             return joining.defer(operations -> listening(operations.call(request), request))
                     .requestId();
@@ -128,6 +165,7 @@ final class InjectedRpc implements RpcClient {
 
     @Override
     public CompletionStage<String> submitAsync(RpcRequest request) {
+        noteStart(request);
         return joining.joins(request.transactions())
                 ? joining.completed(() -> submit(request))
                 : joining.async(

@@ -7,6 +7,7 @@ import io.mpreg.api.cdi.node.NodeTracker;
 import io.mpreg.api.cdi.node.TrackedRegistration;
 import io.mpreg.api.cdi.receiver.Listeners;
 import io.mpreg.api.spi.EarlyDeclarer;
+import io.mpreg.api.spi.StartupHold;
 import io.mpreg.api.topic.MessageListener;
 import io.mpreg.api.topic.Publication;
 import io.mpreg.api.topic.PublishReceipt;
@@ -37,6 +38,7 @@ public final class InjectedTopics implements TopicClient {
 
     /* A publication without a guarantee must not wait for the cluster. */
     private TopicClient topics(Publication publication) {
+        node.startup().sends(StartupHold.TOPICS);
         if (publication.guarantee() != Guarantee.FIRE_AND_FORGET) {
             node.prerequisites().meet();
         }
@@ -45,6 +47,7 @@ public final class InjectedTopics implements TopicClient {
 
     @Override
     public PublishReceipt publish(Publication publication) {
+        node.startup().sends(StartupHold.TOPICS);
         return joining.joins(publication.transactions())
                 ? joining.defer(operations -> operations.publish(publication)).receipt()
                 : publishNow(publication);

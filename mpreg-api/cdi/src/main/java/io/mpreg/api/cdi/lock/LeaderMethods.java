@@ -20,6 +20,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.function.Function;
@@ -121,9 +122,7 @@ public final class LeaderMethods {
                                             begin.bean(),
                                             begin.method(),
                                             ejbs.scopeFor(
-                                                    Receiver.Kind.LEADER,
-                                                    begin.bean().getBeanClass(),
-                                                    manager))
+                                                    Set.of(), begin.bean().getBeanClass(), manager))
                                     .orElseThrow(),
                             definition,
                             host,
@@ -197,6 +196,7 @@ public final class LeaderMethods {
         }
 
         private void call(BeanMethod method, Callable<?> call) throws Exception {
+            invoker.hold().await();
             try {
                 call.call();
             } catch (Exception | Error e) {

@@ -37,6 +37,7 @@ record ConsumerCalls(
 
     @Override
     public InboxShare.Place awaitDatabase() {
+        invoker.hold().await();
         return method.transaction()
                 .awaitPlace(method.annotation().concurrency(), running::isStopping);
     }

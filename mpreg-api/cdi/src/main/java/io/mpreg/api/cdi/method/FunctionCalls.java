@@ -10,6 +10,7 @@ import io.mpreg.api.Value;
 import io.mpreg.api.cdi.bean.BeanInvoker;
 import io.mpreg.api.cdi.bean.CallsInFlight;
 import io.mpreg.api.cdi.node.NodeTracker;
+import io.mpreg.api.cdi.startup.HeldCall;
 import io.mpreg.api.cdi.transaction.ConsumerTransaction;
 import io.mpreg.api.cdi.transaction.InboxShare;
 import io.mpreg.api.edition.Edition;
@@ -83,6 +84,9 @@ final class FunctionCalls implements FunctionHandler {
     @Override
     public @Nullable Object invoke(RpcContext context) throws Exception {
         Optional<Ulid> message = TriggeredCalls.message(context.requestId(), name);
+        if (running.isStarting()) {
+            HeldCall.await(invoker.hold(), context, () -> node.client().rpc());
+        }
         if (!running.enter()) {
             throw stopping();
         }

@@ -12,6 +12,7 @@ import io.mpreg.api.cdi.transaction.ApplicationTransactions;
 import io.mpreg.api.cdi.transaction.ConsumerTransaction;
 import io.mpreg.api.edition.EditionOption;
 import io.mpreg.api.queue.QueueBinding;
+import io.mpreg.api.spi.StartupHold;
 import io.mpreg.api.topic.OnTopic;
 import io.mpreg.client.Receiver;
 import io.mpreg.wire.name.TopicGrammar;
@@ -24,6 +25,7 @@ import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -167,7 +169,7 @@ public final class ServedMethods {
             Receiver shown = node.receivers().add(Receiver.Kind.OBSERVER, observer.name());
             TrackedRegistration<?> tracked =
                     observer.tracked(
-                                    ejbs.scopeFor(Receiver.Kind.OBSERVER, type, manager),
+                                    ejbs.scopeFor(Set.of(StartupHold.TOPICS), type, manager),
                                     running.calls,
                                     node,
                                     shown)
@@ -187,7 +189,7 @@ public final class ServedMethods {
                                     manager,
                                     served.bean(),
                                     method,
-                                    ejbs.scopeFor(served.role().kind(), type, manager))
+                                    ejbs.scopeFor(addresses(served), type, manager))
                             .orElseThrow();
             running.invokers.add(invoker);
             Receiver shown =
@@ -230,6 +232,24 @@ public final class ServedMethods {
         RunningMethods early = new RunningMethods();
         ejbs.beforeStop(() -> early.stop(node, this::stopLeaders));
         return early;
+    }
+
+    private Set<String> addresses(ServedMethod served) {
+        if (served instanceof ConsumerMethod consumer) {
+            String queue = consumer.annotation().queue();
+            return addresses(
+                    StartupHold.queue(queue),
+                    bindings.all().stream().anyMatch(binding -> binding.queue().equals(queue)));
+        }
+        return served instanceof FunctionMethod function
+                ? addresses(
+                        StartupHold.function(function.annotation().value()),
+                        function.annotation().topics().length > 0)
+                : Set.of(StartupHold.TOPICS);
+    }
+
+    private static Set<String> addresses(String own, boolean hearsTopics) {
+        return hearsTopics ? Set.of(own, StartupHold.TOPICS) : Set.of(own);
     }
 
     /** Returns the queues, bindings and regions that the annotations declare. */

@@ -58,6 +58,7 @@ record SubscriberListener(
         calls.deliver(
                 message.id(),
                 () -> {
+                    invoker.hold().await();
                     Callers callers = node.callers();
                     return method.guard()
                             .call(method.guard().admit(message.headers(), callers), callers, call);

@@ -85,6 +85,7 @@ record TopicObserver(
 
     private @Nullable Object call(Message<Object> message, RequestScope requests, Callers callers)
             throws Exception {
+        requests.hold().await();
         Identity sender = guard.admit(message.headers(), callers);
         Callable<?> notify =
                 () -> {

@@ -20,7 +20,8 @@ record ApplicationThreads(ClientThreads own, Executor context) implements Client
      */
     @Override
     public Executor callbacks() {
-        return task -> own.callbacks().execute(() -> context.execute(() -> CleanCall.run(task::run)));
+        return task ->
+                own.callbacks().execute(() -> context.execute(() -> CleanCall.run(task::run)));
     }
 
     @Override

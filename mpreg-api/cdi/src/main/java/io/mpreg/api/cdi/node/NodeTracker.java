@@ -7,6 +7,7 @@ import io.mpreg.api.MpregException;
 import io.mpreg.api.Registration;
 import io.mpreg.api.cdi.config.ApplicationSettings;
 import io.mpreg.api.cdi.security.Callers;
+import io.mpreg.api.cdi.startup.StartupCode;
 import io.mpreg.api.spi.Bridge;
 import io.mpreg.api.spi.Identity;
 import io.mpreg.api.spi.NodeRegistry;
@@ -16,6 +17,7 @@ import io.mpreg.client.MonitorLoop;
 import io.mpreg.client.Receivers;
 import io.mpreg.client.RemoteMpregClient;
 import io.mpreg.wire.Millis;
+import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -51,6 +53,7 @@ public final class NodeTracker implements AutoCloseable {
     private final Prerequisites prerequisites = new Prerequisites(this);
     private final Receivers receivers = new Receivers();
     private final EarlyStart early = new EarlyStart(this);
+    private final StartupCode startup = new StartupCode(Clock.systemUTC());
     private volatile boolean closed;
     private volatile @Nullable Application application;
     private @Nullable NodeLocator locator;
@@ -173,6 +176,10 @@ public final class NodeTracker implements AutoCloseable {
     /** Returns the operations that wait until the node has joined its cluster. */
     public EarlyStart early() {
         return early;
+    }
+
+    public StartupCode startup() {
+        return startup;
     }
 
     /** Registers with the current node now, and with every node that replaces it. */

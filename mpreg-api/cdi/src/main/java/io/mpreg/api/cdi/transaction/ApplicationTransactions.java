@@ -1,6 +1,5 @@
 package io.mpreg.api.cdi.transaction;
 
-import io.mpreg.api.spi.ThreadTransaction;
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregConfigException;
 import io.mpreg.api.MpregException;
@@ -13,6 +12,7 @@ import io.mpreg.api.edition.EditionOption;
 import io.mpreg.api.jta.TransactionMode;
 import io.mpreg.api.spi.CleanCall;
 import io.mpreg.api.spi.Identity;
+import io.mpreg.api.spi.ThreadTransaction;
 import io.mpreg.api.transaction.DeferredOperation;
 import io.mpreg.api.transaction.DeferredOperations;
 import java.lang.reflect.Method;
@@ -193,11 +193,11 @@ public final class ApplicationTransactions {
         return service != null && service.inTransaction();
     }
 
-    /**
-     * Makes a {@link CleanCall} of a receiver. */
-public @Nullable Object callClean(Callable<?> receiver) throws Exception {
-Jta service = jta;
-return CleanCall.<@Nullable Object, Exception>call(service == null ? ThreadTransaction.ofServer() : service, receiver::call);
+    /** Makes a {@link CleanCall} of a receiver. */
+    public @Nullable Object callClean(Callable<?> receiver) throws Exception {
+        Jta service = jta;
+        return CleanCall.call(
+                service == null ? ThreadTransaction.ofServer() : service, receiver::call);
     }
 
     /** Works like {@link #joins}, but never warns. */

@@ -1,11 +1,11 @@
 package io.mpreg.api.cdi.transaction;
 
-import io.mpreg.api.spi.ThreadTransaction;
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.cdi.node.ApplicationHost;
 import io.mpreg.api.cdi.transaction.TransactionEnd.Outcome;
 import io.mpreg.api.spi.RootCause;
+import io.mpreg.api.spi.ThreadTransaction;
 import jakarta.transaction.NotSupportedException;
 import jakarta.transaction.RollbackException;
 import jakarta.transaction.Status;
@@ -46,8 +46,8 @@ final class Jta implements ThreadTransaction {
         this.falseCommits = new FalseCommits(registry);
     }
 
-    @Override public
-    boolean inTransaction() {
+    @Override
+    public boolean inTransaction() {
         int status = registry.getTransactionStatus();
         // WildFly keeps the transaction on the thread while it calls AFTER_SUCCESS observers.
         return status != Status.STATUS_NO_TRANSACTION && status != Status.STATUS_COMMITTED;
@@ -165,11 +165,15 @@ final class Jta implements ThreadTransaction {
         }
     }
 
-    @Override public void rollBack() throws NamingException, SystemException { userTransaction().rollback(); }
+    @Override
+    public void rollBack() throws NamingException, SystemException {
+        userTransaction().rollback();
+    }
 
-private void rollBackAfter(Throwable failure) {
+    private void rollBackAfter(Throwable failure) {
         try {
-            if (registry.getTransactionStatus() != Status.STATUS_NO_TRANSACTION) { rollBack();
+            if (registry.getTransactionStatus() != Status.STATUS_NO_TRANSACTION) {
+                rollBack();
             }
         } catch (NamingException | SystemException | RuntimeException second) {
             failure.addSuppressed(second);

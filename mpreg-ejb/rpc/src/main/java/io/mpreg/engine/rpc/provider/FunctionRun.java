@@ -18,6 +18,7 @@ import io.mpreg.engine.rpc.spi.ReportedFailure;
 import io.mpreg.engine.time.Timers;
 import io.mpreg.engine.traffic.TrafficMeter;
 import io.mpreg.wire.rpc.CallDenial;
+import io.mpreg.wire.rpc.CallRefusal;
 import io.mpreg.wire.rpc.CallScope;
 import io.mpreg.wire.rpc.FunctionFailure;
 import io.mpreg.wire.rpc.ThrownFailures;
@@ -301,6 +302,9 @@ final class FunctionRun implements AwaitedCallback {
         }
         if (cause instanceof ReportedFailure report) {
             return reported(report.failure(), report.exception());
+        }
+        if (CallRefusal.is(cause)) {
+            return new AttemptEnd.Refused(ThrownFailures.message(cause));
         }
         if (CallDenial.is(cause)) {
             return new AttemptEnd.Denied(ThrownFailures.message(cause));

@@ -1,0 +1,25 @@
+package io.mpreg.adapters.modules;
+
+import io.mpreg.api.MpregClient;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.enterprise.event.Observes;
+import jakarta.enterprise.event.Startup;
+import jakarta.enterprise.inject.spi.EventMetadata;
+import jakarta.inject.Inject;
+import java.util.Objects;
+
+/** The slow observer of a web module. */
+@ApplicationScoped
+public class Migration {
+
+    @Inject MpregClient mpreg;
+    @Inject Stock stock;
+
+    void start(@Observes Startup event, EventMetadata metadata) throws InterruptedException {
+        Objects.requireNonNull(metadata, "a wrapped observer keeps its parameters");
+        mpreg.queues().send("modules.consumer", "consumer");
+        mpreg.queues().send("modules.driven", "bean");
+        Thread.sleep(3000);
+        stock.ended();
+    }
+}

@@ -1,0 +1,34 @@
+package io.mpreg.adapters.modules;
+
+import io.mpreg.api.MpregClient;
+import io.mpreg.api.queue.MpregConsumer;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.enterprise.event.Observes;
+import jakarta.enterprise.event.Startup;
+import jakarta.inject.Inject;
+import java.util.concurrent.atomic.AtomicInteger;
+
+/**
+ * The bean of an EJB module, whose receivers report how many observers of {@code Startup} have
+ * ended.
+ */
+@ApplicationScoped
+public class Stock {
+
+    @Inject MpregClient mpreg;
+
+    private final AtomicInteger ended = new AtomicInteger();
+
+    void start(@Observes Startup event) {
+        ended();
+    }
+
+    public void ended() {
+        ended.incrementAndGet();
+    }
+
+    @MpregConsumer(queue = "modules.consumer")
+    public void report(String receiver) {
+        mpreg.queues().send("modules.report", receiver + " after " + ended);
+    }
+}

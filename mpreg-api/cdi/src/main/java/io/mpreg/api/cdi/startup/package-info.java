@@ -1,0 +1,9 @@
+/**
+ * The judgement whether an application's startup code waits for one of its receivers. The start
+ * gate asks for it, and the injected client reports what it sends. Start with {@link
+ * io.mpreg.api.cdi.startup.StartupCode}.
+ */
+@NullMarked
+package io.mpreg.api.cdi.startup;
+
+import org.jspecify.annotations.NullMarked;
