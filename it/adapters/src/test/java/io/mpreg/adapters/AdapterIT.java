@@ -311,9 +311,14 @@ class AdapterIT {
                                 reports.add(delivery.body());
                                 var unused = delivery.ack();
                             });
-            await().atMost(Cell.PATIENCE).until(() -> Set.copyOf(reports).size() >= 2);
+            await().atMost(Cell.PATIENCE).until(() -> Set.copyOf(reports).size() >= 4);
         }
-        assertThat(reports).containsOnly("consumer after 2", "bean after 2");
+        assertThat(reports)
+                .containsOnly(
+                        "ear consumer after 2",
+                        "ear bean after 2",
+                        "war consumer after 2",
+                        "war bean after 2");
     }
 
     @ParameterizedTest

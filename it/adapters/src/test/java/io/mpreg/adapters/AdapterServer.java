@@ -91,6 +91,7 @@ final class AdapterServer implements AutoCloseable {
         all.add(archives.war(folder));
         all.add(archives.ear(folder));
         all.add(archives.modules(folder));
+        all.add(archives.oneModule(folder));
         servers.install(
                 spec,
                 new ServerSetup(Optional.empty(), List.of(), ServerSetup.Profile.LEAN)

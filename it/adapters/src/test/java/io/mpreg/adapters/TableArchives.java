@@ -107,8 +107,8 @@ final class TableArchives {
                                                 + "</sub-deployment><sub-deployment name='migration.war'>"
                                                 + API
                                                 + "</sub-deployment>"),
-                        "stock.jar", module("", Stock.class, StockListener.class),
-                        "migration.war", module("WEB-INF/classes/", Migration.class),
+                        "stock.jar", zip(module("", Stock.class, StockListener.class), "ear"),
+                        "migration.war", zip(module("WEB-INF/classes/", Migration.class), "ear"),
                         "lib/configuration.jar",
                                 zip(
                                         Map.of(
@@ -118,7 +118,18 @@ final class TableArchives {
         return Files.writeString(folder.resolve("modules.ear"), zip(files, "ear"), ISO_8859_1);
     }
 
-    private static String module(String root, Class<?>... types) throws IOException {
+    /** Returns a plain WAR with the same beans. */
+    Path oneModule(Path folder) throws IOException {
+        Map<String, String> files =
+                module("WEB-INF/classes/", Stock.class, StockListener.class, Migration.class);
+        files.put("WEB-INF/jboss-deployment-structure.xml", structure(""));
+        files.put(
+                "WEB-INF/classes/META-INF/microprofile-config.properties",
+                "mpreg.client.patience=2m");
+        return Files.writeString(folder.resolve("stock.war"), zip(files, "war"), ISO_8859_1);
+    }
+
+    private static Map<String, String> module(String root, Class<?>... types) throws IOException {
         Map<String, String> files = new LinkedHashMap<>();
         for (Class<?> type : types) {
             String name = type.getName().replace('.', '/') + ".class";
@@ -126,7 +137,7 @@ final class TableArchives {
                 files.put(root + name, new String(in.readAllBytes(), ISO_8859_1));
             }
         }
-        return zip(files, "ear");
+        return files;
     }
 
     private static String structure(String more) {

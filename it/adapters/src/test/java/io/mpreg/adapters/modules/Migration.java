@@ -17,8 +17,8 @@ public class Migration {
 
     void start(@Observes Startup event, EventMetadata metadata) throws InterruptedException {
         Objects.requireNonNull(metadata, "a wrapped observer keeps its parameters");
-        mpreg.queues().send("modules.consumer", "consumer");
-        mpreg.queues().send("modules.driven", "bean");
+        mpreg.queues().send("xxx.modules.consumer", "consumer");
+        mpreg.queues().send("xxx.modules.driven", "bean");
         Thread.sleep(3000);
         stock.ended();
     }

@@ -27,8 +27,8 @@ public class Stock {
         ended.incrementAndGet();
     }
 
-    @MpregConsumer(queue = "modules.consumer")
+    @MpregConsumer(queue = "xxx.modules.consumer")
     public void report(String receiver) {
-        mpreg.queues().send("modules.report", receiver + " after " + ended);
+        mpreg.queues().send("modules.report", "xxx " + receiver + " after " + ended);
     }
 }

@@ -11,7 +11,7 @@ import jakarta.jms.MessageListener;
         activationConfig = {
             @ActivationConfigProperty(
                     propertyName = "destinationLookup",
-                    propertyValue = "jms/modules.driven"),
+                    propertyValue = "jms/xxx.modules.driven"),
             @ActivationConfigProperty(
                     propertyName = "destinationType",
                     propertyValue = "jakarta.jms.Queue")
