@@ -84,6 +84,11 @@ class StartupTest {
                         Thread.sleep(20);
                     }
                 }
+                case "loop for the leader" -> {
+                    while (led.getCount() > 0) {
+                        Thread.sleep(20);
+                    }
+                }
                 case "leader" -> {
                     called.await();
                     led.await();
@@ -152,7 +157,13 @@ class StartupTest {
     }
 
     private static Set<String> early(String way) {
-        try (TestNode node = TestNode.start(Map.of("way", way), Shop.class)) {
+        return early(way, "0.5");
+    }
+
+    private static Set<String> early(String way, String edition) {
+        try (TestNode node =
+                TestNode.start(
+                        Map.of("way", way, "mpreg.client.compatibility", edition), Shop.class)) {
             node.settle();
             assertThat(node.bean(Shop.class).all).contains("leader");
             return node.bean(Shop.class).early;
@@ -175,6 +186,11 @@ class StartupTest {
     })
     void aReceiverRunsIfStartupCodeWaitsForIt(String way, String receiver) {
         assertThat(early(way)).contains(receiver);
+    }
+
+    @Test
+    void aProgramOfAnOlderEditionMayPollForAnyReceiver() {
+        assertThat(early("loop for the leader", "0.4")).contains("leader");
     }
 
     @Test

@@ -447,6 +447,7 @@ public class MpregExtension implements Extension {
             logMissingEdition();
             transactions.start(methods.consumerTransactions());
             node.regions().start();
+            node.startup().follow(node.application().settings().edition());
             methods.start(manager, node, gate);
             monitors.start(manager, node, gate);
             serving = true;

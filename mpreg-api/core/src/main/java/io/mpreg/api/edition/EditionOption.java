@@ -67,6 +67,13 @@ public enum EditionOption {
     VERSIONLESS_NAME(false, false, false, true),
 
     /**
+     * Receivers stay held while an observer of {@code Startup} polls or waits within a library,
+     * unless it has sent to them. If false, they run after a second of that, because it may be
+     * waiting for them.
+     */
+    HOLD_WHILE_POLLING(false, false, false, true),
+
+    /**
      * A persistent name that has had no subscriber for a day becomes an orphan. If false, it
      * refuses guaranteed publications for as long as it is full.
      */

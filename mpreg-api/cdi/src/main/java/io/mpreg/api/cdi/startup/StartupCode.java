@@ -1,5 +1,6 @@
 package io.mpreg.api.cdi.startup;
 
+import io.mpreg.api.edition.Edition;
 import io.mpreg.api.spi.StartingApplications;
 import io.mpreg.api.spi.StartupHold;
 import java.time.Duration;
@@ -64,6 +65,11 @@ public final class StartupCode implements StartingApplications.Start {
     @Override
     public boolean owns(Class<?> type) {
         return loaders.contains(type.getClassLoader());
+    }
+
+    /** Applies the application's options, before it has receivers. */
+    public void follow(Edition edition) {
+        watch.follow(edition);
     }
 
     /** Holds the receivers from now on. */

@@ -2,6 +2,8 @@ package io.mpreg.api.cdi.startup;
 
 import io.mpreg.api.cdi.startup.StartupThread.Activity;
 import io.mpreg.api.cdi.startup.StartupThread.Sight;
+import io.mpreg.api.edition.Edition;
+import io.mpreg.api.edition.EditionOption;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -54,6 +56,9 @@ final class StartupWatch {
     private final Set<String> ownCode = ConcurrentHashMap.newKeySet();
     private final Set<Long> observing = ConcurrentHashMap.newKeySet();
 
+    /** Whether a thread that polls counts as one that awaits a signal. */
+    private volatile boolean pollsAwait;
+
     // Guarded by this.
     private final Map<Long, StartupThread> threads = new HashMap<>();
     private List<Long> found = List.of();
@@ -77,6 +82,10 @@ final class StartupWatch {
     private boolean isOwn(StackTraceElement frame) {
         String type = frame.getClassName();
         return ownCode.contains(type.substring(0, Math.max(0, type.lastIndexOf('.'))));
+    }
+
+    void follow(Edition edition) {
+        pollsAwait = !edition.has(EditionOption.HOLD_WHILE_POLLING);
     }
 
     void enter() {
@@ -130,6 +139,7 @@ final class StartupWatch {
     /* The function that startup code calls may call back, or belong to an application whose own startup code calls this one. */
     private boolean standsStill(Sight thread, Candidate receiver, long now) {
         return (thread.activity() == Activity.AWAITS
+                        || (thread.activity() == Activity.POLLS && pollsAwait)
                         || (thread.activity() == Activity.CALLS && receiver.isFunction()))
                 && now - thread.since() >= STANDSTILL_MS
                 && Stream.concat(look(observing.stream(), now).stream(), others(now).stream())
