@@ -1,6 +1,7 @@
 package io.mpreg.api.edition;
 
 import io.mpreg.api.codec.Compatibility;
+import io.mpreg.wire.name.ArchiveName;
 import io.mpreg.wire.text.ProcessKeys;
 import io.mpreg.wire.text.SavedText;
 import java.util.EnumMap;
@@ -109,6 +110,14 @@ public final class Edition {
     /** Returns whether an option is {@code true}. */
     public boolean has(EditionOption option) {
         return value(option).equals("true");
+    }
+
+    /**
+     * Returns the name under which the application of an archive, such as {@code shop-1.1}, owns
+     * what it stores.
+     */
+    public String application(String archive) {
+        return has(EditionOption.VERSIONLESS_NAME) ? ArchiveName.withoutVersion(archive) : archive;
     }
 
     /** Returns the name that a cache region has at the node. */

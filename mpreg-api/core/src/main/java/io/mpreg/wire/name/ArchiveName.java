@@ -1,8 +1,7 @@
 package io.mpreg.wire.name;
 
-import io.mpreg.api.edition.Edition;
-import io.mpreg.api.edition.EditionOption;
 import java.util.Comparator;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** The name that a server gives an application after its archive, such as {@code shop-1.1}. */
@@ -11,6 +10,14 @@ public final class ArchiveName {
     /** A version has a dot or is a snapshot, so the numbers of app2 and shop-2 are none. */
     private static final Pattern VERSION = Pattern.compile("(?<=.)[-_]v?\\d+(-SNAPSHOT|\\.\\d.*)$");
 
+    /** A word that belongs to a version: a qualifier, or the id of a commit. */
+    private static final String QUALIFIER =
+            "(snapshot|alpha|beta|milestone|rc|cr|ga|sp|final|release|build|dev|dirty|hotfix|patch)\\d*|g?\\p{XDigit}{7,}";
+
+    /** The other words at the end tell archives of one version apart, as in shop-1.0-admin. */
+    private static final Pattern CLASSIFIER =
+            Pattern.compile("(?i)(-(?!(" + QUALIFIER + ")\\b)[a-z]{2,}\\d*)+$");
+
     private static final Pattern NUMBER = Pattern.compile("\\d+");
     private static final int DIGITS = 20;
 
@@ -18,11 +25,6 @@ public final class ArchiveName {
     public static final Comparator<String> BY_VERSION = Comparator.comparing(ArchiveName::padded);
 
     private ArchiveName() {}
-
-    /** Returns the name under which an application of an edition owns what it stores. */
-    public static String identity(String name, Edition edition) {
-        return edition.has(EditionOption.VERSIONLESS_NAME) ? withoutVersion(name) : name;
-    }
 
     private static String padded(String name) {
         return NUMBER.matcher(name)
@@ -34,6 +36,11 @@ public final class ArchiveName {
 
     /** Returns the part that all versions of the application have in common. */
     public static String withoutVersion(String name) {
-        return VERSION.matcher(name).replaceFirst("");
+        Matcher version = VERSION.matcher(name);
+        if (!version.find()) {
+            return name;
+        }
+        Matcher classifier = CLASSIFIER.matcher(version.group(1));
+        return name.substring(0, version.start()) + (classifier.find() ? classifier.group() : "");
     }
 }

@@ -127,9 +127,7 @@ final class Activation {
             return Optional.of(
                     new DeclaredBeans.Part(
                             application,
-                            edition.has(EditionOption.VERSIONLESS_NAME)
-                                    ? BeanName.withoutVersion(application)
-                                    : application,
+                            edition.application(application),
                             bean.login(),
                             durableQueues()));
         } catch (JMSException wrongName) {

@@ -58,7 +58,7 @@ record BeanName(String application, String module, String type) {
                 .collect(Collectors.joining("/"));
     }
 
-    static String withoutVersion(String archive) {
+    private static String withoutVersion(String archive) {
         return VERSION.matcher(archive).replaceFirst("");
     }
 }

@@ -11,7 +11,6 @@ import io.mpreg.client.MpregClients;
 import io.mpreg.client.Receiver;
 import io.mpreg.client.RemoteMpregClient;
 import io.mpreg.client.RemoteOptions;
-import io.mpreg.wire.name.ArchiveName;
 import java.lang.reflect.Method;
 import java.net.URI;
 import java.time.Duration;
@@ -92,7 +91,7 @@ public record Application(
 
     /** Returns the name under which it owns what it stores. */
     public String identity() {
-        return ArchiveName.identity(name, settings.edition());
+        return settings.edition().application(name);
     }
 
     /** Creates the rule for the failures of a receiver, in the application's edition. */
