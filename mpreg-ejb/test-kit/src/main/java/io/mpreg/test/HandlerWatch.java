@@ -25,6 +25,7 @@ import io.mpreg.concurrent.Futures;
 import io.mpreg.engine.node.LocalNode;
 import io.mpreg.wire.rpc.CallDenial;
 import io.mpreg.wire.rpc.CallRefusal;
+import io.mpreg.wire.rpc.StepHandler;
 import io.mpreg.wire.topic.KeptListener;
 import io.mpreg.wire.topic.ListenerStop;
 import java.lang.reflect.Method;
@@ -197,7 +198,13 @@ final class HandlerWatch implements ApplicationHost {
             arguments[last] = subscriber(listener, name, work);
         } else if (arguments[0] instanceof FunctionSpec spec
                 && handler instanceof FunctionHandler function) {
-            arguments[last] = function(function, name("function " + spec.name()));
+            String name = name("function " + spec.name());
+            FunctionHandler calls = function(function, name);
+            arguments[last] =
+                    function instanceof StepHandler steps
+                            ? StepHandler.of(
+                                    calls, terms -> function(call -> steps.step(call, terms), name))
+                            : calls;
         } else if (arguments[0] instanceof LockSpec spec
                 && handler instanceof LeadershipListener listener) {
             arguments[last] = leader(listener, "the leader of lock " + spec.name());

@@ -141,7 +141,13 @@ class EveryMemberActsTest {
 
     /** The annotations that need a whole node, and so are tested with the test kit. */
     private static final Set<String> IN_THE_KIT =
-            Set.of("MpregQueue", "MpregTopic", "MpregProvider", "MpregLocked", "MpregAbortOn");
+            Set.of(
+                    "MpregQueue",
+                    "MpregTopic",
+                    "MpregProvider",
+                    "MpregLocked",
+                    "MpregAbortOn",
+                    "MpregTouches");
 
     public interface Api {
         String run(String text);

@@ -27,6 +27,8 @@ import io.mpreg.wire.rpc.CallRefusal;
 import io.mpreg.wire.rpc.CallScope;
 import io.mpreg.wire.rpc.FunctionFailure;
 import io.mpreg.wire.rpc.RpcForms;
+import io.mpreg.wire.rpc.StepHandler;
+import io.mpreg.wire.rpc.StepTry;
 import io.mpreg.wire.rpc.ThreadUsage;
 import io.mpreg.wire.rpc.ThrownFailures;
 import io.mpreg.wire.rpc.TriggeredCalls;
@@ -64,6 +66,7 @@ final class RemoteInvocation implements RpcContext, WaitingCall {
     // Set before the function runs, or by its thread.
     private Headers headers = Headers.NONE;
     private boolean metered;
+    private Optional<StepTry> terms = Optional.empty();
     private Optional<CommandOutcome.Usage> usage = Optional.empty();
 
     private RemoteInvocation(
@@ -108,6 +111,7 @@ final class RemoteInvocation implements RpcContext, WaitingCall {
         RemoteInvocation invocation = new RemoteInvocation(invoked, id, false, codec, connection);
         invocation.headers = push.headers();
         invocation.metered = push.flag("measure");
+        invocation.terms = push.optionalObject("step").map(StepTry.FORM::read);
         return invocation;
     }
 
@@ -121,7 +125,12 @@ final class RemoteInvocation implements RpcContext, WaitingCall {
                 metered ? ThreadUsage.start() : Optional::empty;
         Object before = enter();
         try {
-            return CleanCall.call(ThreadTransaction.ofServer(), () -> handler.invoke(this));
+            return CleanCall.call(
+                    ThreadTransaction.ofServer(),
+                    () ->
+                            terms.isPresent() && handler instanceof StepHandler ofSteps
+                                    ? ofSteps.step(this, terms.get())
+                                    : handler.invoke(this));
         } finally {
             Correlation.leave(before);
             usage = meter.get();
@@ -383,7 +392,7 @@ final class RemoteInvocation implements RpcContext, WaitingCall {
 
     @Override
     public void renew() {
-        if (isOfMessage()) {
+        if (isOfMessage() || terms.isPresent()) {
             deadline = connection.threads().millis() + invoked.deadlineMs();
             ask(Request.op("rpc.progress").with("waiting", true), RemoteInvocation::note);
         }

@@ -18,6 +18,7 @@ import io.mpreg.wire.Fields;
 import io.mpreg.wire.bin.Feature;
 import io.mpreg.wire.queue.ConsumerForms;
 import io.mpreg.wire.rpc.RpcForms;
+import io.mpreg.wire.rpc.StepHandler;
 import io.mpreg.wire.text.LogText;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -62,7 +63,9 @@ final class RemoteProvider implements Registration, Restorable {
     }
 
     CompletionStage<?> restore(boolean first) {
-        Request request = Request.of(RpcForms.REGISTER, spec);
+        Request plain = Request.of(RpcForms.REGISTER, spec);
+        Request request =
+                handler instanceof StepHandler ? plain.with(StepHandler.FIELD, true) : plain;
         if (spec.topics().isEmpty() || !codec.edition().has(EditionOption.LONG_RETRIES)) {
             return send(request, first);
         }

@@ -9,6 +9,9 @@ package io.mpreg.api.spi;
  */
 public interface WaitingCall {
 
-    /** Begins the timeout anew, if the call comes from the queue of a function by topic. */
+    /**
+     * Begins the timeout anew, if the call is a step or comes from the queue of a function by
+     * topic.
+     */
     void renew();
 }

@@ -48,6 +48,18 @@ public record FunctionFailure(Kind kind, String message, List<String> types) {
                 .toList();
     }
 
+    /**
+     * Returns whether one of some types has a name, with or without its package and outer class.
+     */
+    public static boolean includes(List<String> types, String type) {
+        return types.stream()
+                .anyMatch(
+                        name ->
+                                name.equals(type)
+                                        || name.replace('$', '.').equals(type)
+                                        || name.replace('$', '.').endsWith("." + type));
+    }
+
     private static String cut(String type) {
         return type.codePointCount(0, type.length()) <= MAX_TYPE_LENGTH
                 ? type

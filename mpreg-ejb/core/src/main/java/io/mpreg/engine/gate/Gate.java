@@ -257,6 +257,11 @@ public final class Gate {
         }
     }
 
+    /** Returns the size of the largest payload. */
+    public int maxPayload() {
+        return settings.maxPayload();
+    }
+
     /** Returns whether a payload size is within the limit. */
     public boolean holds(long bytes) {
         return bytes <= settings.maxPayload();

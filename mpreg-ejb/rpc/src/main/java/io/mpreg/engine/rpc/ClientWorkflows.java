@@ -2,6 +2,7 @@ package io.mpreg.engine.rpc;
 
 import io.mpreg.api.MpregRequestException;
 import io.mpreg.api.Payload;
+import io.mpreg.api.Ulid;
 import io.mpreg.api.rpc.RpcRequest;
 import io.mpreg.api.spi.Literal;
 import io.mpreg.api.spi.WorkflowFunctions;
@@ -19,6 +20,7 @@ import io.mpreg.engine.rpc.cluster.RemoteRequests;
 import io.mpreg.engine.rpc.durable.CallDraft;
 import io.mpreg.engine.rpc.durable.KeptCalls;
 import io.mpreg.engine.rpc.durable.QueuedCalls;
+import io.mpreg.engine.rpc.history.StoredCall;
 import io.mpreg.engine.rpc.history.WorkflowCursor;
 import io.mpreg.engine.rpc.run.OpenRequest;
 import io.mpreg.engine.rpc.spi.KnownRequest;
@@ -142,18 +144,16 @@ record ClientWorkflows(KeptCalls durable, @Nullable ClusterRpc cluster, ClientCo
     }
 
     /** Stores a request, with the events of its listener if it has one, which then ends. */
-    CompletableFuture<String> submit(RpcRequest request, Optional<String> listener) {
+    CompletableFuture<String> submit(RpcRequest request, Optional<Ulid> operation) {
         CallDraft plain = durable.draft(request, caller, Optional.empty());
-        Optional<String> listening = listener.filter(any -> plain.call().moment().isPresent());
+        StoredCall call = operation.map(plain.call()::withRun).orElse(plain.call());
+        Optional<String> listening =
+                operation
+                        .filter(any -> call.moment().isPresent())
+                        .map(WorkflowFunctions::listenerId);
         CallDraft draft =
-                listening
-                        .map(
-                                id ->
-                                        new CallDraft(
-                                                plain.call().withListener(id),
-                                                caller,
-                                                plain.timeout()))
-                        .orElse(plain);
+                new CallDraft(
+                        listening.map(call::withListener).orElse(call), caller, plain.timeout());
         CompletableFuture<String> stored =
                 cluster == null || request.requestId().isEmpty()
                         ? durable.storeOf(draft).submit(draft)

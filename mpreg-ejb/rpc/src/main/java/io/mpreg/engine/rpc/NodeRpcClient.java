@@ -16,7 +16,6 @@ import io.mpreg.api.rpc.FunctionSpec;
 import io.mpreg.api.rpc.RpcPlan;
 import io.mpreg.api.rpc.RpcRequest;
 import io.mpreg.api.rpc.RpcResult;
-import io.mpreg.api.spi.WorkflowFunctions;
 import io.mpreg.api.workflow.WorkflowPage;
 import io.mpreg.api.workflow.WorkflowQuery;
 import io.mpreg.api.workflow.WorkflowStatus;
@@ -156,7 +155,7 @@ final class NodeRpcClient implements SessionRpc {
 
     @Override
     public void submit(RpcRequest request, Ulid operation) {
-        answer(submitDurable(request, Optional.of(WorkflowFunctions.listenerId(operation))));
+        answer(submitDurable(request, Optional.of(operation)));
     }
 
     @Override
@@ -358,9 +357,9 @@ final class NodeRpcClient implements SessionRpc {
         return CallScope.traced(request);
     }
 
-    private CompletableFuture<String> submitDurable(RpcRequest request, Optional<String> listener) {
+    private CompletableFuture<String> submitDurable(RpcRequest request, Optional<Ulid> operation) {
         return context.traffic()
-                .watch(counted(request, true, one -> submitted().submit(one, listener)));
+                .watch(counted(request, true, one -> submitted().submit(one, operation)));
     }
 
     private CompletableFuture<RpcResult> executeDurable(RpcRequest request) {

@@ -29,6 +29,7 @@ import io.mpreg.wire.json.JsonException;
 import io.mpreg.wire.queue.ConsumerForms;
 import io.mpreg.wire.rpc.FunctionFailure;
 import io.mpreg.wire.rpc.RpcForms;
+import io.mpreg.wire.rpc.StepHandler;
 import io.mpreg.wire.text.LogText;
 import io.mpreg.wire.ws.CloseCode;
 import java.lang.System.Logger;
@@ -108,7 +109,7 @@ public final class ProviderOperations {
                 rpc.registerHere(
                         spec,
                         fields.flag(ConsumerForms.LONG_RETRIES),
-                        function::invoke,
+                        function.handler(fields.flag(StepHandler.FIELD)),
                         why -> session.sendError(why, RpcForms.REGISTER.name()));
         function.registered(registration);
         providers.put(registration.id(), function);

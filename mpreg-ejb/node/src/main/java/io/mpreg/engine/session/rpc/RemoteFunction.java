@@ -1,8 +1,12 @@
 package io.mpreg.engine.session.rpc;
 
 import io.mpreg.api.Registration;
+import io.mpreg.api.rpc.FunctionHandler;
 import io.mpreg.api.rpc.RpcContext;
+import io.mpreg.wire.rpc.StepHandler;
+import io.mpreg.wire.rpc.StepTry;
 import java.util.ArrayDeque;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,11 +39,19 @@ final class RemoteFunction {
         held = null;
     }
 
+    /** Returns its handler, which passes the terms of steps on if the client has asked for them. */
+    FunctionHandler handler(boolean takesSteps) {
+        FunctionHandler calls = context -> invoke(context, Optional.empty());
+        return takesSteps
+                ? StepHandler.of(calls, terms -> context -> invoke(context, Optional.of(terms)))
+                : calls;
+    }
+
     /** Sends an invocation and returns a stage for the client's result. */
-    Object invoke(RpcContext context) {
+    private Object invoke(RpcContext context, Optional<StepTry> terms) {
         RemoteInvocation invocation =
                 new RemoteInvocation(
-                        providers, providers.session().host().nextInvocation(), context);
+                        providers, providers.session().host().nextInvocation(), context, terms);
         providers.started(invocation);
         context.onCancel(invocation::cancelled);
         synchronized (this) {

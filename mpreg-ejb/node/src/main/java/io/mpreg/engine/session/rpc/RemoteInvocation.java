@@ -17,6 +17,7 @@ import io.mpreg.wire.bin.Feature;
 import io.mpreg.wire.bin.InvokeCodec;
 import io.mpreg.wire.json.JsonWriter;
 import io.mpreg.wire.rpc.RpcForms;
+import io.mpreg.wire.rpc.StepTry;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -36,10 +37,12 @@ final class RemoteInvocation implements Outgoing {
 
     private static final int ENVELOPE = 260;
     private static final int ROLE = 24;
+    private static final int TERMS = 110;
 
     private final ProviderOperations providers;
     private final long number;
     private final RpcContext context;
+    private final Optional<StepTry> terms;
     private final List<Value> args;
     private final Map<String, Value> kwargs;
     private final CompletableFuture<Payload> result = new CompletableFuture<>();
@@ -53,10 +56,15 @@ final class RemoteInvocation implements Outgoing {
     private boolean withdrawn;
 
     /** Creates an invocation whose number is unique within the node. */
-    RemoteInvocation(ProviderOperations providers, long number, RpcContext context) {
+    RemoteInvocation(
+            ProviderOperations providers,
+            long number,
+            RpcContext context,
+            Optional<StepTry> terms) {
         this.providers = providers;
         this.number = number;
         this.context = context;
+        this.terms = terms;
         this.relay = context instanceof RelayedCall call ? call : null;
         if (relay != null) {
             relay.relayed(Optional.empty());
@@ -68,6 +76,7 @@ final class RemoteInvocation implements Outgoing {
                 ENVELOPE
                         + SizeEstimate.of(args)
                         + SizeEstimate.of(kwargs)
+                        + (terms.isPresent() ? TERMS + SizeEstimate.of(terms.get().repeated()) : 0)
                         + ROLE * context.roles().size()
                         + (hasHeaders() ? SizeEstimate.of(context.headers().values()) : 0);
     }
@@ -193,6 +202,7 @@ final class RemoteInvocation implements Outgoing {
         if (!headers.isEmpty()) {
             out.field("headers", headers);
         }
+        terms.ifPresent(step -> out.field("step", StepTry.FORM.json(step)));
         if (wantsUsage()) {
             out.field("measure", true);
         }
@@ -204,7 +214,10 @@ final class RemoteInvocation implements Outgoing {
 
     @Override
     public void write(BinaryWriter out) {
-        if (!providers.session().supports(Feature.CALLS) || hasHeaders() || wantsUsage()) {
+        if (!providers.session().supports(Feature.CALLS)
+                || hasHeaders()
+                || wantsUsage()
+                || terms.isPresent()) {
             out.json(this::write);
             return;
         }

@@ -13,6 +13,7 @@ import io.mpreg.wire.bin.Arguments;
 import io.mpreg.wire.bin.BinaryReader;
 import io.mpreg.wire.bin.BinaryWriter;
 import io.mpreg.wire.rpc.FunctionFailure;
+import io.mpreg.wire.rpc.StepTry;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -31,6 +32,7 @@ final class AttemptCodec {
     private static final int HAS_HEADERS = 8;
     private static final int STEP = 16;
     private static final int QUEUED = 32;
+    private static final int HAS_TERMS = 64;
 
     /** The tag of the node in a result; that of its measurement is {@link #MEASURED}. */
     private static final int NODE = 16;
@@ -71,6 +73,7 @@ final class AttemptCodec {
                                             | (invocation.measured() ? MEASURED : 0)
                                             | (invocation.step() ? STEP : 0)
                                             | (invocation.queued() ? QUEUED : 0)
+                                            | (invocation.terms().isPresent() ? HAS_TERMS : 0)
                                             | (hasHeaders ? HAS_HEADERS : 0))
                             .octet(invocation.priority().ordinal())
                             .number(Math.max(0, invocation.deadline() - now))
@@ -85,6 +88,7 @@ final class AttemptCodec {
             if (hasHeaders) {
                 out.headers(invocation.headers());
             }
+            invocation.terms().ifPresent(terms -> out.sized(StepTry.FORM.toBytes(terms)));
             return out.end();
         }
 
@@ -113,7 +117,10 @@ final class AttemptCodec {
                             (flags & HAS_HEADERS) != 0 ? in.headers() : Headers.NONE,
                             (flags & MEASURED) != 0,
                             (flags & STEP) != 0,
-                            (flags & QUEUED) != 0));
+                            (flags & QUEUED) != 0,
+                            (flags & HAS_TERMS) != 0
+                                    ? Optional.of(StepTry.FORM.fromBytes(in.sized()))
+                                    : Optional.empty()));
         }
 
         private static Set<String> roles(BinaryReader in) {

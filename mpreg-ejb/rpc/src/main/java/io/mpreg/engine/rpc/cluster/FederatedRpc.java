@@ -198,7 +198,8 @@ public final class FederatedRpc implements ForeignCalls {
                 PrincipalHeader.of(caller, sent.headers()),
                 sent.measured(),
                 sent.step(),
-                false);
+                false,
+                sent.terms());
     }
 
     /** One call of another cluster, with its failover among this cluster's providers. */

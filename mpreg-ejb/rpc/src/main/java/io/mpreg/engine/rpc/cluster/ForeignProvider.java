@@ -73,7 +73,12 @@ final class ForeignProvider implements Provider {
 
     @Override
     public void invoke(Attempt attempt) {
-        send(attempt, descriptor.spec().resources());
+        if (attempt.invocation().isInquiry()) {
+            // The release of that cluster is not known here.
+            attempt.end(AttemptEnd.unknown("its function runs in cluster '" + cluster() + "'"));
+        } else {
+            send(attempt, descriptor.spec().resources());
+        }
     }
 
     /** Yields the node of that cluster that may still run a try. Without an answer, any may. */
@@ -96,7 +101,8 @@ final class ForeignProvider implements Provider {
                         Headers.NONE,
                         false,
                         false,
-                        false);
+                        false,
+                        Optional.empty());
         Attempt attempt =
                 new Attempt(
                         question,

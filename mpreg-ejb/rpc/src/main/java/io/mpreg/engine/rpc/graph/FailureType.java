@@ -2,6 +2,7 @@ package io.mpreg.engine.rpc.graph;
 
 import io.mpreg.api.MpregRpcException;
 import io.mpreg.wire.rpc.FunctionFailure;
+import io.mpreg.wire.rpc.StepTry;
 import io.mpreg.wire.rpc.ThrownFailures;
 import io.mpreg.wire.rpc.UnreadableArguments;
 import java.util.List;
@@ -53,6 +54,11 @@ public record FailureType(List<String> names, boolean refusal) {
         return !refusal && names.contains(ThrownFailures.UNCERTAIN);
     }
 
+    /** Returns whether an inquiry has found nothing that settles its step. */
+    public boolean isUnknown() {
+        return !refusal && names.contains(StepTry.UNKNOWN);
+    }
+
     /** Returns the most specific type; empty if there is none. */
     public String name() {
         return names.isEmpty() ? "" : names.get(0);
@@ -62,11 +68,6 @@ public record FailureType(List<String> names, boolean refusal) {
      * Returns whether one of the types has this name, with or without its package and outer class.
      */
     public boolean is(String type) {
-        return names.stream()
-                .anyMatch(
-                        name ->
-                                name.equals(type)
-                                        || name.replace('$', '.').equals(type)
-                                        || name.replace('$', '.').endsWith("." + type));
+        return FunctionFailure.includes(names, type);
     }
 }

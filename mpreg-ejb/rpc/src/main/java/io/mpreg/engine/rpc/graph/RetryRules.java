@@ -7,6 +7,7 @@ import io.mpreg.api.spi.Backoff;
 import io.mpreg.api.workflow.Retry;
 import io.mpreg.engine.rpc.spi.RpcSettings;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -48,6 +49,18 @@ public final class RetryRules {
                 .map(rule -> RpcSettings.bounded(rule.backoff()).toMillis())
                 .map(first -> new Backoff(first, first << MAX_DOUBLINGS).pause(failures - 1L))
                 .map(RpcSettings::bounded);
+    }
+
+    /**
+     * Returns the types of the refusals after which a command's next try is not its last.
+     *
+     * @param failures the number of its failed tries so far
+     */
+    public static List<String> repeatedRefusals(Command command, int failures) {
+        return command.retry()
+                .filter(rule -> failures + 1 < rule.attempts())
+                .map(rule -> rule.on().stream().map(String::strip).toList())
+                .orElse(List.of());
     }
 
     private static boolean covers(Retry rule, CommandEnd end) {

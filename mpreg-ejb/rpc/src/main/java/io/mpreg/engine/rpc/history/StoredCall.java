@@ -4,6 +4,7 @@ import io.mpreg.api.ErrorCode;
 import io.mpreg.api.Guarantee;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.Payload;
+import io.mpreg.api.Ulid;
 import io.mpreg.api.rpc.Command;
 import io.mpreg.api.rpc.RpcRequest;
 import io.mpreg.api.spi.WorkflowFunctions;
@@ -39,6 +40,7 @@ import org.jspecify.annotations.Nullable;
  * @param oneEventEach false if one event ends the waits of consecutive steps, as in all that 0.3.0
  *     stored
  * @param listener the id of the workflow that may have collected its first events
+ * @param run the id of its start, by which providers key the rows of its steps
  */
 public record StoredCall(
         RpcRequest request,
@@ -49,7 +51,8 @@ public record StoredCall(
         Optional<ResultPublication> publication,
         Payload payload,
         boolean oneEventEach,
-        Optional<String> listener) {
+        Optional<String> listener,
+        String run) {
 
     private static final int MAX_FUNCTIONS_LENGTH = 1024;
 
@@ -122,7 +125,21 @@ public record StoredCall(
                 PUBLICATION.optional().read(object, "publish"),
                 payload,
                 object.flag(WorkflowOptions.ONE_EVENT_EACH),
-                object.optionalText("listener"));
+                object.optionalText("listener"),
+                object.optionalText("run").orElseGet(() -> derivedRun(object)));
+    }
+
+    /* Providers have rows with this id, so its parts must stay the same in moves, backups and releases. */
+    private static String derivedRun(Fields stored) {
+        return stored.whole("since")
+                + "-"
+                + Integer.toHexString(
+                        (stored.text("correlationId", "") + stored.text("digest")).hashCode());
+    }
+
+    /** Returns this request as the start that a deferred operation makes, at whichever node. */
+    public StoredCall withRun(Ulid operation) {
+        return with(Map.of("run", operation.toString()));
     }
 
     /** Returns the names of its functions, with blanks between them; empty if they are too long. */

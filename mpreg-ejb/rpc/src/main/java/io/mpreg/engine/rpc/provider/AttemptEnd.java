@@ -5,6 +5,8 @@ import io.mpreg.api.Payload;
 import io.mpreg.api.queue.ExceptionText;
 import io.mpreg.engine.rpc.graph.CommandEnd;
 import io.mpreg.engine.rpc.graph.FailureType;
+import io.mpreg.wire.rpc.StepTry;
+import java.util.List;
 import java.util.Optional;
 
 /** The result of one attempt at a provider. */
@@ -21,6 +23,13 @@ public sealed interface AttemptEnd {
     /** Returns the exception of a queued try, for its dead letter. */
     default Optional<ExceptionText> exception() {
         return Optional.empty();
+    }
+
+    /** Returns the answer to an inquiry in place of a provider that would take it for a call. */
+    static AttemptEnd unknown(String reason) {
+        return new Raised(
+                "the outcome of the step is unknown, because " + reason,
+                new FailureType(List.of(StepTry.UNKNOWN), false));
     }
 
     /** The function returned a value. */

@@ -13,6 +13,7 @@ import io.mpreg.api.rpc.RpcContext;
 import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.rpc.spi.RelayedCall;
 import io.mpreg.wire.rpc.CallScope;
+import io.mpreg.wire.rpc.StepHandler;
 import io.mpreg.wire.text.LogText;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -170,7 +171,7 @@ final class FunctionContext implements RpcContext, RelayedCall {
 
     @Override
     public void renew() {
-        if (invocation.queued()) {
+        if (invocation.queued() || (invocation.step() && provider.handler instanceof StepHandler)) {
             attempt.waited(provider.clock.nanos() - queuedAt);
         }
     }

@@ -202,7 +202,7 @@ final class FunctionRun implements AwaitedCallback {
             result =
                     attempt.invocation().measured()
                             ? measure(context)
-                            : provider.handler.invoke(context);
+                            : provider.call(context, attempt.invocation());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return failure(e);
@@ -235,7 +235,7 @@ final class FunctionRun implements AwaitedCallback {
         measured = context;
         startedAt = provider.clock.nanos();
         try {
-            return provider.handler.invoke(context);
+            return provider.call(context, attempt.invocation());
         } finally {
             context.used(meter.get());
         }

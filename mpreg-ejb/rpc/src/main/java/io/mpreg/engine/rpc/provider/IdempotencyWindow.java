@@ -16,7 +16,7 @@ import java.util.concurrent.CompletableFuture;
  * A provider's recent idempotency keys, which make a repeated call run only once.
  *
  * <p>The window holds calls in flight and returned values, but no failures. The same key with
- * different arguments is a different call.
+ * different arguments, or of another run, is a different call.
  *
  * <p><b>Threads.</b> Thread-safe.
  */
@@ -121,6 +121,7 @@ final class IdempotencyWindow {
         MessageDigest sha = Sha256.digest();
         // A user who repeats the request id of another must not get that result.
         add(sha, invocation.principal(), Payload.NULL);
+        invocation.terms().ifPresent(terms -> add(sha, terms.run(), Payload.NULL));
         for (Payload arg : invocation.args()) {
             add(sha, "", arg);
         }

@@ -3,8 +3,10 @@ package io.mpreg.engine.rpc.provider;
 import io.mpreg.api.Headers;
 import io.mpreg.api.Payload;
 import io.mpreg.api.Priority;
+import io.mpreg.wire.rpc.StepTry;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -26,6 +28,7 @@ import java.util.Set;
  * @param measured whether the provider reports a {@link Measurement}
  * @param step whether it is the try of a workflow, whose time begins when its function does
  * @param queued whether it is a try from the function's queue, which counts as a step too
+ * @param terms those of a workflow's try; empty for other calls, and from a node of 0.4.0
  */
 public record Invocation(
         String requestId,
@@ -43,7 +46,13 @@ public record Invocation(
         Headers headers,
         boolean measured,
         boolean step,
-        boolean queued) {
+        boolean queued,
+        Optional<StepTry> terms) {
+
+    /** Returns whether it asks for the outcome of a step, and must not run the function. */
+    public boolean isInquiry() {
+        return terms.isPresent() && terms.get().isInquiry();
+    }
 
     /** Returns the idempotency key, which is the same for all attempts of a command. */
     public String key() {
@@ -68,6 +77,7 @@ public record Invocation(
                 headers,
                 measured,
                 step,
-                queued);
+                queued,
+                terms);
     }
 }

@@ -9,9 +9,11 @@ import io.mpreg.engine.rpc.spi.RpcHost;
 import io.mpreg.engine.rpc.spi.RpcSettings;
 import io.mpreg.engine.time.Clock;
 import io.mpreg.engine.time.Timers;
+import io.mpreg.wire.rpc.StepHandler;
 import java.time.Duration;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The provider of a function that is registered on this node.
@@ -113,7 +115,14 @@ final class LocalProvider implements Provider {
 
     @Override
     public void invoke(Attempt attempt) {
-        if (!attempt.invocation().repeatable()) {
+        boolean inquiry = attempt.invocation().isInquiry();
+        if (inquiry && !(handler instanceof StepHandler)) {
+            attempt.end(
+                    AttemptEnd.unknown(
+                            "the provider of '" + descriptor.name() + "' keeps no rows of steps"));
+            return;
+        }
+        if (inquiry || !attempt.invocation().repeatable()) {
             enter(new FunctionRun(this, attempt, attempt::end));
             return;
         }
@@ -135,6 +144,14 @@ final class LocalProvider implements Provider {
                             window.ended(claim, end);
                             attempt.end(end);
                         }));
+    }
+
+    /** Calls the handler, with the terms of a step if it takes them. */
+    @Nullable Object call(FunctionContext context, Invocation invocation) throws Exception {
+        return invocation.terms().isPresent() && handler instanceof StepHandler ofSteps
+                ? ofSteps.step(
+                        context, invocation.terms().get().limitedTo(owner.gate().maxPayload()))
+                : handler.invoke(context);
     }
 
     private void enter(FunctionRun run) {

@@ -21,6 +21,7 @@ import io.mpreg.engine.rpc.provider.Provider;
 import io.mpreg.engine.rpc.spi.ResultCache;
 import io.mpreg.engine.time.Timers;
 import io.mpreg.engine.topic.TopicName;
+import io.mpreg.wire.rpc.StepTry;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -88,6 +89,7 @@ final class CommandRun implements Attempt.Listener {
     private boolean hasWaited;
 
     private int earlierAttempts;
+    private Optional<StepTry> terms = Optional.empty();
 
     /** The providers that could not read the arguments. They do not use up the attempts. */
     private int unreadable;
@@ -122,6 +124,18 @@ final class CommandRun implements Attempt.Listener {
         return this;
     }
 
+    /** Makes it a try of a workflow's step. */
+    CommandRun on(StepTry given) {
+        terms = Optional.of(given);
+        return this;
+    }
+
+    /* A later try of a step may get the value of its row, which other arguments may have made. */
+    private boolean acceptsCached() {
+        return owner.request.cacheable()
+                && (terms.isEmpty() || (earlierAttempts == 0 && !terms.get().isInquiry()));
+    }
+
     /** Starts the timeout and makes the first attempt. */
     void start(CallArguments arguments, long now) {
         RequestIdentity identity = owner.identity;
@@ -139,7 +153,7 @@ final class CommandRun implements Attempt.Listener {
                         identity.principal(),
                         owner.caller.caller().roles(),
                         identity.chosen(),
-                        owner.request.cacheable(),
+                        acceptsCached(),
                         arguments.args(),
                         arguments.kwargs(),
                         owner.request.priority(),
@@ -147,7 +161,8 @@ final class CommandRun implements Attempt.Listener {
                         owner.headers,
                         sampleWeight > 0,
                         owner.isSubmitted(),
-                        owner.isQueued()),
+                        owner.isQueued(),
+                        terms),
                 null);
         if (isEnded()) {
             // A cancellation may have come before the timer existed.
@@ -184,7 +199,7 @@ final class CommandRun implements Attempt.Listener {
         }
         owner.attemptStarted(this, next);
         owner.events.commandStarted(this);
-        if (owner.request.cacheable() && endFromCache(next, invocation)) {
+        if (invocation.acceptsCached() && endFromCache(next, invocation)) {
             return;
         }
         Attempt fresh = new Attempt(invocation, this);

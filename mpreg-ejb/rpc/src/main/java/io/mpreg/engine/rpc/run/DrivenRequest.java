@@ -13,6 +13,7 @@ import io.mpreg.engine.rpc.graph.Graph;
 import io.mpreg.engine.rpc.provider.Provider;
 import io.mpreg.engine.rpc.spi.RpcSettings;
 import io.mpreg.engine.time.Timers;
+import io.mpreg.wire.rpc.StepTry;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -113,8 +114,9 @@ public final class DrivenRequest extends OpenRequest {
     }
 
     /** Begins one try of a call. The listener gets its end as a task of its own. */
-    public void start(CommandPlan plan, CallArguments arguments, int earlierAttempts) {
-        CommandRun run = renew(plan).after(earlierAttempts);
+    public void start(
+            CommandPlan plan, CallArguments arguments, int earlierAttempts, StepTry terms) {
+        CommandRun run = renew(plan).after(earlierAttempts).on(terms);
         hops[plan.index()] = 0;
         if (earlierAttempts == 0) {
             plan.events().forEach(event -> events.resolved(graph.events().get(event).name(), run));

@@ -11,6 +11,7 @@ import io.mpreg.engine.rpc.graph.CommandEnd;
 import io.mpreg.engine.rpc.graph.CommandPlan;
 import io.mpreg.engine.rpc.graph.FailureType;
 import io.mpreg.engine.rpc.graph.LazyJson;
+import io.mpreg.engine.rpc.graph.RetryRules;
 import io.mpreg.engine.rpc.graph.Template;
 import io.mpreg.engine.rpc.history.Fact;
 import io.mpreg.engine.rpc.history.History;
@@ -24,6 +25,7 @@ import io.mpreg.engine.rpc.run.DrivenRequest;
 import io.mpreg.engine.rpc.run.OpenRequest;
 import io.mpreg.engine.rpc.run.RequestMemory;
 import io.mpreg.engine.rpc.run.TryEnd;
+import io.mpreg.wire.rpc.StepTry;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -203,11 +205,19 @@ final class Calls {
                     builtIns.run(plan, arguments.args())
                             .thenAccept(end -> serial.offer(() -> ended(plan, TryEnd.of(end, 1))));
         } else if (alone) {
-            whenAlone(plan, named, () -> driven.start(plan, arguments, attempts));
+            whenAlone(plan, named, () -> driven.start(plan, arguments, attempts, terms(plan)));
         } else {
-            driven.start(plan, arguments, attempts);
+            driven.start(plan, arguments, attempts, terms(plan));
         }
         return Optional.empty();
+    }
+
+    private StepTry terms(CommandPlan plan) {
+        return new StepTry(
+                call.stored().run(),
+                history.isCommand(plan.index()) ? StepTry.Purpose.CALL : StepTry.Purpose.UNDO,
+                RetryRules.repeatedRefusals(plan.command(), history.tries(plan.index()).failures()),
+                store.records.maxBytes() - Verdicts.FACT_BYTES);
     }
 
     private void whenAlone(CommandPlan plan, CommandPlan step, Runnable start) {

@@ -16,6 +16,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import org.junit.jupiter.api.Test;
@@ -72,7 +73,8 @@ class AttemptCodecTest {
                         Headers.NONE,
                         false,
                         false,
-                        false);
+                        false,
+                        Optional.empty());
         fixed(
                 "07 0170 03 00 05 0172 0163 0166 016b 0175 01016f 010231 01016e0303612f6209",
                 new AttemptCodec.Invoke(7, "p", invocation),

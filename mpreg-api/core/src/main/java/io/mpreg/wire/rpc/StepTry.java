@@ -1,0 +1,74 @@
+package io.mpreg.wire.rpc;
+
+import io.mpreg.api.ErrorCode;
+import io.mpreg.wire.form.Form;
+import java.util.List;
+
+/**
+ * The terms of one try of a workflow's step: the field {@code step} of {@code rpc.invoke}.
+ *
+ * @param run the same for all copies of one start of a workflow, and new if its id is used again
+ * @param repeated the types of the refusals that the node will try again, so that they are not
+ *     final
+ * @param maxValueBytes the size of the largest value that the node can take and store
+ */
+public record StepTry(String run, Purpose purpose, List<String> repeated, long maxValueBytes) {
+
+    /** The type of the refusal which says that a step has had no effect, and never will. */
+    public static final String NOT_DONE = "mpreg.NotDone";
+
+    /** The type of the fault with which an inquiry says that only a person can tell. */
+    public static final String UNKNOWN = "mpreg.UnknownOutcome";
+
+    /** The form in the protocol. */
+    public static final Form<StepTry> FORM = Form.of(StepTry.class);
+
+    /** The work that a try asks for. */
+    public enum Purpose {
+        /** The call of a forward step. */
+        CALL,
+        /** The call of a compensation. No refusal of it is final, and no step needs its value. */
+        UNDO,
+        /** An inquiry, which voids the step only if its function is declared to allow that. */
+        INQUIRE,
+        /** An inquiry for an operator's verdict, which voids any step that has no row. */
+        VOID
+    }
+
+    public StepTry {
+        repeated = List.copyOf(repeated);
+    }
+
+    /** Returns the terms of {@link Purpose#INQUIRE}. */
+    public static StepTry inquiry(String run) {
+        return new StepTry(run, Purpose.INQUIRE, List.of(), 0);
+    }
+
+    /** Returns the terms of {@link Purpose#VOID}. */
+    public static StepTry voiding(String run) {
+        return new StepTry(run, Purpose.VOID, List.of(), 0);
+    }
+
+    /**
+     * Returns whether the try asks for the outcome of earlier ones, and must not run the function.
+     */
+    public boolean isInquiry() {
+        return purpose == Purpose.INQUIRE || purpose == Purpose.VOID;
+    }
+
+    /** Returns whether a failure of this try is a refusal that ends its step. */
+    public boolean endsWith(FunctionFailure failure) {
+        return purpose == Purpose.CALL
+                && failure.kind() == FunctionFailure.Kind.REFUSAL
+                && repeated.stream()
+                        .noneMatch(
+                                type ->
+                                        type.equalsIgnoreCase(ErrorCode.EXECUTION_FAILED.id())
+                                                || FunctionFailure.includes(failure.types(), type));
+    }
+
+    /** Returns these terms with a further limit of the value. */
+    public StepTry limitedTo(long bytes) {
+        return new StepTry(run, purpose, repeated, Math.min(bytes, maxValueBytes));
+    }
+}
