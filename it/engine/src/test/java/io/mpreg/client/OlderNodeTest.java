@@ -22,6 +22,7 @@ import io.mpreg.api.queue.pull.BrowseSpec;
 import io.mpreg.api.rpc.Command;
 import io.mpreg.api.rpc.Ref;
 import io.mpreg.api.rpc.RpcRequest;
+import io.mpreg.api.spi.WorkflowFunctions;
 import io.mpreg.api.stream.StreamPosition;
 import io.mpreg.api.topic.CopyOptions;
 import io.mpreg.api.topic.Publication;
@@ -310,6 +311,29 @@ class OlderNodeTest {
             features = List.of();
             reconnection(client);
             assertThatThrownBy(() -> client.rpc().explain(saga)).hasMessageContaining("too old");
+        }
+    }
+
+    @Test
+    void aWorkflowOfEdition05DoesNotReachANodeThatWouldUndoItButASignalDoes() {
+        DeferredOperations of05 =
+                new DeferredOperations(
+                        Codecs.inEdition(
+                                new ApplicationCodec.Unbound(new PayloadCodec()),
+                                Edition.of("0.5")),
+                        Clock.systemUTC());
+        features = List.of("workflows", "signals");
+        try (RemoteMpregClient client = connect(ClientSettings.of("test"))) {
+            assertThatThrownBy(
+                            () ->
+                                    client.transactions()
+                                            .check(
+                                                    of05.call(
+                                                            RpcRequest.of(Command.of("pay", "f")))))
+                    .hasMessageStartingWith("undoOnPurpose: the node is too old");
+
+            client.transactions().check(of05.call(WorkflowFunctions.carrier("w", "paid", null)));
+            assertThat(asked).containsOnlyOnce("transaction.check");
         }
     }
 

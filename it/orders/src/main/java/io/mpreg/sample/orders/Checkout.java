@@ -14,11 +14,10 @@ import io.mpreg.api.workflow.WorkflowStatus;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.transaction.Transactional;
-import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.Optional;
 
-/** The saga of an order: reserve, charge, ship. If a step fails, the earlier ones are undone. */
+/** The saga of an order: reserve, charge, ship. If a step refuses, the earlier ones are undone. */
 @ApplicationScoped
 public class Checkout {
 
@@ -43,10 +42,7 @@ public class Checkout {
         flow.await(PAID, Duration.ofDays(3)).when(payment.field(Payment::pending), true);
         flow.run(steps::ship, order, form.address())
                 .delay(Duration.ofSeconds(1))
-                .retry(
-                        Retry.attempts(3)
-                                .backoff(Duration.ofMillis(400))
-                                .on(UncheckedIOException.class));
+                .retry(Retry.attempts(3).backoff(Duration.ofMillis(400)).on("NoCarrier"));
         flow.onEnd(EndTarget.queue(ENDED)).start();
         return order;
     }

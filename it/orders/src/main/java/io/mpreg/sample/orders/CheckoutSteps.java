@@ -6,8 +6,6 @@ import io.mpreg.api.rpc.MpregProvider;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.transaction.Transactional;
-import java.io.UncheckedIOException;
-import java.net.ConnectException;
 
 /**
  * The functions of the {@link Checkout}. They stand for a warehouse, a bank and a carrier, which
@@ -49,11 +47,11 @@ public class CheckoutSteps implements Fulfilment {
         bookings.book("refund of " + payment, order.id(), "refunded");
     }
 
-    /** Hands the order to the carrier. An {@code UncheckedIOException} is tried again. */
+    /** Hands the order to the carrier. The checkout tries this refusal again before it gives up. */
     @Override
     public void ship(PlacedOrder order, String address) {
         if (address.equals("Atlantis")) {
-            throw new UncheckedIOException("The carrier does not answer.", new ConnectException());
+            throw new MpregRefusalException("NoCarrier", "The carrier does not answer.");
         }
         bookings.book(key(), order.id(), "shipped");
     }

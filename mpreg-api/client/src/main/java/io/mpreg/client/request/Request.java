@@ -193,6 +193,16 @@ public final class Request {
                                         + EditionOption.ONE_EVENT_EACH.key()
                                         + ")");
                     }
+                    if (!terms.features().contains(Feature.WORKFLOW_OPTIONS)
+                            && calls.get().stream()
+                                    .filter(this::isWorkflow)
+                                    .anyMatch(call -> call.flag(WorkflowOptions.UNDO_ON_PURPOSE))) {
+                        refuse(
+                                WorkflowOptions.UNDO_ON_PURPOSE,
+                                "the workflows of edition 0.5 ("
+                                        + EditionOption.UNDO_ON_PURPOSE.key()
+                                        + ")");
+                    }
                 };
         return this;
     }

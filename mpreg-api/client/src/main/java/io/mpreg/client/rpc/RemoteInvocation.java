@@ -209,7 +209,7 @@ final class RemoteInvocation implements RpcContext, WaitingCall {
                         }
                     });
         } else {
-            fail(ThrownFailures.of(thrown));
+            fail(ThrownFailures.of(thrown, codec.edition()));
         }
     }
 

@@ -52,6 +52,20 @@ public enum EditionOption {
     LONG_RETRIES(false, false, false, true),
 
     /**
+     * Only a refusal, a cancellation, a deadline or an expired wait makes a workflow fail or undoes
+     * it. A step that fails otherwise gets 20 tries over a day, or those of its {@code retry}, and
+     * then waits for an operator. If false, a step's last failure undoes its saga, and it has one
+     * try by default. The starter's value counts.
+     */
+    UNDO_ON_PURPOSE(false, false, false, true),
+
+    /**
+     * {@code Retry.on} also matches the causes of a function's exception. If false, it matches only
+     * the exception itself. The provider's value counts.
+     */
+    RETRY_CAUSES(false, false, false, true),
+
+    /**
      * The persistent names, consumer groups and functions by topic of annotated methods and
      * channels, and the durable subscriptions of message-driven beans, stay while their application
      * is away, and become orphans when it runs without them. If false, they are treated like those

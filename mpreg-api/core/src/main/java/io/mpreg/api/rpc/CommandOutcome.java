@@ -13,7 +13,8 @@ import java.util.OptionalLong;
  * @param status its final status
  * @param value its result, if it succeeded
  * @param error the error, if it failed, timed out or was cancelled
- * @param skippedBecause the command whose failure kept it from running, if it was skipped
+ * @param skippedBecause the command whose failure kept it from running, if it was skipped; its own
+ *     name if an operator has let the workflow go on without it
  * @param level its level in the graph, counted from 0
  * @param node the node that ran it; empty if it did not run
  * @param attempt the number of the final attempt, counted from 1; 0 if it did not run
@@ -78,6 +79,13 @@ public record CommandOutcome(
      */
     @SuppressWarnings("JavaLangClash") // released name
     public record Error(String code, String message, String type, boolean refusal) {
+
+        /**
+         * The type for a step that was invoked, and is known to have had no effect.
+         *
+         * @since 0.5
+         */
+        public static final String NOT_DONE = "mpreg.NotDone";
 
         /** Creates an error that is no failure of a function. */
         public Error(String code, String message) {

@@ -3,6 +3,7 @@ package io.mpreg.api.rpc;
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.MpregRequestException;
+import io.mpreg.api.MpregRpcException;
 import io.mpreg.api.Value;
 import io.mpreg.api.workflow.WorkflowState;
 import java.util.Collections;
@@ -81,6 +82,61 @@ public record RpcResult(
     /** Returns whether every command has succeeded, and none was undone. */
     public boolean succeeded() {
         return state == WorkflowState.SUCCEEDED;
+    }
+
+    /**
+     * Returns the names of the steps that have had their effect, and were not undone. Steps that
+     * call no function, such as waits, are left out.
+     *
+     * @since 0.5
+     */
+    public List<String> stepsDone() {
+        return outcomes.entrySet().stream()
+                .filter(
+                        step ->
+                                compensations.containsKey(step.getKey())
+                                        ? compensations.get(step.getKey()).status()
+                                                != CommandStatus.SUCCEEDED
+                                        : hasReturned(step.getValue())
+                                                && !step.getValue().node().isEmpty())
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+
+    /**
+     * Returns the names of the steps that may have had their effect, and were not undone. They were
+     * invoked, and have ended without a value, a refusal or a verdict.
+     *
+     * @since 0.5
+     */
+    public List<String> stepsUnknown() {
+        return outcomes.entrySet().stream()
+                .filter(
+                        step ->
+                                isUnknown(step.getValue())
+                                        && !compensations.containsKey(step.getKey()))
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+
+    private static boolean hasReturned(CommandOutcome step) {
+        return step.status() == CommandStatus.SUCCEEDED
+                ? step.skippedBecause().isEmpty()
+                : step.error()
+                        .filter(error -> error.type().equals(MpregRpcException.UNSENDABLE_VALUE))
+                        .isPresent();
+    }
+
+    private static boolean isUnknown(CommandOutcome step) {
+        return step.attempt() > 0
+                && !hasReturned(step)
+                && step.error()
+                        .filter(
+                                error ->
+                                        error.refusal()
+                                                || error.type()
+                                                        .equals(CommandOutcome.Error.NOT_DONE))
+                        .isEmpty();
     }
 
     private static <T> Map<String, T> ordered(Map<String, T> map) {

@@ -18,8 +18,9 @@ import java.util.Objects;
  * @param backoff the pause after the first failure. It doubles with each further one, six times at
  *     most
  * @param on the failures that are tried again: types, with or without their package, or error codes
- *     such as {@code MPREG-1004}. A type includes its subtypes. If empty, all but refusals for
- *     business reasons, denied calls and values that cannot be sent
+ *     such as {@code MPREG-1004}. A type includes its subtypes, and with a provider of edition 0.5
+ *     the exceptions that it has caused. If empty, all but refusals for business reasons, denied
+ *     calls and values that cannot be sent
  * @since 0.3
  */
 public record Retry(int attempts, Duration backoff, List<String> on) {

@@ -74,7 +74,9 @@ public final class Feature {
     /** A provider that answers a cancelled invocation too, when its function has ended. */
     public static final String LATE = "late";
 
-    /** The options {@code oneEventEach} and {@code strictIds} of a workflow. */
+    /**
+     * The options {@code oneEventEach}, {@code strictIds} and {@code undoOnPurpose} of a workflow.
+     */
     public static final String WORKFLOW_OPTIONS = "workflowOptions";
 
     /** The option {@code longRetries} of a consumer. */

@@ -47,10 +47,20 @@ public final class ResultForm {
         this.codec = codec;
     }
 
-    /** Writes the result of a submitted request, which always has its state. */
+    /**
+     * Writes the result of a submitted request, which always has its state, and names the steps
+     * whose effects need attention.
+     */
     public static Map<String, @Nullable Object> withState(RpcResult result) {
         Map<String, @Nullable Object> object = of(result);
         object.put("state", result.state().name());
+        if (!result.succeeded() && !result.stepsDone().isEmpty()) {
+            object.put("stepsDone", result.stepsDone());
+        }
+        List<String> unknown = result.stepsUnknown();
+        if (!unknown.isEmpty()) {
+            object.put("stepsUnknown", unknown);
+        }
         return object;
     }
 

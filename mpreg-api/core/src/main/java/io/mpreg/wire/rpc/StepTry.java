@@ -1,6 +1,7 @@
 package io.mpreg.wire.rpc;
 
 import io.mpreg.api.ErrorCode;
+import io.mpreg.api.rpc.CommandOutcome;
 import io.mpreg.wire.form.Form;
 import java.util.List;
 
@@ -15,7 +16,7 @@ import java.util.List;
 public record StepTry(String run, Purpose purpose, List<String> repeated, long maxValueBytes) {
 
     /** The type of the refusal which says that a step has had no effect, and never will. */
-    public static final String NOT_DONE = "mpreg.NotDone";
+    public static final String NOT_DONE = CommandOutcome.Error.NOT_DONE;
 
     /** The type of the fault with which an inquiry says that only a person can tell. */
     public static final String UNKNOWN = "mpreg.UnknownOutcome";

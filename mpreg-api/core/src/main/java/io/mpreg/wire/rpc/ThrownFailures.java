@@ -2,6 +2,8 @@ package io.mpreg.wire.rpc;
 
 import io.mpreg.api.MpregException;
 import io.mpreg.api.MpregRefusalException;
+import io.mpreg.api.edition.Edition;
+import io.mpreg.api.edition.EditionOption;
 import io.mpreg.api.spi.Outage;
 import io.mpreg.wire.rpc.FunctionFailure.Kind;
 import java.lang.annotation.Annotation;
@@ -81,6 +83,31 @@ public final class ThrownFailures {
         return cause instanceof MpregRefusalException || isApplicationException(cause.getClass())
                 ? new FunctionFailure(Kind.REFUSAL, message(cause), types)
                 : new FunctionFailure(Kind.FAULT, message(thrown), types);
+    }
+
+    /**
+     * Returns the failure of a provider in an edition, which may add the classes of a fault's
+     * causes.
+     */
+    public static FunctionFailure of(Throwable thrown, Edition provider) {
+        FunctionFailure plain = of(thrown);
+        if (plain.kind() != Kind.FAULT || !provider.has(EditionOption.RETRY_CAUSES)) {
+            return plain;
+        }
+        Stream<String> causes =
+                Stream.iterate(thrown.getCause(), Objects::nonNull, Throwable::getCause)
+                        .limit(MAX_WRAPPERS)
+                        .flatMap(
+                                cause ->
+                                        Stream.<Class<?>>iterate(
+                                                cause.getClass(),
+                                                type -> type != Throwable.class,
+                                                Class::getSuperclass))
+                        .map(Class::getName);
+        return new FunctionFailure(
+                Kind.FAULT,
+                plain.message(),
+                Stream.concat(plain.types().stream(), causes).toList());
     }
 
     /** Returns the message of an exception, or the name of its class if it has none. */

@@ -5,6 +5,7 @@ import io.mpreg.api.codec.Compatibility;
 import io.mpreg.api.edition.Edition;
 import io.mpreg.api.edition.EditionOption;
 import io.mpreg.api.rpc.RpcRequest;
+import io.mpreg.api.spi.WorkflowFunctions;
 import io.mpreg.wire.Fields;
 import java.util.List;
 import java.util.Map;
@@ -13,8 +14,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The options of an edition that a workflow takes from its starter. In frames and in storage, each
- * is a field that is true unless it is given. {@link RpcRequest} is a released record and gains no
- * component, so in memory an option that is off is a header with its key, which no function sees.
+ * is a field that has the value of edition 0.4 unless it is given. {@link RpcRequest} is a released
+ * record and gains no component, so in memory an option with the other value is a header with its
+ * key, which no function sees.
  *
  * <p><b>Threads.</b> Stateless.
  */
@@ -23,18 +25,33 @@ public final class WorkflowOptions {
     /** The field of {@link EditionOption#ONE_EVENT_EACH}. */
     public static final String ONE_EVENT_EACH = "oneEventEach";
 
+    /** The field of {@link EditionOption#UNDO_ON_PURPOSE}. */
+    public static final String UNDO_ON_PURPOSE = "undoOnPurpose";
+
     private record Field(String name, EditionOption option) {}
 
     private static final List<Field> FIELDS =
             List.of(
                     new Field(ONE_EVENT_EACH, EditionOption.ONE_EVENT_EACH),
-                    new Field("strictIds", EditionOption.STRICT_IDS));
+                    new Field("strictIds", EditionOption.STRICT_IDS),
+                    new Field(UNDO_ON_PURPOSE, EditionOption.UNDO_ON_PURPOSE));
 
     private WorkflowOptions() {}
 
     /** Returns whether an option is on in a request that {@link CallReader} has read. */
     public static boolean has(RpcRequest request, EditionOption option) {
-        return request.headers().get(header(option)).isEmpty();
+        return request.headers().get(header(option)).isEmpty() == preset(option);
+    }
+
+    private static boolean preset(EditionOption option) {
+        return Edition.DEFAULT.has(option);
+    }
+
+    /* Signals, listeners and calls by topic have nothing to undo, and must reach older nodes too. */
+    private static boolean applies(EditionOption option, RpcRequest request) {
+        return option != EditionOption.UNDO_ON_PURPOSE
+                || !(WorkflowFunctions.serves(request.kind().orElse(""))
+                        || TriggeredCalls.includes(request));
     }
 
     /* Release 0.4.0 sends and stores this one as a header, and its nodes read no other form. */
@@ -55,18 +72,23 @@ public final class WorkflowOptions {
     static Headers read(Fields request) {
         Headers headers = request.headers();
         for (Field field : FIELDS) {
-            if (!request.flag(field.name, true)) {
-                headers = headers.with(header(field.option), "false");
+            boolean value = request.flag(field.name, preset(field.option));
+            if (value != preset(field.option)) {
+                headers = headers.with(header(field.option), String.valueOf(value));
             }
         }
         return headers;
     }
 
-    /** Writes the headers of a request, and the options that it or its starter has turned off. */
+    /** Writes the headers of a request, and the options that it or its starter has changed. */
     static void write(RpcRequest request, Edition starter, Map<String, @Nullable Object> object) {
-        Predicate<EditionOption> isOff = option -> !starter.has(option) || !has(request, option);
+        Predicate<EditionOption> isChanged =
+                option ->
+                        (starter.has(option) != preset(option)
+                                        || has(request, option) != preset(option))
+                                && applies(option, request);
         Headers headers = removedFrom(request.headers());
-        if (isOff.test(EditionOption.STEP_TIMEOUTS)) {
+        if (isChanged.test(EditionOption.STEP_TIMEOUTS)) {
             headers =
                     headers.with(header(EditionOption.STEP_TIMEOUTS), Compatibility.V0_2.number());
         }
@@ -74,8 +96,8 @@ public final class WorkflowOptions {
             object.put("headers", headers.values());
         }
         for (Field field : FIELDS) {
-            if (isOff.test(field.option)) {
-                object.put(field.name, false);
+            if (isChanged.test(field.option)) {
+                object.put(field.name, !preset(field.option));
             }
         }
     }

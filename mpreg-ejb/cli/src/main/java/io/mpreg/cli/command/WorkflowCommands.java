@@ -2,6 +2,7 @@ package io.mpreg.cli.command;
 
 import static io.mpreg.cli.connection.RestClient.path;
 
+import io.mpreg.api.edition.EditionOption;
 import io.mpreg.api.workflow.WorkflowState;
 import io.mpreg.cli.connection.Connector;
 import io.mpreg.cli.terminal.CommandFailure;
@@ -10,9 +11,12 @@ import io.mpreg.cli.terminal.Row;
 import io.mpreg.wire.json.Json;
 import io.mpreg.wire.json.RawJson;
 import io.mpreg.wire.rpc.ResultForm;
+import io.mpreg.wire.rpc.WorkflowOptions;
 import java.time.Clock;
 import java.time.Instant;
 import java.time.ZoneId;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -101,7 +105,11 @@ public final class WorkflowCommands extends BaseCommand {
             throw CommandFailure.wrongUse(
                     "give the request as a JSON object with \"commands\", as - or with --file");
         }
-        Row body = new Row(Json.fields(json));
+        Map<String, @Nullable Object> fields = new LinkedHashMap<>(Json.fields(json));
+        if (terminal.edition().has(EditionOption.UNDO_ON_PURPOSE)) {
+            fields.putIfAbsent(WorkflowOptions.UNDO_ON_PURPOSE, true);
+        }
+        Row body = new Row(fields);
         Row reply =
                 rest().send("POST", "workflows", id == null ? body : body.with("requestId", id));
         terminal.result(reply, reply.text("requestId"));

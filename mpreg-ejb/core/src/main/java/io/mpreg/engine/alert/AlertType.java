@@ -188,6 +188,16 @@ public enum AlertType {
             1,
             600,
             "Request '{subject}' has needed an operator for {value}"),
+    /**
+     * The time since a saga has ended with a step that may have had its effect. The alert lasts an
+     * hour, for at most 20 steps.
+     */
+    STEP_UNKNOWN(
+            "step",
+            Unit.SECONDS,
+            1,
+            600,
+            "Step '{subject}' may have had its effect, but its saga ended {value} ago without undoing it"),
     /** The age of the oldest waiting row in an application's outbox. */
     OUTBOX_AGE(
             "outbox",

@@ -98,6 +98,7 @@ final class NodeAlerts implements AutoCloseable {
                 AlertType.REPLICA_MISSING, () -> describe(systems.replicas().incomplete()));
         alerts.watchDuration(AlertType.SCHEDULE_FAILING, systems.schedules()::failing);
         alerts.watchDuration(AlertType.WORKFLOW_STUCK, systems.rpc()::stuckRequests);
+        alerts.watchDuration(AlertType.STEP_UNKNOWN, systems.rpc()::unknownSteps);
         alerts.watchNamed(AlertType.RECEIVER, systems.transactions()::failingDeclarations);
         alerts.watchNamed(AlertType.DAMAGED_STORE, () -> stores(StoreCondition::damage));
         alerts.watchNamed(

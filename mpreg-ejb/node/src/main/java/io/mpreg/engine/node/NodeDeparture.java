@@ -232,6 +232,7 @@ public final class NodeDeparture {
      * time.
      */
     private void handOver(boolean stops) {
+        systems.rpc().announceStop();
         systems.queues().ownership().announceLeaving();
         systems.cache().leave();
         systems.replicas().leave();

@@ -8,6 +8,7 @@ import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.monitor.NodeMonitor;
 import io.mpreg.engine.pubsub.spi.FunctionQueue;
 import io.mpreg.engine.queue.QueueEngine;
+import io.mpreg.engine.queue.spi.LongRetries;
 import io.mpreg.engine.rpc.RpcEngine;
 import io.mpreg.engine.rpc.RpcNeighbours;
 import io.mpreg.engine.rpc.spi.DurableSettings;
@@ -46,7 +47,8 @@ public record CallSystem(RpcEngine engine) implements AutoCloseable {
                                         members ->
                                                 new RpcNeighbours.Members(
                                                         members, queues.leaders())),
-                        topics.exchange().collectors());
+                        topics.exchange().collectors(),
+                        new LongRetries(settings.queue().longBackoff()));
         RpcEngine engine =
                 new RpcEngine(
                         settings.rpc(),

@@ -6,6 +6,7 @@ import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.rpc.cluster.ClusterRpc;
 import io.mpreg.engine.rpc.cluster.LateTries;
 import io.mpreg.engine.rpc.durable.KeptCalls;
+import io.mpreg.engine.rpc.provider.LateValues;
 import io.mpreg.engine.rpc.provider.StepQuery;
 import io.mpreg.engine.rpc.workflow.SentSignal;
 import io.mpreg.engine.rpc.workflow.WorkflowPeers;
@@ -20,6 +21,11 @@ record NodePeers(KeptCalls durable, LateTries tries, @Nullable ClusterRpc cluste
     @Override
     public CompletableFuture<Optional<String>> stillRuns(StepQuery step) {
         return tries.anywhere(step);
+    }
+
+    @Override
+    public CompletableFuture<Optional<LateValues.Found>> lateValue(String key) {
+        return tries.value(key);
     }
 
     @Override

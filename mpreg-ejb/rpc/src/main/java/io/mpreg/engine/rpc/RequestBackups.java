@@ -5,11 +5,13 @@ import io.mpreg.api.MpregException;
 import io.mpreg.api.Payload;
 import io.mpreg.engine.rpc.cluster.ClusterStores;
 import io.mpreg.engine.rpc.durable.QueuedCalls;
+import io.mpreg.engine.rpc.history.Fact;
 import io.mpreg.engine.rpc.history.FactRecord;
 import io.mpreg.engine.rpc.history.StoredCall;
 import io.mpreg.engine.rpc.spi.RpcHost;
 import io.mpreg.engine.rpc.spi.SavedRequest;
 import io.mpreg.engine.rpc.spi.SessionRpc;
+import io.mpreg.engine.rpc.workflow.ClusterLevel;
 import io.mpreg.engine.rpc.workflow.MoveStep;
 import io.mpreg.engine.time.Scheduler;
 import io.mpreg.wire.text.LogText;
@@ -31,13 +33,16 @@ public final class RequestBackups {
     private final Optional<ClusterStores> cluster;
     private final SessionRpc node;
     private final Scheduler workers;
+    private final ClusterLevel level;
 
     RequestBackups(
             RpcHost host,
             QueuedCalls own,
             Optional<ClusterStores> cluster,
             SessionRpc node,
-            Scheduler workers) {
+            Scheduler workers,
+            ClusterLevel level) {
+        this.level = level;
         this.host = host;
         this.own = own;
         this.cluster = cluster;
@@ -95,6 +100,15 @@ public final class RequestBackups {
         Payload first = saved.records().get(0).payload();
         if (saved.ended()) {
             return step.apply(MoveStep.Kind.RESULT, first);
+        }
+        if (StoredCall.read(first).starts().isPresent()
+                || saved.records().stream()
+                        .skip(1)
+                        .anyMatch(
+                                part ->
+                                        FactRecord.decode(part.payload()).fact()
+                                                instanceof Fact.Gap)) {
+            level.requireNoOlderNode("workflow '" + LogText.of(saved.id()) + "' of this backup");
         }
         return step.apply(MoveStep.Kind.OFFER, first)
                 .thenCompose(

@@ -38,8 +38,10 @@ import io.mpreg.engine.rpc.spi.RpcHost;
 import io.mpreg.engine.rpc.spi.RpcSettings;
 import io.mpreg.engine.rpc.spi.SessionRpc;
 import io.mpreg.engine.rpc.trigger.TopicTriggers;
+import io.mpreg.engine.rpc.workflow.ClusterLevel;
 import io.mpreg.engine.rpc.workflow.EndSender;
 import io.mpreg.engine.rpc.workflow.Expectations;
+import io.mpreg.engine.rpc.workflow.UnknownSteps;
 import io.mpreg.engine.rpc.workflow.WaitingResults;
 import io.mpreg.engine.rpc.workflow.WorkflowCounts;
 import io.mpreg.engine.rpc.workflow.WorkflowServices;
@@ -188,6 +190,10 @@ public final class RpcEngine implements AutoCloseable {
                         waitingResults,
                         workflows,
                         new Expectations(),
+                        new ClusterLevel(
+                                neighbours.members().map(all -> all.cluster().releaseGate())),
+                        neighbours.retries(),
+                        new UnknownSteps(host.platform().clock()),
                         new CompletableFuture<>());
         NodeQueueClient client = queues.apply(own);
         TopicCollector.Source collectors =
@@ -250,6 +256,7 @@ public final class RpcEngine implements AutoCloseable {
         topics.gauges(registry);
         registry.accept("rpc.results.dropped", workflows::droppedResults);
         registry.accept("rpc.results.waitingBytes", waitingResults::bytes);
+        registry.accept("rpc.lateValues.dropped", providers.steps().late()::dropped);
         registry.accept("rpc.progress.refused", requests.callerTopics()::refused);
         if (cluster != null) {
             cluster.metrics(registry);
@@ -280,13 +287,27 @@ public final class RpcEngine implements AutoCloseable {
         return workflows.stuck();
     }
 
+    /** Returns the steps that have lately stayed unknown when their sagas ended. */
+    public List<String> unknownSteps() {
+        return durable.map(kept -> kept.services().workflows().unknown().recent())
+                .orElse(List.of());
+    }
+
+    /**
+     * Notes that the running tries of steps may be cut short by an orderly stop, which is no crash.
+     */
+    public void announceStop() {
+        workflows.announceStop();
+    }
+
     public RequestBackups backups() {
         return new RequestBackups(
                 host,
                 durable().own(),
                 Optional.ofNullable(cluster).map(ClusterRpc::stores),
                 client(own),
-                new Scheduler(host.platform().workers(), host.platform(), requests::isClosed));
+                new Scheduler(host.platform().workers(), host.platform(), requests::isClosed),
+                durable().services().workflows().level());
     }
 
     /** Returns the moves of durable requests; empty for a node that is alone. */
@@ -317,6 +338,7 @@ public final class RpcEngine implements AutoCloseable {
 
     @Override
     public void close() {
+        announceStop();
         topics.close();
         Optional.ofNullable(cluster).ifPresent(ClusterRpc::close);
         durable.ifPresent(KeptCalls::close);

@@ -4,6 +4,8 @@ import io.mpreg.engine.cluster.Cluster;
 import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.pubsub.spi.TopicCollector;
 import io.mpreg.engine.queue.QueueLeaders;
+import io.mpreg.engine.queue.spi.LongRetries;
+import io.mpreg.engine.queue.spi.QueueEngineSettings;
 import io.mpreg.engine.queue.spi.client.NodeQueueClient;
 import io.mpreg.engine.rpc.spi.ResultCache;
 import io.mpreg.engine.rpc.spi.TriggerTopics;
@@ -17,13 +19,15 @@ import java.util.function.Function;
  * @param results the cache for results of cacheable functions
  * @param members the cluster, which needs queues; empty for a node that is alone
  * @param collectors keep the events that durable requests wait for; empty without pub/sub
+ * @param retries the tries of a step that has no rule of its own
  */
 public record RpcNeighbours(
         TriggerTopics topics,
         Optional<Function<ClientContext, NodeQueueClient>> queues,
         ResultCache results,
         Optional<Members> members,
-        Optional<TopicCollector.Source> collectors) {
+        Optional<TopicCollector.Source> collectors,
+        LongRetries retries) {
 
     /** No other system. */
     public static final RpcNeighbours NONE =
@@ -36,7 +40,13 @@ public record RpcNeighbours(
             Optional<Function<ClientContext, NodeQueueClient>> queues,
             ResultCache results,
             Optional<Members> members) {
-        this(topics, queues, results, members, Optional.empty());
+        this(
+                topics,
+                queues,
+                results,
+                members,
+                Optional.empty(),
+                new LongRetries(QueueEngineSettings.defaults().longBackoff()));
     }
 
     /** A cluster that has not started yet, and the leaders of its replicated queues. */

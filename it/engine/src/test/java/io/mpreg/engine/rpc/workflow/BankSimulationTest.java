@@ -2,6 +2,8 @@ package io.mpreg.engine.rpc.workflow;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.mpreg.api.Headers;
+import io.mpreg.api.edition.EditionOption;
 import io.mpreg.api.rpc.Command;
 import io.mpreg.api.rpc.Ref;
 import io.mpreg.api.rpc.RpcRequest;
@@ -98,6 +100,13 @@ class BankSimulationTest {
                     seconds < 300 && !ends.keySet().containsAll(confirmed);
                     seconds++) {
                 nodes.pass(1_000);
+                // An operator gives further tries to the steps of edition 0.5 that have used up
+                // theirs.
+                if (seconds % 10 == 9) {
+                    confirmed.stream()
+                            .filter(id -> !ends.containsKey(id))
+                            .forEach(nodes.application("a").rpc()::retry);
+                }
                 nodes.application("a").rpc().workflows(WorkflowQuery.all()).workflows().stream()
                         .filter(one -> one.state().isFinal())
                         .forEach(one -> ends.put(one.requestId(), one.state()));
@@ -161,6 +170,9 @@ class BankSimulationTest {
             RpcRequest saga =
                     (random.nextBoolean() ? RpcRequest.inOrder(steps) : RpcRequest.of(steps))
                             .requestId(id);
+            if (sagas.size() % 2 == 1) {
+                saga = saga.headers(Headers.NONE.with(EditionOption.UNDO_ON_PURPOSE.key(), "true"));
+            }
             return random.nextInt(6) > 0
                     ? saga
                     : saga.deadline(

@@ -81,6 +81,32 @@ class LateTryTest {
         }
     }
 
+    @Test
+    void itsValueCountsIfTheStepCannotBeUndone(@TempDir Path data) {
+        try (ThreadedNode node = ThreadedNode.withClients(data)) {
+            CompletableFuture<Boolean> begun = new CompletableFuture<>();
+            RpcClient rpc = node.bridged.rpc();
+            rpc.register(
+                    FunctionSpec.named("pay"),
+                    call -> {
+                        CompletableFuture<String> late = new CompletableFuture<>();
+                        call.onCancel(() -> late.complete("paid"));
+                        begun.complete(true);
+                        return late;
+                    });
+            String id =
+                    rpc.submit(
+                            RpcRequest.inOrder(
+                                    Command.of("book", "mpreg.echo", 1).compensate("mpreg.echo", 1),
+                                    Command.of("pay", "pay")));
+            await().until(begun::isDone);
+            rpc.cancel(id);
+
+            await().until(() -> rpc.result(id).isPresent());
+            assertThat(rpc.result(id).orElseThrow().stepsDone()).containsExactly("pay");
+        }
+    }
+
     private static void awaitWaitingUndo(RpcClient rpc, String id) {
         await().until(
                         () ->

@@ -39,6 +39,8 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** The provider operations of one session, with its functions and running invocations. */
 public final class ProviderOperations {
@@ -96,6 +98,26 @@ public final class ProviderOperations {
         }
     }
 
+    private void keepIfLate(long number, Supplier<@Nullable Payload> answer) {
+        Overdue step = overdue.isEmpty() ? null : overdue.get(number);
+        Payload value = step == null ? null : answer.get();
+        if (step == null || value == null) {
+            return;
+        }
+        try {
+            checkSize(value);
+            if (value.isJson()) {
+                Json.check(value.bytes());
+            }
+            step.invocation.succeedLate(value);
+        } catch (JsonException | MpregException e) {
+            LOG.log(
+                    Level.DEBUG,
+                    "a late value is unusable, so its step stays in doubt",
+                    LogText.of(e));
+        }
+    }
+
     SessionCore session() {
         return session;
     }
@@ -135,6 +157,9 @@ public final class ProviderOperations {
 
     private void returned(Fields fields, PendingReply answer) {
         try {
+            keepIfLate(
+                    number(fields.text("invocation", "")),
+                    () -> fields.has("error") ? null : fields.payload("value"));
             takeAnswer(fields, answer);
         } finally {
             answeredLate(number(fields.text("invocation", "")));
@@ -176,6 +201,7 @@ public final class ProviderOperations {
     /** Handles a compact return, which gets no reply. */
     public void returned(InvokeCodec.Returned returned) {
         takeAnswer(returned);
+        keepIfLate(returned.number(), returned::value);
         answeredLate(returned.number());
     }
 

@@ -122,6 +122,13 @@ final class RemoteInvocation implements Outgoing {
         result.complete(value);
     }
 
+    /** Takes a value that has come after the cancellation. */
+    void succeedLate(Payload value) {
+        if (relay != null) {
+            relay.returnedLate(value);
+        }
+    }
+
     void fail(RuntimeException failure) {
         result.completeExceptionally(failure);
     }
@@ -168,7 +175,8 @@ final class RemoteInvocation implements Outgoing {
         fail(
                 MpregException.of(
                         ErrorCode.PROVIDER_UNREACHABLE,
-                        "the connection to the provider of '" + context.function() + "' was lost"));
+                        "the connection to the provider of '" + context.function() + "' was lost",
+                        Map.of(RelayedCall.CRASHED, providers.session().isBroken())));
     }
 
     @Override

@@ -1,18 +1,13 @@
 package io.mpreg.engine.queue.state;
 
 import io.mpreg.api.queue.QueueSettings;
-import io.mpreg.api.spi.Backoff;
+import io.mpreg.engine.queue.spi.LongRetries;
 import io.mpreg.engine.queue.spi.QueueEngineSettings;
 import io.mpreg.engine.time.Deadlines;
 import java.time.Duration;
 
 /** The time for an attempt, the limit of attempts and the backoff between them. Immutable. */
 final class RedeliveryPolicy {
-
-    private static final double JITTER = 0.2;
-
-    /** With the default backoffs, the pauses before these retries add up to a day. */
-    private static final int LONG_RETRIES = 19;
 
     final long ackTimeoutMs;
 
@@ -40,7 +35,7 @@ final class RedeliveryPolicy {
                         || settings.maxRetries() != QueueEngineSettings.DEFAULT_RETRIES;
         return set
                 ? new RedeliveryPolicy(settings, node.maxBackoff())
-                : new RedeliveryPolicy(settings, LONG_RETRIES, node.longBackoff());
+                : new RedeliveryPolicy(settings, LongRetries.RETRIES, node.longBackoff());
     }
 
     boolean isLengthened() {
@@ -67,20 +62,11 @@ final class RedeliveryPolicy {
      */
     long pause(int failed, long delivery) {
         long first = settings.backoff().toMillis();
-        if (first <= 0) {
-            return 0;
-        }
-        long pause = new Backoff(first, Math.max(first, maxBackoff)).millis(failed - 1L);
-        return (long) (pause * (1 + JITTER * fraction(delivery)));
+        return first <= 0 ? 0 : LongRetries.millis(first, maxBackoff, failed, delivery);
     }
 
     /** Returns the dead-letter reason for a copy whose last attempt has failed. */
     String exhausted(String error) {
         return "not processed in " + (maxRetries + 1L) + " deliveries: " + error;
-    }
-
-    /* Spreads consecutive numbers evenly over [0, 1) by Fibonacci hashing. */
-    private static double fraction(long number) {
-        return ((number * 0x9E3779B97F4A7C15L) >>> 11) * 0x1.0p-53;
     }
 }

@@ -46,6 +46,9 @@ final class AttemptCodec {
     /** The tag of the exception of a queued try. */
     private static final int EXCEPTION = 64;
 
+    /** The tag of a loss by a crash. */
+    private static final int CRASHED = 65;
+
     private static final int RETURNED = 0;
     private static final int RAISED = 1;
     private static final int REFUSED = 2;
@@ -171,6 +174,9 @@ final class AttemptCodec {
             }
             end.exception()
                     .ifPresent(text -> out.octet(EXCEPTION).text(text.type()).text(text.stack()));
+            if (end instanceof AttemptEnd.Lost lost && lost.crashed()) {
+                out.octet(CRASHED);
+            }
             return out.end();
         }
 
@@ -218,6 +224,9 @@ final class AttemptCodec {
                                 raised.message(),
                                 raised.type(),
                                 Optional.of(new ExceptionText(in.text(), in.text())));
+            }
+            if (tag == CRASHED && end instanceof AttemptEnd.Lost lost) {
+                end = new AttemptEnd.Lost(lost.message(), true, true);
             }
             return new End(number, load, end, measurement, node);
         }

@@ -1,5 +1,6 @@
 package io.mpreg.engine.rpc.cluster;
 
+import io.mpreg.engine.rpc.provider.LateValues;
 import io.mpreg.engine.rpc.provider.Provider;
 import io.mpreg.engine.rpc.provider.Providers;
 import io.mpreg.engine.rpc.provider.StepQuery;
@@ -34,6 +35,14 @@ public record LateTries(String node, Providers providers, @Nullable WorkflowMemb
             }
         }
         return found;
+    }
+
+    /** Yields the value that such a try has returned in this cluster. */
+    public CompletableFuture<Optional<LateValues.Found>> value(String key) {
+        Optional<LateValues.Found> here = providers.steps().late().find(key);
+        return here.isPresent() || members == null
+                ? CompletableFuture.completedFuture(here)
+                : members.lateValue(key);
     }
 
     CompletableFuture<Optional<String>> inThisCluster(StepQuery step) {

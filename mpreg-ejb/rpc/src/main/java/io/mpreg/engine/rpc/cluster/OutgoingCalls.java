@@ -177,7 +177,8 @@ final class OutgoingCalls {
                                     + (started
                                             ? "', was lost during the call; the function may have run"
                                             : "', was lost before the call left; the function has not run"),
-                            started));
+                            started,
+                            started && !cluster.standing().hasStopped(provider.node())));
         }
     }
 }

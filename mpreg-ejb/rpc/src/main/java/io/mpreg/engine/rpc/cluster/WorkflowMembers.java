@@ -7,13 +7,17 @@ import io.mpreg.engine.cluster.spi.FrameType;
 import io.mpreg.engine.cluster.spi.Lane;
 import io.mpreg.engine.cluster.spi.Member;
 import io.mpreg.engine.cluster.spi.MemberQuestion;
+import io.mpreg.engine.cluster.spi.ReleaseLevel;
+import io.mpreg.engine.rpc.provider.LateValues;
 import io.mpreg.engine.rpc.provider.RunningSteps;
 import io.mpreg.engine.rpc.provider.StepQuery;
 import io.mpreg.engine.rpc.workflow.Expectations;
 import io.mpreg.engine.time.Clock;
 import io.mpreg.wire.form.FieldTypes;
+import io.mpreg.wire.form.Form;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -36,6 +40,13 @@ public final class WorkflowMembers {
                             BodyCodec.of(FieldTypes.FLAG))
                     .in(Lane.CALLS);
 
+    private static final MemberQuestion<String, Optional<LateValues.Found>> VALUE =
+            MemberQuestion.of(
+                            FrameType.STEP_VALUE,
+                            BodyCodec.of(FieldTypes.TEXT),
+                            BodyCodec.of(Form.exact(LateValues.Found.class).build().orAbsent()))
+                    .in(Lane.CALLS);
+
     private final Cluster cluster;
     private final Clock clock;
 
@@ -51,6 +62,7 @@ public final class WorkflowMembers {
                 });
         this.cluster = cluster;
         cluster.questions().answer(RUNNING, steps::has);
+        cluster.questions().answer(VALUE, steps.late()::find);
         cluster.onFrame(
                 FrameType.WORKFLOW_CHANGED,
                 (from, bytes, offset, length) ->
@@ -88,6 +100,23 @@ public final class WorkflowMembers {
                                 nodes.stream()
                                         .findFirst()
                                         .or(() -> lostWithin(RunningSteps.grace(step.timeout()))));
+    }
+
+    /**
+     * Yields the late value of a step that another member keeps. It fails if a member does not
+     * answer.
+     */
+    CompletableFuture<Optional<LateValues.Found>> lateValue(String key) {
+        List<CompletableFuture<Optional<LateValues.Found>>> answers =
+                others().filter(any -> cluster.releaseGate().hasReached(ReleaseLevel.V0_5))
+                        .map(member -> cluster.questions().ask(member, VALUE, key))
+                        .toList();
+        return Futures.allOf(answers)
+                .thenApply(
+                        all ->
+                                answers.stream()
+                                        .flatMap(answer -> answer.join().stream())
+                                        .findFirst());
     }
 
     private Optional<String> lostWithin(Duration time) {

@@ -3,6 +3,7 @@ package io.mpreg.engine.rpc.durable;
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.Payload;
+import io.mpreg.api.edition.EditionOption;
 import io.mpreg.api.rpc.RpcRequest;
 import io.mpreg.api.rpc.RpcResult;
 import io.mpreg.api.workflow.Signal;
@@ -81,16 +82,26 @@ public final class KeptCalls {
         boolean waits = !graph.events().stream().allMatch(EventPlan::isSignal);
         request.kind().ifPresent(kind -> Signal.checkName("kind", kind));
         request.onEnd().ifPresent(target -> EndSender.authorize(target, caller));
-        return new CallDraft(
-                StoredCall.of(
-                        request,
-                        requests.identify(request, caller),
+        CallDraft draft =
+                new CallDraft(
+                        StoredCall.of(
+                                request,
+                                requests.identify(request, caller),
+                                caller,
+                                clock.getAsLong(),
+                                waits ? Optional.of(services.moments().get()) : Optional.empty(),
+                                publication),
                         caller,
-                        clock.getAsLong(),
-                        waits ? Optional.of(services.moments().get()) : Optional.empty(),
-                        publication),
-                caller,
-                timeout);
+                        timeout);
+        if (draft.call().undoesOnPurpose()) {
+            services.workflows()
+                    .level()
+                    .requireNoOlderNode(
+                            "a workflow of edition 0.5 ("
+                                    + EditionOption.UNDO_ON_PURPOSE.key()
+                                    + ")");
+        }
+        return draft;
     }
 
     /** Decodes the draft of another node. */

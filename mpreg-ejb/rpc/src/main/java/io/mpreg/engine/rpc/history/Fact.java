@@ -26,6 +26,8 @@ public sealed interface Fact {
      *
      * @param effect whether the function has returned, so that there is something to undo
      * @param decided whether an operator has skipped the call
+     * @param verdict whether an operator has said that the call is done, or is not
+     * @param doubt whether a step has been given up although it may have had its effect
      */
     record Outcome(
             int call,
@@ -35,8 +37,39 @@ public sealed interface Fact {
             Optional<String> skippedBecause,
             boolean effect,
             boolean decided,
-            Tries tries)
+            Tries tries,
+            boolean verdict,
+            boolean doubt)
             implements Fact {
+
+        /** Creates an end without a verdict or doubt. */
+        public Outcome(
+                int call,
+                long at,
+                CommandStatus status,
+                Optional<CommandOutcome.Error> error,
+                Optional<String> skippedBecause,
+                boolean effect,
+                boolean decided,
+                Tries tries) {
+            this(call, at, status, error, skippedBecause, effect, decided, tries, false, false);
+        }
+
+        /** Creates the end of a step that has failed or was stopped. */
+        static Outcome failed(
+                int call, long at, CommandOutcome.Error error, Tries tries, boolean doubt) {
+            return new Outcome(
+                    call,
+                    at,
+                    statusOf(error),
+                    Optional.of(error),
+                    Optional.empty(),
+                    false,
+                    false,
+                    doubt ? tries.withAttempts(Math.max(1, tries.attempts())) : tries,
+                    false,
+                    doubt);
+        }
 
         /** Creates the end of a call whose function has not answered. */
         public static Outcome of(int call, long at, CommandEnd end, Tries tries) {
@@ -104,6 +137,40 @@ public sealed interface Fact {
         }
 
         public static final Tries NONE = new Tries(0, 0, "", 0, 0, Optional.empty());
+
+        Tries withAttempts(int number) {
+            return new Tries(failures, number, node, durationMs, hops, usage, log, arguments);
+        }
+    }
+
+    /**
+     * The reasons for which a paused call is not made. Their names are part of the stored format.
+     */
+    enum Hold {
+        NONE(""),
+        /** Its last try may still run, and return a value. */
+        ANSWER(""),
+        TRIES("it has no try left; mend the cause and retry it, or give a verdict"),
+        CRASHES(
+                "its server was lost in several tries, so it is not called any more; mend the cause and retry it, or give a verdict"),
+        ARGUMENTS("its arguments cannot be made; edit them, or give a verdict"),
+        VERDICT(
+                "it may have had its effect and cannot be undone, so it is not called again; find out, and give a verdict");
+
+        private final String advice;
+
+        Hold(String advice) {
+            this.advice = advice;
+        }
+
+        public boolean needsOperator() {
+            return !advice.isEmpty();
+        }
+
+        /** Returns the cause and the remedy. */
+        public String advice() {
+            return advice;
+        }
     }
 
     /**
@@ -112,6 +179,8 @@ public sealed interface Fact {
      * @param until the time of the next try after a failure; the beginning of an obstacle
      * @param obstacle whether the function has given no answer, which costs no attempt
      * @param doubt whether the function may have had its effect
+     * @param crashes the number of servers that were lost during its tries since the function last
+     *     answered
      */
     record Pause(
             int call,
@@ -119,8 +188,51 @@ public sealed interface Fact {
             boolean obstacle,
             boolean doubt,
             CommandOutcome.Error error,
-            Tries tries)
-            implements Fact {}
+            Tries tries,
+            int crashes,
+            Hold hold)
+            implements Fact {
+
+        /** Creates a pause without crashes, which ends by itself. */
+        public Pause(
+                int call,
+                long until,
+                boolean obstacle,
+                boolean doubt,
+                CommandOutcome.Error error,
+                Tries tries) {
+            this(call, until, obstacle, doubt, error, tries, 0, Hold.NONE);
+        }
+
+        /** Returns the pause after which the call gets a try at once. */
+        public Pause ended(long now) {
+            return new Pause(
+                    call, Math.min(until, now), false, doubt, error, tries, crashes, Hold.NONE);
+        }
+
+        Pause held(Hold reason, long since) {
+            return new Pause(
+                    call, since, !reason.needsOperator(), doubt, error, tries, crashes, reason);
+        }
+    }
+
+    /**
+     * The start of a try, which lasts until the call's next pause or outcome. It replaces the
+     * call's earlier start. Most starts need no fact, because they are part of the record that
+     * makes their step ready.
+     *
+     * @param withdrawn true if it takes back a start after which no call was made
+     */
+    record Start(int call, boolean withdrawn) implements Fact {}
+
+    /** The tries that have started may be cut short by an orderly stop. */
+    record Shutdown(long at) implements Fact {}
+
+    /**
+     * The steps that were due until a time may have begun without a stored start. All later starts
+     * are stored.
+     */
+    record Gap(long until) implements Fact {}
 
     /** A message for an awaited event. Its record carries the value. */
     record Arrival(int event, long at, String messageId) implements Fact {}
@@ -132,8 +244,8 @@ public sealed interface Fact {
      * The decision that no further command starts.
      *
      * @param command the command whose failure is the cause; empty for a cause of the whole request
-     * @param unsettled the commands with a compensation that may have run, and so have to answer
-     * @param interrupted the other commands that ran
+     * @param unsettled the steps that may have run, and stay open until they are settled
+     * @param interrupted the steps that may have run, and may be given up
      */
     record Stop(
             long at,

@@ -5,6 +5,7 @@ import io.mpreg.api.MpregException;
 import io.mpreg.api.Payload;
 import io.mpreg.api.rpc.CommandOutcome;
 import io.mpreg.wire.Fields;
+import io.mpreg.wire.form.FieldTypes;
 import io.mpreg.wire.form.Form;
 import io.mpreg.wire.json.Json;
 import io.mpreg.wire.rpc.RpcForms;
@@ -21,8 +22,10 @@ import org.jspecify.annotations.Nullable;
  *
  * @param since the time of the request's submission, which tells it from an earlier one of its id
  * @param value the value; JSON null if the fact has none
+ * @param starts the steps that start once the fact is stored
  */
-public record FactRecord(String requestId, long since, Fact fact, Payload value) {
+public record FactRecord(
+        String requestId, long since, Fact fact, Payload value, List<Integer> starts) {
 
     /** The content type of the records. A request is plain JSON, as in the released versions. */
     private static final String CONTENT_TYPE = "application/vnd.mpreg.fact.1";
@@ -45,7 +48,13 @@ public record FactRecord(String requestId, long since, Fact fact, Payload value)
                     new Kind<>(
                             "pause",
                             Fact.Pause.class,
-                            Form.builder(Fact.Pause.class).with(Fact.Tries.class, TRIES).build()),
+                            Form.builder(Fact.Pause.class)
+                                    .preset("hold", Fact.Hold.NONE)
+                                    .with(Fact.Tries.class, TRIES)
+                                    .build()),
+                    new Kind<>("start", Fact.Start.class, Form.of(Fact.Start.class)),
+                    new Kind<>("shutdown", Fact.Shutdown.class, Form.of(Fact.Shutdown.class)),
+                    new Kind<>("gap", Fact.Gap.class, Form.of(Fact.Gap.class)),
                     new Kind<>("arrival", Fact.Arrival.class, Form.of(Fact.Arrival.class)),
                     new Kind<>("waitEnd", Fact.WaitEnd.class, Form.of(Fact.WaitEnd.class)),
                     new Kind<>("stop", Fact.Stop.class, Form.of(Fact.Stop.class)),
@@ -53,6 +62,16 @@ public record FactRecord(String requestId, long since, Fact fact, Payload value)
                     new Kind<>("receipt", Fact.Receipt.class, Form.of(Fact.Receipt.class)),
                     new Kind<>("shift", Fact.Shift.class, Form.of(Fact.Shift.class)),
                     new Kind<>("end", Fact.End.class, Form.of(Fact.End.class)));
+
+    /** Creates a record with which no step starts. */
+    public FactRecord(String requestId, long since, Fact fact, Payload value) {
+        this(requestId, since, fact, value, List.of());
+    }
+
+    /** Reads the starts in the record of a fact or a request. */
+    static List<Integer> startsIn(Fields object) {
+        return FieldTypes.INTEGER.readAll(object, "starts");
+    }
 
     public static boolean isFact(Payload stored) {
         return stored.contentType().equals(CONTENT_TYPE);
@@ -67,6 +86,9 @@ public record FactRecord(String requestId, long since, Fact fact, Payload value)
             if (kind.type.isInstance(fact)) {
                 object.put(kind.name, kind.json(fact));
             }
+        }
+        if (!starts.isEmpty()) {
+            object.put("starts", starts);
         }
         byte[] head = Json.write(object);
         return new Payload(
@@ -90,7 +112,8 @@ public record FactRecord(String requestId, long since, Fact fact, Payload value)
                         kind.form.read(object, kind.name),
                         new Payload(
                                 object.text("contentType"),
-                                Arrays.copyOfRange(bytes, end, bytes.length)));
+                                Arrays.copyOfRange(bytes, end, bytes.length)),
+                        startsIn(object));
             }
         }
         throw MpregException.of(

@@ -1,6 +1,9 @@
 package io.mpreg.engine.rpc.history;
 
+import io.mpreg.api.ErrorCode;
 import io.mpreg.api.Payload;
+import io.mpreg.api.rpc.CommandOutcome;
+import io.mpreg.api.rpc.CommandStatus;
 import io.mpreg.api.workflow.WorkflowState;
 import io.mpreg.engine.rpc.graph.CommandEnd;
 import io.mpreg.engine.rpc.graph.CommandPlan;
@@ -42,6 +45,11 @@ public final class History {
 
     public final Graph graph;
     public final long since;
+
+    /** Whether only a refusal, a cancellation, a deadline or an expired wait ends it early. */
+    public final boolean onPurpose;
+
+    public final StoredStarts starts;
     private final LongFunction<Payload> reader;
 
     // Indexed by call.
@@ -67,12 +75,16 @@ public final class History {
     /** The open calls with a pause. */
     private final BitSet paused = new BitSet();
 
+    /** The steps whose pauses the stop has ended, so that they are settled at once. */
+    private final BitSet overtaken = new BitSet();
+
     /** The open commands of which a wait has ended by its time. */
     private final BitSet expired = new BitSet();
 
     private Fact.@Nullable Stop stop;
     private Fact.@Nullable Outcome firstFailure;
     private int open;
+    private int succeeded;
     private int cachedBytes;
     private long latest;
 
@@ -81,9 +93,12 @@ public final class History {
      *
      * @param reader reads the value of a record
      */
-    public History(Graph graph, long since, LongFunction<Payload> reader) {
+    public History(Graph graph, StoredCall request, LongFunction<Payload> reader) {
         this.graph = graph;
-        this.since = since;
+        this.since = request.since();
+        // A node of 0.4.0 that has stored the option has also begun the workflow by its own rules.
+        this.onPurpose = request.undoesOnPurpose() && request.starts().isPresent();
+        this.starts = new StoredStarts(request.starts());
         this.reader = reader;
         outcomes = new Fact.Outcome[graph.calls()];
         values = new StoredValue[outcomes.length];
@@ -98,13 +113,28 @@ public final class History {
         plans.addAll(graph.compensations().values());
     }
 
+    /** Adds a fact with its starts, and returns the record that it replaces. */
+    public long add(FactRecord record, long ref) {
+        long replaced = add(record.fact(), ref, record.value());
+        for (int step : record.starts()) {
+            starts.set(step, outcomes[step] == null);
+        }
+        return replaced;
+    }
+
     /**
      * Adds a fact. One that comes twice, after a write with an unknown result, changes nothing.
      *
      * @return the record that the fact replaces; {@link #UNSTORED} for none
      */
     public long add(Fact fact, long ref, Payload value) {
+        if (fact instanceof Fact.Start start) {
+            starts.set(start.call(), !start.withdrawn() && outcomes[start.call()] == null);
+            return starts.replace(start.call(), ref);
+        }
         if (fact instanceof Fact.Pause pause) {
+            starts.set(pause.call(), false);
+            overtaken.clear(pause.call());
             long replaced = pauseRefs[pause.call()];
             pauses[pause.call()] = pause;
             pauseRefs[pause.call()] = ref;
@@ -134,6 +164,11 @@ public final class History {
         } else if (fact instanceof Fact.Stop decision && stop == null) {
             stop = decision;
             endOpenCommands(decision);
+            paused.stream().filter(step -> onPurpose || !isUndoable(step)).forEach(overtaken::set);
+        } else if (fact instanceof Fact.Gap gap) {
+            starts.add(gap);
+        } else if (fact instanceof Fact.Shutdown) {
+            starts.excuse();
         }
         return UNSTORED;
     }
@@ -149,12 +184,14 @@ public final class History {
         latest = Math.max(latest, outcome.at());
         ended.add(plan(outcome.call()));
         paused.clear(outcome.call());
+        starts.set(outcome.call(), false);
         expired.clear(outcome.call());
         if (!isCommand(outcome.call())) {
             frontier.undone(graph.commandOf(plan(outcome.call())).index());
         } else {
             frontier.ended(outcome);
             open--;
+            succeeded += outcome.succeeded() ? 1 : 0;
             graph.commands().get(outcome.call()).events().forEach(event -> waiting[event]--);
         }
     }
@@ -182,29 +219,133 @@ public final class History {
 
     /** Returns the outcome of a command that a stop has kept from its answer. */
     public Fact.Outcome stopped(int call, Fact.Stop decision, long at) {
+        boolean interrupted = decision.interrupted().contains(call);
+        Fact.Pause pause = pauses[call];
+        boolean doubt =
+                mayHaveEffect(plan(call)) && (interrupted || (pause != null && pause.doubt()));
         if (decision.command().isEmpty()) {
-            return new Fact.Outcome(
-                    call,
-                    at,
-                    Fact.statusOf(decision.error()),
-                    Optional.of(decision.error()),
-                    Optional.empty(),
-                    false,
-                    false,
-                    tries(call));
+            return Fact.Outcome.failed(call, at, decision.error(), tries(call), doubt);
         }
         String failed = decision.command().get();
-        boolean tried = decision.interrupted().contains(call) || tries(call).attempts() > 0;
-        return Fact.Outcome.of(
+        return interrupted || tries(call).attempts() > 0
+                ? Fact.Outcome.failed(
+                        call,
+                        at,
+                        new CommandOutcome.Error(
+                                ErrorCode.CANCELLED.id(),
+                                "the workflow was stopped because step '"
+                                        + failed
+                                        + "' has failed"),
+                        tries(call),
+                        doubt)
+                : Fact.Outcome.of(call, at, new CommandEnd.Skipped(failed), tries(call));
+    }
+
+    /**
+     * Returns an operator's verdict that a call has had its effect. Its record carries the value.
+     */
+    public Fact.Outcome done(int call, long at) {
+        return verdict(call, at, Optional.empty());
+    }
+
+    /** Returns an operator's verdict that a call has had no effect, and is not made again. */
+    public Fact.Outcome notDone(int call, long at) {
+        return verdict(
                 call,
                 at,
-                tried
-                        ? new CommandEnd.Cancelled(
-                                "the request was stopped because command '"
-                                        + failed
-                                        + "' has failed")
-                        : new CommandEnd.Skipped(failed),
-                tries(call));
+                Optional.of(
+                        new CommandOutcome.Error(
+                                ErrorCode.EXECUTION_FAILED.id(),
+                                "an operator has found that it was not done",
+                                CommandOutcome.Error.NOT_DONE,
+                                false)));
+    }
+
+    private Fact.Outcome verdict(int call, long at, Optional<CommandOutcome.Error> error) {
+        return new Fact.Outcome(
+                call,
+                at,
+                error.isEmpty() ? CommandStatus.SUCCEEDED : CommandStatus.FAILED,
+                error,
+                Optional.empty(),
+                error.isEmpty(),
+                false,
+                tries(call),
+                true,
+                false);
+    }
+
+    /** Returns false for a step that the node runs itself, unless it has a compensation. */
+    public static boolean mayHaveEffect(CommandPlan plan) {
+        return !plan.isBuiltIn() || plan.command().compensation().isPresent();
+    }
+
+    public boolean isUndoable(int step) {
+        return graph.compensations().containsKey(step);
+    }
+
+    /**
+     * Returns whether a saga of an older edition waits for a try of a step that it cannot undo. A
+     * node of 0.4.0 would call that step again instead.
+     */
+    public boolean awaitsLateValue(CommandPlan step) {
+        return !onPurpose
+                && starts.areStored()
+                && graph.isSaga()
+                && isCommand(step.index())
+                && !isUndoable(step.index())
+                && mayHaveEffect(step);
+    }
+
+    /** Returns whether the stop has ended the pause of a step. */
+    public boolean isOvertaken(int step) {
+        return overtaken.get(step);
+    }
+
+    /** Returns the reason for which a call is not made when its pause is over. */
+    public Fact.Hold hold(int call) {
+        Fact.Pause pause = pauses[call];
+        if (pause == null || outcomes[call] != null) {
+            return Fact.Hold.NONE;
+        }
+        // After a stop, a step without a compensation is settled without entering its function.
+        boolean lifted =
+                pause.hold() == Fact.Hold.CRASHES
+                        ? stop != null && isCommand(call) && !isUndoable(call)
+                        : overtaken.get(call);
+        return lifted ? Fact.Hold.NONE : pause.hold();
+    }
+
+    /** Returns the number of servers that were lost during the latest tries of a call. */
+    public int crashes(int call) {
+        Fact.Pause pause = pauses[call];
+        return pause == null ? 0 : pause.crashes();
+    }
+
+    /** Returns whether a call has succeeded with a value that could be stored. */
+    public boolean hasValue(int call) {
+        Fact.Outcome outcome = outcomes[call];
+        return outcome != null && outcome.succeeded() && outcome.error().isEmpty();
+    }
+
+    /** Returns whether the workflow has stopped, and not succeeded all the same. */
+    public boolean isUndone() {
+        return stop != null && !(onPurpose && succeeded == graph.commands().size());
+    }
+
+    /** Returns the steps whose effects no compensation has undone or will undo. */
+    public List<String> staysDone() {
+        return graph.commands().stream().filter(this::staysDone).map(CommandPlan::name).toList();
+    }
+
+    private boolean staysDone(CommandPlan step) {
+        Fact.Outcome outcome = outcomes[step.index()];
+        CommandPlan undo = graph.compensations().get(step.index());
+        Fact.Outcome undone = undo == null ? null : outcomes[undo.index()];
+        return outcome != null
+                && outcome.effect()
+                && mayHaveEffect(step)
+                && (undo == null || (undone != null && !undone.succeeded()));
     }
 
     public boolean isCommand(int call) {
@@ -273,7 +414,7 @@ public final class History {
     public boolean needsUndoing(int command) {
         CommandPlan undo = graph.compensations().get(command);
         Fact.Outcome outcome = outcomes[command];
-        return stop != null
+        return isUndone()
                 && undo != null
                 && outcome != null
                 && outcome.effect()
@@ -282,7 +423,7 @@ public final class History {
 
     /** Returns the compensations whose turn it is: all dependants have ended, and are undone. */
     public List<CommandPlan> dueCompensations() {
-        if (stop == null || !graph.isSaga()) {
+        if (!isUndone() || !graph.isSaga() || (onPurpose && open > 0)) {
             return List.of();
         }
         List<CommandPlan> due = new ArrayList<>(1);
@@ -323,7 +464,10 @@ public final class History {
     public Optional<String> omittedBy(CommandPlan command) {
         for (StepCondition condition : command.conditions()) {
             if (isOmitted(condition.on())
-                    || !condition.test().holds(new LazyJson(read(value(condition.on()))))) {
+                    || (hasValue(condition.on())
+                            && !condition
+                                    .test()
+                                    .holds(new LazyJson(read(value(condition.on())))))) {
                 return Optional.of(plan(condition.on()).name());
             }
         }
@@ -339,8 +483,11 @@ public final class History {
         return Objects.requireNonNull(outcomes[command]).isOmitted();
     }
 
-    /* An operator has skipped a compensation, or a step that may have had its effect. */
+    /* An operator has given up a compensation, or skipped a step that may have had its effect. */
     private boolean leavesEffect(Fact.Outcome end) {
+        if (!isCommand(end.call())) {
+            return !end.succeeded();
+        }
         Fact.Pause pause = pauses[end.call()];
         return end.decided()
                 && (!end.succeeded()
@@ -360,7 +507,7 @@ public final class History {
 
     /** Returns the state of a complete request. */
     public WorkflowState finalState() {
-        if (stop == null) {
+        if (stop == null || !isUndone()) {
             return firstFailure == null ? WorkflowState.SUCCEEDED : WorkflowState.FAILED;
         }
         if (Arrays.stream(outcomes).anyMatch(end -> end != null && leavesEffect(end))) {

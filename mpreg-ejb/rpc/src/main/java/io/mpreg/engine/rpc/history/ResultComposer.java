@@ -42,6 +42,9 @@ public final class ResultComposer {
      */
     public record Composed(RpcResult result, Payload json, Fact.End end, Payload record) {}
 
+    /** The node of a step that is done by a verdict, and of which no try has answered. */
+    private static final String UNKNOWN_NODE = "unknown";
+
     private final StoredCall stored;
     private final ValueCodec codec;
     private final History history;
@@ -104,11 +107,7 @@ public final class ResultComposer {
     private BitSet fitting(long room) {
         List<CommandPlan> succeeded =
                 Stream.concat(graph.commands().stream(), graph.compensations().values().stream())
-                        .filter(
-                                plan ->
-                                        Optional.ofNullable(history.outcome(plan.index()))
-                                                .filter(Fact.Outcome::succeeded)
-                                                .isPresent())
+                        .filter(plan -> history.hasValue(plan.index()))
                         .sorted(
                                 Comparator.comparing(
                                                 (CommandPlan plan) -> !plan.dependants().isEmpty())
@@ -167,26 +166,57 @@ public final class ResultComposer {
         } else if (fitting.get(plan.index())) {
             value = Optional.of(new Value(history.read(history.value(plan.index())), codec));
         } else if (fact.succeeded()) {
-            error = Optional.of(leftOut(plan.name()));
+            error = error.or(() -> Optional.of(leftOut(plan.name())));
+        } else if (hasNotRun(plan, fact)) {
+            error =
+                    error.map(
+                            one ->
+                                    one.type().isEmpty()
+                                            ? new CommandOutcome.Error(
+                                                    one.code(),
+                                                    one.message(),
+                                                    CommandOutcome.Error.NOT_DONE,
+                                                    one.refusal())
+                                            : one);
         }
         Fact.Tries tries = fact.tries();
         return new CommandOutcome(
                 status,
                 value,
                 error,
-                fact.skippedBecause(),
+                fact.decided() && fact.succeeded()
+                        ? Optional.of(plan.name())
+                        : fact.skippedBecause(),
                 plan.level(),
-                tries.node(),
+                fact.verdict() && fact.effect() && tries.node().isEmpty()
+                        ? UNKNOWN_NODE
+                        : tries.node(),
                 tries.attempts(),
                 tries.durationMs(),
                 Math.max(0, fact.at() - history.since - tries.durationMs()),
                 tries.usage());
     }
 
+    /** Returns whether a step was invoked, but none of its tries can have had an effect. */
+    private boolean hasNotRun(CommandPlan plan, Fact.Outcome fact) {
+        Fact.Pause pause = history.pause(plan.index());
+        boolean denied =
+                fact.error()
+                        .filter(error -> error.code().equals(ErrorCode.FORBIDDEN.id()))
+                        .isPresent();
+        return fact.tries().attempts() > 0
+                && history.isCommand(plan.index())
+                && !fact.doubt()
+                && (pause == null || !pause.doubt())
+                && (history.onPurpose
+                        || plan.isBuiltIn()
+                        || fact.tries().failures() == (denied ? 1 : 0));
+    }
+
     private static CommandOutcome.Error leftOut(String command) {
         return new CommandOutcome.Error(
                 ErrorCode.PAYLOAD_TOO_LARGE.id(),
-                "command '"
+                "step '"
                         + command
                         + "' has succeeded, but its value is left out: the result would be too large");
     }

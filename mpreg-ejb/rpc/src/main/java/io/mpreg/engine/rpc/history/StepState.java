@@ -3,7 +3,9 @@ package io.mpreg.engine.rpc.history;
 import static io.mpreg.concurrent.TransitionTable.on;
 
 import io.mpreg.concurrent.TransitionTable;
+import io.mpreg.concurrent.TransitionTable.Transition;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * The life of a step, by what is known of its effect. Doubt ends only with a value, or with a
@@ -12,15 +14,18 @@ import java.util.List;
 public enum StepState {
     /** No try has had an effect. */
     OPEN,
-    /**
-     * A try may have had its effect, and may still run. A new owner assumes this of each step that
-     * was due.
-     */
+    /** A try may have had its effect, and may still run. */
     IN_DOUBT,
     /** In doubt after its workflow has stopped, and asked while no earlier try runs. */
     SETTLING,
+    /**
+     * In doubt after its workflow has stopped, and without a compensation: only its row is asked.
+     */
+    INQUIRED,
+    /** In doubt and not called again, but its last try may still return. */
+    AWAITED,
     DONE,
-    /** It has had no effect, or has no compensation. */
+    /** It has had no effect, or is given up. */
     FAILED,
     UNDOING,
     UNDONE;
@@ -40,8 +45,12 @@ public enum StepState {
         OBSTACLE,
         /** No further try is allowed. */
         EXHAUSTED,
-        /** The same, for a step without a compensation. */
-        ABANDONED
+        /** The same, while the value of the last one would still count. */
+        OVERDUE,
+        /** The same, for a step that ends there. */
+        ABANDONED,
+        /** Neither a late try nor a row has told the outcome. */
+        UNKNOWN
     }
 
     enum Action {
@@ -50,16 +59,21 @@ public enum StepState {
         RETRY,
         /**
          * Tries again without using an attempt, for {@code durable-time} unless the workflow has
-         * stopped.
+         * stopped or is undone only on purpose.
          */
         WAIT,
         /** Tries again for ever, with growing pauses. */
         REPEAT,
         /** Stops the workflow, and then waits. */
         STOP,
+        /** Waits for the value of a try that still runs. */
+        AWAIT,
+        /** Waits for an operator. */
+        HOLD,
         FAIL
     }
 
+    /** The course of the editions up to 0.4. */
     static final TransitionTable<StepState, Event, Action> TABLE =
             new TransitionTable<>(
                     List.of(
@@ -70,6 +84,7 @@ public enum StepState {
                             on(OPEN, Event.LOSS, IN_DOUBT, Action.WAIT),
                             on(OPEN, Event.OBSTACLE, OPEN, Action.WAIT),
                             on(OPEN, Event.EXHAUSTED, FAILED, Action.FAIL),
+                            on(OPEN, Event.OVERDUE, FAILED, Action.FAIL),
                             on(OPEN, Event.ABANDONED, FAILED, Action.FAIL),
                             on(IN_DOUBT, Event.VALUE, DONE, Action.SUCCEED),
                             on(IN_DOUBT, Event.REFUSAL, IN_DOUBT, Action.RETRY),
@@ -78,6 +93,7 @@ public enum StepState {
                             on(IN_DOUBT, Event.LOSS, IN_DOUBT, Action.WAIT),
                             on(IN_DOUBT, Event.OBSTACLE, IN_DOUBT, Action.WAIT),
                             on(IN_DOUBT, Event.EXHAUSTED, SETTLING, Action.STOP),
+                            on(IN_DOUBT, Event.OVERDUE, AWAITED, Action.AWAIT),
                             on(IN_DOUBT, Event.ABANDONED, FAILED, Action.FAIL),
                             on(SETTLING, Event.VALUE, DONE, Action.SUCCEED),
                             on(SETTLING, Event.REFUSAL, FAILED, Action.FAIL),
@@ -85,6 +101,9 @@ public enum StepState {
                             on(SETTLING, Event.SILENCE, SETTLING, Action.WAIT),
                             on(SETTLING, Event.LOSS, IN_DOUBT, Action.WAIT),
                             on(SETTLING, Event.OBSTACLE, SETTLING, Action.WAIT),
+                            on(AWAITED, Event.VALUE, DONE, Action.SUCCEED),
+                            on(AWAITED, Event.OBSTACLE, AWAITED, Action.AWAIT),
+                            on(AWAITED, Event.UNKNOWN, FAILED, Action.FAIL),
                             on(UNDOING, Event.VALUE, UNDONE, Action.SUCCEED),
                             on(UNDOING, Event.REFUSAL, UNDOING, Action.REPEAT),
                             on(UNDOING, Event.FAULT, UNDOING, Action.REPEAT),
@@ -92,7 +111,42 @@ public enum StepState {
                             on(UNDOING, Event.LOSS, UNDOING, Action.WAIT),
                             on(UNDOING, Event.OBSTACLE, UNDOING, Action.WAIT)));
 
-    boolean isInDoubt() {
-        return this == IN_DOUBT || this == SETTLING;
+    /** The course of a workflow that is undone only on purpose, by the rows in which it differs. */
+    static final TransitionTable<StepState, Event, Action> ON_PURPOSE =
+            changed(
+                    List.of(
+                            on(OPEN, Event.FAULT, IN_DOUBT, Action.RETRY),
+                            on(IN_DOUBT, Event.EXHAUSTED, IN_DOUBT, Action.HOLD),
+                            on(SETTLING, Event.FAULT, IN_DOUBT, Action.RETRY),
+                            on(SETTLING, Event.SILENCE, IN_DOUBT, Action.RETRY),
+                            on(AWAITED, Event.UNKNOWN, IN_DOUBT, Action.HOLD),
+                            on(INQUIRED, Event.VALUE, DONE, Action.SUCCEED),
+                            on(INQUIRED, Event.REFUSAL, FAILED, Action.FAIL),
+                            on(INQUIRED, Event.LOSS, INQUIRED, Action.WAIT),
+                            on(INQUIRED, Event.OBSTACLE, INQUIRED, Action.WAIT),
+                            on(INQUIRED, Event.UNKNOWN, INQUIRED, Action.HOLD)));
+
+    private static TransitionTable<StepState, Event, Action> changed(
+            List<Transition<StepState, Event, Action>> rows) {
+        var kept =
+                TABLE.rows().stream()
+                        .filter(
+                                old ->
+                                        rows.stream()
+                                                .noneMatch(
+                                                        row ->
+                                                                row.from() == old.from()
+                                                                        && row.event()
+                                                                                == old.event()));
+        return new TransitionTable<>(Stream.concat(kept, rows.stream()).toList());
+    }
+
+    public boolean isInDoubt() {
+        return this == IN_DOUBT || this == SETTLING || !callsFunction();
+    }
+
+    /** Returns false if a try from this state only asks for the outcome of earlier ones. */
+    public boolean callsFunction() {
+        return this != INQUIRED && this != AWAITED;
     }
 }

@@ -5,6 +5,7 @@ import io.mpreg.api.Guarantee;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.Payload;
 import io.mpreg.api.Ulid;
+import io.mpreg.api.edition.EditionOption;
 import io.mpreg.api.rpc.Command;
 import io.mpreg.api.rpc.RpcRequest;
 import io.mpreg.api.spi.WorkflowFunctions;
@@ -22,6 +23,7 @@ import io.mpreg.wire.rpc.CallWriter;
 import io.mpreg.wire.rpc.WorkflowOptions;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -41,6 +43,8 @@ import org.jspecify.annotations.Nullable;
  *     stored
  * @param listener the id of the workflow that may have collected its first events
  * @param run the id of its start, by which providers key the rows of its steps
+ * @param starts the steps that start once it is stored; empty if it was stored in the format of
+ *     0.4.0
  */
 public record StoredCall(
         RpcRequest request,
@@ -52,7 +56,8 @@ public record StoredCall(
         Payload payload,
         boolean oneEventEach,
         Optional<String> listener,
-        String run) {
+        String run,
+        Optional<List<Integer>> starts) {
 
     private static final int MAX_FUNCTIONS_LENGTH = 1024;
 
@@ -126,7 +131,8 @@ public record StoredCall(
                 payload,
                 object.flag(WorkflowOptions.ONE_EVENT_EACH),
                 object.optionalText("listener"),
-                object.optionalText("run").orElseGet(() -> derivedRun(object)));
+                object.optionalText("run").orElseGet(() -> derivedRun(object)),
+                object.has("starts") ? Optional.of(FactRecord.startsIn(object)) : Optional.empty());
     }
 
     /* Providers have rows with this id, so its parts must stay the same in moves, backups and releases. */
@@ -151,6 +157,34 @@ public record StoredCall(
                         .distinct()
                         .collect(Collectors.joining(" "));
         return all.length() <= MAX_FUNCTIONS_LENGTH ? all : "";
+    }
+
+    public boolean undoesOnPurpose() {
+        return WorkflowOptions.has(request, EditionOption.UNDO_ON_PURPOSE);
+    }
+
+    /**
+     * Returns a new request with its first starts. Each submission needs that, so the field is
+     * appended without parsing.
+     */
+    public StoredCall withStarts(List<Integer> steps) {
+        byte[] object = payload.bytes();
+        byte[] field = Json.write(Map.of("starts", steps));
+        field[0] = ',';
+        byte[] joined = Arrays.copyOf(object, object.length - 1 + field.length);
+        System.arraycopy(field, 0, joined, object.length - 1, field.length);
+        return new StoredCall(
+                request,
+                caller,
+                since,
+                moment,
+                digest,
+                publication,
+                Payload.json(joined),
+                oneEventEach,
+                listener,
+                run,
+                Optional.of(steps));
     }
 
     public StoredCall withListener(String id) {

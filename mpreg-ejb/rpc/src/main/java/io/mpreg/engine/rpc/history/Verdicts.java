@@ -3,9 +3,13 @@ package io.mpreg.engine.rpc.history;
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.Payload;
+import io.mpreg.api.rpc.Command;
 import io.mpreg.api.rpc.CommandOutcome;
+import io.mpreg.api.rpc.CommandStatus;
 import io.mpreg.api.spi.Backoff;
 import io.mpreg.api.workflow.WorkflowStatus;
+import io.mpreg.concurrent.TransitionTable;
+import io.mpreg.engine.queue.spi.LongRetries;
 import io.mpreg.engine.rpc.graph.CommandEnd;
 import io.mpreg.engine.rpc.graph.CommandPlan;
 import io.mpreg.engine.rpc.graph.FailureType;
@@ -25,6 +29,18 @@ public final class Verdicts {
 
     /** The number of failures from which a compensation needs an operator. */
     public static final int STUCK_FAILURES = 5;
+
+    /** The number of crashes from which a call runs beside no other suspect. */
+    public static final int SUSPECT_CRASHES = 2;
+
+    private static final int MAX_CRASHES = 5;
+
+    /**
+     * An older edition waits for a late try for so many of its timeouts, within the limit below.
+     */
+    private static final int LATE_TIMEOUTS = 4;
+
+    private static final long MAX_LATE_MS = 300_000;
 
     /** The room in a record for the fact beside its value. */
     public static final int FACT_BYTES = 4 << 10;
@@ -57,6 +73,8 @@ public final class Verdicts {
     }
 
     private final History history;
+    private final TransitionTable<StepState, Event, StepState.Action> table;
+    private final LongRetries retries;
     private final long lifetimeMs;
 
     /** The time for which a step waits for a provider that is only overloaded. */
@@ -67,9 +85,16 @@ public final class Verdicts {
     /** The longest message of a failure with which those of all calls fit into the result. */
     private final int maxMessage;
 
-    public Verdicts(History history, long lifetimeMs, long overloadMs, long maxRecordBytes) {
+    public Verdicts(
+            History history,
+            LongRetries retries,
+            long lifetimeMs,
+            long overloadMs,
+            long maxRecordBytes) {
         this.overloadMs = overloadMs;
         this.history = history;
+        this.table = history.onPurpose ? StepState.ON_PURPOSE : StepState.TABLE;
+        this.retries = retries;
         this.lifetimeMs = lifetimeMs;
         this.maxValueBytes = maxRecordBytes - FACT_BYTES;
         this.maxMessage =
@@ -84,13 +109,18 @@ public final class Verdicts {
     }
 
     /**
-     * A try that has ended and was not cancelled.
+     * A try that has ended.
      *
      * @param from the state of its step when it began
      * @param arguments the start of their JSON
      */
     public record Tried(
-            CommandPlan plan, StepState from, TryEnd end, Optional<String> arguments, long now) {}
+            CommandPlan plan,
+            StepState from,
+            TryEnd end,
+            Optional<String> arguments,
+            Duration timeout,
+            long now) {}
 
     /**
      * Judges a try.
@@ -99,75 +129,203 @@ public final class Verdicts {
      */
     public Verdict of(Tried whole, boolean stopped) {
         Tried tried =
-                new Tried(whole.plan, whole.from, shortened(whole.end), whole.arguments, whole.now);
+                new Tried(
+                        whole.plan,
+                        whole.from,
+                        shortened(whole.end),
+                        whole.arguments,
+                        whole.timeout,
+                        whole.now);
         // One try may lose a provider, and end at the next.
-        StepState state =
-                tried.end.lost() ? StepState.TABLE.get(tried.from, Event.LOSS).to() : tried.from;
-        return apply(state, event(tried), tried, stopped);
+        StepState state = tried.end.lost() ? table.get(tried.from, Event.LOSS).to() : tried.from;
+        Verdict verdict = apply(state, event(tried), tried, stopped);
+        return tried.end.crashes() > 0
+                        && verdict.fact instanceof Fact.Pause pause
+                        && tried.from.callsFunction()
+                ? new Verdict(afterCrash(pause, tried.now), Payload.NULL, verdict.stopsRequest)
+                : verdict;
     }
 
     private Event event(Tried tried) {
         CommandEnd end = tried.end.end();
+        FailureType type = typeOf(end);
+        if (end.succeeded() || type.equals(FailureType.UNSENDABLE_VALUE)) {
+            return Event.VALUE;
+        }
+        if (!tried.from.callsFunction()) {
+            return type.refusal()
+                    ? Event.REFUSAL
+                    : type.isUnknown() ? Event.UNKNOWN : Event.OBSTACLE;
+        }
         if (!(end instanceof CommandEnd.Failed failed)) {
             // A time-out costs no attempt if a lost provider has used up a part of the time.
-            return end.succeeded() ? Event.VALUE : tried.end.lost() ? Event.LOSS : Event.SILENCE;
+            return tried.end.lost() ? Event.LOSS : Event.SILENCE;
         }
-        FailureType type = failed.type();
-        if (type.equals(FailureType.UNSENDABLE_VALUE)) {
-            return Event.VALUE;
+        // The lost provider may outlast the next one's answer, and a breaker may open after the
+        // function has had effects.
+        if (history.onPurpose && (tried.end.lost() || type.isRefusedCall())) {
+            return Event.LOSS;
         }
         if (OBSTACLES.contains(failed.code())
                 || type.isRefusedCall()
+                || (history.onPurpose && failed.code() == ErrorCode.FORBIDDEN)
                 || (type.isUnreadable() && tried.from != StepState.UNDOING)) {
             return Event.OBSTACLE;
         }
         return type.refusal() ? Event.REFUSAL : type.isUncertain() ? Event.SILENCE : Event.FAULT;
     }
 
+    private static FailureType typeOf(CommandEnd end) {
+        return end instanceof CommandEnd.Failed failed ? failed.type() : FailureType.NONE;
+    }
+
     private Verdict apply(StepState state, Event event, Tried tried, boolean stopped) {
-        var row = StepState.TABLE.get(state, event);
-        CommandPlan plan = tried.plan;
-        CommandEnd end = tried.end.end();
-        boolean doubt = row.to().isInDoubt();
-        int failures = history.tries(plan.index()).failures() + 1;
+        var row = table.get(state, event);
+        boolean doubt = row.to().isInDoubt() && History.mayHaveEffect(tried.plan);
         Optional<Verdict> verdict =
                 switch (row.actions().get(0)) {
                     case SUCCEED -> Optional.of(returned(tried));
                     case RETRY ->
-                            RetryRules.pause(plan.command(), failures, end)
-                                    .filter(any -> !stopped)
-                                    .map(pause -> paused(tried, pause, doubt));
-                    case REPEAT -> Optional.of(paused(tried, PAUSES.pause(failures - 1L), doubt));
+                            nextPause(tried)
+                                    .filter(any -> !stopped || settlesOnPurpose(tried))
+                                    .map(pause -> new Verdict(paused(tried, pause, doubt)));
+                    case REPEAT ->
+                            Optional.of(
+                                    new Verdict(
+                                            paused(
+                                                    tried,
+                                                    PAUSES.pause(
+                                                            history.tries(tried.plan.index())
+                                                                    .failures()),
+                                                    doubt)));
                     case WAIT ->
                             Optional.of(obstacle(tried, doubt))
                                     .filter(
                                             pause ->
                                                     stopped
-                                                            || plan.isBuiltIn()
+                                                            || history.onPurpose
+                                                            || tried.plan.isBuiltIn()
                                                             || tried.now - pause.until()
-                                                                    < patience(end))
+                                                                    < patience(tried.end.end()))
                                     .map(Verdict::new);
                     case STOP ->
                             Optional.of(
                                     new Verdict(obstacle(tried, doubt), Payload.NULL, !stopped));
-                    case FAIL ->
+                    case AWAIT -> awaited(tried).map(Verdict::new);
+                    case HOLD ->
                             Optional.of(
                                     new Verdict(
-                                            Fact.Outcome.of(
-                                                    plan.index(),
-                                                    tried.now,
-                                                    end,
-                                                    tries(1, tried))));
+                                            lastFailure(tried)
+                                                    .held(
+                                                            state == StepState.INQUIRED
+                                                                    ? Fact.Hold.VERDICT
+                                                                    : Fact.Hold.TRIES,
+                                                            tried.now)));
+                    case FAIL -> Optional.of(new Verdict(failed(state, tried)));
                 };
         return verdict.orElseGet(
-                () ->
-                        apply(
-                                row.to(),
-                                plan.command().compensation().isPresent()
-                                        ? Event.EXHAUSTED
-                                        : Event.ABANDONED,
-                                tried,
-                                stopped));
+                () -> apply(row.to(), endOfPatience(event, tried, stopped), tried, stopped));
+    }
+
+    private boolean settlesOnPurpose(Tried tried) {
+        return history.onPurpose && tried.from == StepState.SETTLING;
+    }
+
+    /** Returns the pause after a failed try; empty if the step has no further one. */
+    private Optional<Duration> nextPause(Tried tried) {
+        Command step = tried.plan.command();
+        int failures = history.tries(tried.plan.index()).failures() + 1;
+        return history.onPurpose && step.retry().isEmpty() && !typeOf(tried.end.end()).refusal()
+                ? retries.pause(failures, history.since + failures)
+                : RetryRules.pause(step, failures, tried.end.end());
+    }
+
+    /** Returns the event for a step that may not try or wait as its row says. */
+    private Event endOfPatience(Event cause, Tried tried, boolean stopped) {
+        if (tried.from == StepState.AWAITED) {
+            return Event.UNKNOWN;
+        }
+        if (!history.onPurpose) {
+            return history.isUndoable(tried.plan.index())
+                    ? Event.EXHAUSTED
+                    : history.awaitsLateValue(tried.plan) ? Event.OVERDUE : Event.ABANDONED;
+        }
+        if (cause == Event.REFUSAL && nextPause(tried).isEmpty()) {
+            return Event.ABANDONED;
+        }
+        if (stopped && !settlesOnPurpose(tried)) {
+            // The stop came during this try, so the settling of the step is still to begin.
+            return Event.OBSTACLE;
+        }
+        return tried.end.end() instanceof CommandEnd.TimedOut ? Event.OVERDUE : Event.EXHAUSTED;
+    }
+
+    /** Returns the pause after the last try that has called the function. */
+    private Fact.Pause lastFailure(Tried tried) {
+        Fact.Pause earlier = history.pause(tried.plan.index());
+        return tried.from.callsFunction() || earlier == null || !earlier.doubt()
+                ? paused(tried, Duration.ZERO, History.mayHaveEffect(tried.plan))
+                : earlier;
+    }
+
+    private Optional<Fact.Pause> awaited(Tried tried) {
+        Fact.Pause last = lastFailure(tried);
+        if (last.hold() != Fact.Hold.ANSWER) {
+            return Optional.of(last.held(Fact.Hold.ANSWER, tried.now));
+        }
+        long patience = Math.min(MAX_LATE_MS, LATE_TIMEOUTS * tried.timeout.toMillis());
+        return Optional.of(last)
+                .filter(any -> history.onPurpose || tried.now - last.until() < patience);
+    }
+
+    private Fact.Outcome failed(StepState state, Tried tried) {
+        int call = tried.plan.index();
+        Fact.Stop stop = history.stop();
+        if (state == StepState.AWAITED) {
+            Fact.Pause last = lastFailure(tried);
+            return stop != null
+                    ? history.stopped(call, stop, tried.now)
+                    : Fact.Outcome.failed(
+                            call, tried.now, last.error(), last.tries(), !last.error().refusal());
+        }
+        Fact.Tries tries = tries(1, tried);
+        FailureType type = typeOf(tried.end.end());
+        // A broken exchange may have reached its partner. Only a connection that is refused at the
+        // first try has not.
+        boolean broken =
+                type.is("java.io.IOException")
+                        && (tries.failures() > 1 || !type.is("java.net.ConnectException"));
+        return Fact.Outcome.failed(
+                call,
+                tried.now,
+                error(tried.end.end()),
+                tries,
+                !type.refusal() && (state.isInDoubt() || broken));
+    }
+
+    /** Judges a try that a former owner has started, and whose end it has not stored. */
+    public Fact.Pause cutShort(int call, long now) {
+        boolean crashed = !history.starts.isExcused(call);
+        Fact.Tries tries = history.tries(call);
+        Fact.Pause pause =
+                new Fact.Pause(
+                        call,
+                        now,
+                        false,
+                        history.isCommand(call),
+                        new CommandOutcome.Error(
+                                ErrorCode.PROVIDER_UNREACHABLE.id(),
+                                "the workflow's node "
+                                        + (crashed ? "was lost" : "has stopped")
+                                        + " during the try"),
+                        tries.withAttempts(tries.attempts() + 1),
+                        history.crashes(call) + (crashed ? 1 : 0),
+                        Fact.Hold.NONE);
+        return crashed ? afterCrash(pause, now) : pause;
+    }
+
+    private static Fact.Pause afterCrash(Fact.Pause pause, long now) {
+        return pause.crashes() < MAX_CRASHES ? pause : pause.held(Fact.Hold.CRASHES, now);
     }
 
     private long patience(CommandEnd end) {
@@ -191,7 +349,9 @@ public final class Verdicts {
                 true,
                 doubt,
                 new CommandOutcome.Error(denial.code().id(), String.valueOf(denial.getMessage())),
-                history.tries(call));
+                history.tries(call),
+                history.crashes(call),
+                Fact.Hold.NONE);
     }
 
     private long obstacleSince(int call, long now) {
@@ -200,8 +360,19 @@ public final class Verdicts {
     }
 
     /** Judges a call whose arguments cannot be made, which no further try will change. */
-    public Fact unresolvable(CommandPlan plan, CommandEnd end, long now) {
+    public Fact unresolvable(CommandPlan plan, CommandEnd end, boolean doubt, long now) {
         int call = plan.index();
+        if (history.onPurpose) {
+            return new Fact.Pause(
+                    call,
+                    now,
+                    false,
+                    doubt,
+                    error(end),
+                    history.tries(call),
+                    history.crashes(call),
+                    Fact.Hold.ARGUMENTS);
+        }
         return history.isCommand(call)
                 ? Fact.Outcome.of(call, now, end, history.tries(call))
                 : new Fact.Pause(
@@ -227,6 +398,7 @@ public final class Verdicts {
                 tried.attempts(),
                 tried.durationMs(),
                 tried.lost(),
+                tried.crashes(),
                 tried.hops(),
                 tried.usage());
     }
@@ -241,7 +413,7 @@ public final class Verdicts {
                         value ->
                                 new CommandEnd.Failed(
                                         ErrorCode.PAYLOAD_TOO_LARGE,
-                                        "command '"
+                                        "step '"
                                                 + plan.name()
                                                 + "' has run, but its result cannot be stored: it has "
                                                 + value.size()
@@ -262,7 +434,7 @@ public final class Verdicts {
                 new Fact.Outcome(
                         tried.plan.index(),
                         tried.now,
-                        end.status(),
+                        history.onPurpose ? CommandStatus.SUCCEEDED : end.status(),
                         end.error().map(Fact::shortened),
                         Optional.empty(),
                         true,
@@ -272,15 +444,18 @@ public final class Verdicts {
                 false);
     }
 
-    private Verdict paused(Tried tried, Duration pause, boolean doubt) {
-        return new Verdict(
-                new Fact.Pause(
-                        tried.plan.index(),
-                        Waits.after(tried.now, pause),
-                        false,
-                        doubt,
-                        error(tried.end.end()),
-                        tries(1, tried)));
+    private Fact.Pause paused(Tried tried, Duration pause, boolean doubt) {
+        int call = tried.plan.index();
+        boolean answered = tried.end.end() instanceof CommandEnd.Failed && !tried.end.lost();
+        return new Fact.Pause(
+                call,
+                Waits.after(tried.now, pause),
+                false,
+                doubt,
+                error(tried.end.end()),
+                tries(1, tried),
+                answered ? 0 : history.crashes(call) + tried.end.crashes(),
+                Fact.Hold.NONE);
     }
 
     private Fact.Pause obstacle(Tried tried, boolean doubt) {
@@ -291,7 +466,9 @@ public final class Verdicts {
                 true,
                 doubt,
                 error(tried.end.end()),
-                tries(0, tried));
+                tries(0, tried),
+                history.crashes(call) + tried.end.crashes(),
+                Fact.Hold.NONE);
     }
 
     private static CommandOutcome.Error error(CommandEnd end) {

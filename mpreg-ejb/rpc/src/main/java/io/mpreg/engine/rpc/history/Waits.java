@@ -165,6 +165,10 @@ public final class Waits {
         for (int event : command.events()) {
             Fact.WaitEnd end = history.waitEnd(event);
             if (end != null && end.error().isPresent()) {
+                if (history.onPurpose) {
+                    // The step waits for an operator when its arguments are made.
+                    continue;
+                }
                 return Optional.of(
                         new CommandEnd.Failed(
                                 ErrorCode.UNRESOLVABLE_REFERENCE, end.error().get().message()));

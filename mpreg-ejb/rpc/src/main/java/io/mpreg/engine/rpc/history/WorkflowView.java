@@ -23,6 +23,9 @@ public final class WorkflowView {
     /** The time after which an obstacle needs an operator. */
     public static final long STUCK_MS = 60_000;
 
+    /** The same for a step that keeps failing, and still has tries. */
+    private static final long FAILING_MS = 300_000;
+
     private static final int MAX_TEXT = 300;
 
     /** The parts of a workflow's state that no fact has. */
@@ -69,9 +72,17 @@ public final class WorkflowView {
         return working ? WorkflowState.RUNNING : WorkflowState.WAITING;
     }
 
-    /** Returns the time of a call's next try; empty before its first. */
+    /**
+     * Returns the time of a call's next try; empty before its first, and never while it is held.
+     */
     public OptionalLong nextTry(int call) {
         Fact.Pause pause = history.pause(call);
+        if (history.hold(call).needsOperator()) {
+            return OptionalLong.of(Waits.NEVER);
+        }
+        if (history.isOvertaken(call)) {
+            return OptionalLong.of(0);
+        }
         return pause == null
                 ? OptionalLong.empty()
                 : OptionalLong.of(pause.obstacle() ? present.retryAt() : pause.until());
@@ -90,7 +101,13 @@ public final class WorkflowView {
         if (pause == null || history.outcome(call) != null || onlyWaits(call)) {
             return false;
         }
-        return (pause.obstacle() && now - pause.until() >= STUCK_MS)
+
+        return history.hold(call).needsOperator()
+                || (history.onPurpose
+                        && pause.doubt()
+                        && pause.tries().failures() >= Verdicts.STUCK_FAILURES
+                        && now - waits.startAt(history.plan(call)) >= FAILING_MS)
+                || (pause.obstacle() && now - pause.until() >= STUCK_MS)
                 || (!history.isCommand(call)
                         && pause.tries().failures() >= Verdicts.STUCK_FAILURES);
     }
@@ -105,6 +122,13 @@ public final class WorkflowView {
 
     private String troubleOf(int call) {
         Fact.Pause pause = Objects.requireNonNull(history.pause(call));
+        if (history.hold(call).needsOperator()) {
+            return name(call)
+                    + " has failed with "
+                    + text(pause.error())
+                    + "; "
+                    + history.hold(call).advice();
+        }
         boolean settles = pause.doubt() && history.isCommand(call) && history.stop() != null;
         return name(call)
                 + " keeps failing with "
@@ -125,7 +149,7 @@ public final class WorkflowView {
     public String reason() {
         Fact.Stop stop = history.stop();
         Fact.Outcome failed = history.firstFailure();
-        if (stop != null) {
+        if (stop != null && history.isUndone()) {
             return stop.command().map(name -> "command '" + name + "': ").orElse("")
                     + text(stop.error());
         }
@@ -226,7 +250,8 @@ public final class WorkflowView {
                 call.stuck(),
                 call.error(),
                 call.dueAt(),
-                pause != null && pause.doubt() && (outcome == null || outcome.decided()),
+                (pause != null && pause.doubt() && (outcome == null || outcome.decided()))
+                        || (outcome != null && outcome.doubt()),
                 log,
                 running.map(Running::arguments).or(tries::arguments),
                 Optional.empty());
@@ -258,9 +283,7 @@ public final class WorkflowView {
                     Optional.of(text(pause.error())),
                     running
                             ? Optional.empty()
-                            : Optional.of(
-                                    Instant.ofEpochMilli(
-                                            Math.max(now, nextTry(index).orElseThrow()))));
+                            : instant(Math.max(now, nextTry(index).orElseThrow())));
         }
         if (running || !due) {
             return plain(

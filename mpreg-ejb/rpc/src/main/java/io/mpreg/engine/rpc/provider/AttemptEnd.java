@@ -83,8 +83,14 @@ public sealed interface AttemptEnd {
      * The provider was lost.
      *
      * @param started whether the function may have run
+     * @param crashed whether its node or connection has vanished meanwhile, without an orderly stop
      */
-    record Lost(String message, boolean started) implements AttemptEnd {
+    record Lost(String message, boolean started, boolean crashed) implements AttemptEnd {
+
+        public Lost(String message, boolean started) {
+            this(message, started, false);
+        }
+
         @Override
         public CommandEnd outcome() {
             return new CommandEnd.Failed(ErrorCode.PROVIDER_UNREACHABLE, message);

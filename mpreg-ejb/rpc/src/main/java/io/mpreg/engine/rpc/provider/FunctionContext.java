@@ -218,6 +218,11 @@ final class FunctionContext implements RpcContext, RelayedCall {
     }
 
     @Override
+    public void returnedLate(Payload value) {
+        provider.returnedLate(invocation, value);
+    }
+
+    @Override
     public void assumeRunning(Duration timeout) {
         provider.steps.assumeRunning(invocation, timeout, provider.timers);
     }

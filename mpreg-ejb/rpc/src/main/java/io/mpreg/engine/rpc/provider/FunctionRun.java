@@ -14,6 +14,7 @@ import io.mpreg.engine.gate.AwaitedCallback;
 import io.mpreg.engine.monitor.Spans;
 import io.mpreg.engine.rpc.graph.CallArguments;
 import io.mpreg.engine.rpc.graph.FailureType;
+import io.mpreg.engine.rpc.spi.RelayedCall;
 import io.mpreg.engine.rpc.spi.ReportedFailure;
 import io.mpreg.engine.time.Timers;
 import io.mpreg.engine.traffic.TrafficMeter;
@@ -311,9 +312,12 @@ final class FunctionRun implements AwaitedCallback {
         }
         if (cause instanceof MpregException typed
                 && typed.code() == ErrorCode.PROVIDER_UNREACHABLE) {
-            return new AttemptEnd.Lost(ThrownFailures.message(cause), true);
+            return new AttemptEnd.Lost(
+                    ThrownFailures.message(cause),
+                    true,
+                    Boolean.TRUE.equals(typed.details().get(RelayedCall.CRASHED)));
         }
-        FunctionFailure failure = ThrownFailures.of(cause);
+        FunctionFailure failure = ThrownFailures.of(cause, provider.owner.codec().edition());
         // An MpregException and a refusal are expected and explain themselves.
         if (!(cause instanceof MpregException) && failure.kind() != FunctionFailure.Kind.REFUSAL) {
             provider.failures.failed(attempt.invocation(), cause);

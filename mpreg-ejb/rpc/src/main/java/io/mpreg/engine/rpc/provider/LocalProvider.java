@@ -1,6 +1,7 @@
 package io.mpreg.engine.rpc.provider;
 
 import io.mpreg.api.NodeInfo;
+import io.mpreg.api.Payload;
 import io.mpreg.api.rpc.FunctionHandler;
 import io.mpreg.concurrent.Gatherer;
 import io.mpreg.engine.gate.ClientContext;
@@ -31,6 +32,7 @@ final class LocalProvider implements Provider {
     private final String id;
     private final FunctionDescriptor descriptor;
     private final NodeInfo node;
+    private final RpcHost host;
     final ClientContext owner;
     final FunctionHandler handler;
     final Clock clock;
@@ -64,6 +66,7 @@ final class LocalProvider implements Provider {
         this.owner = owner;
         this.handler = handler;
         this.node = host.node();
+        this.host = host;
         this.monitor = host.monitor();
         this.clock = host.platform().clock();
         RpcSettings settings = host.settings();
@@ -140,6 +143,9 @@ final class LocalProvider implements Provider {
                         this,
                         attempt,
                         end -> {
+                            if (attempt.isCancelled() && end instanceof AttemptEnd.Returned late) {
+                                returnedLate(attempt.invocation(), late.value());
+                            }
                             over.run();
                             window.ended(claim, end);
                             attempt.end(end);
@@ -152,6 +158,10 @@ final class LocalProvider implements Provider {
                 ? ofSteps.step(
                         context, invocation.terms().get().limitedTo(owner.gate().maxPayload()))
                 : handler.invoke(context);
+    }
+
+    void returnedLate(Invocation invocation, Payload value) {
+        steps.late().keep(invocation, value, host);
     }
 
     private void enter(FunctionRun run) {

@@ -57,6 +57,16 @@ public final class ProviderSelector {
         }
     }
 
+    /** Returns whether {@link #choose} would find a provider. */
+    public boolean fits(CommandPlan.Requirements required, Priority priority) {
+        for (Provider provider : registered(required, priority)) {
+            if (mismatch(required, provider).isEmpty()) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     /** Returns the best untried provider, if any. */
     public Optional<Provider> choose(
             CommandPlan.Requirements required, Priority priority, Collection<Provider> tried) {

@@ -16,6 +16,13 @@ public final class RunningSteps {
 
     private final Map<String, Integer> tries = new ConcurrentHashMap<>();
 
+    private final LateValues late = new LateValues();
+
+    /** Returns the values of the tries that have ended too late. */
+    public LateValues late() {
+        return late;
+    }
+
     /** Notes a try, and returns the action for its end. */
     Runnable begin(Invocation invocation) {
         String key = invocation.key();

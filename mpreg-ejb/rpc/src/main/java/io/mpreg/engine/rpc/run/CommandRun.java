@@ -82,6 +82,7 @@ final class CommandRun implements Attempt.Listener {
     private boolean started;
     private boolean cached;
     private boolean lost;
+    private int crashes;
 
     /**
      * Whether a step has waited at a provider, so that the deadline of its invocation is outdated.
@@ -251,6 +252,7 @@ final class CommandRun implements Attempt.Listener {
         }
         if (end instanceof AttemptEnd.Lost loss) {
             lost |= loss.started();
+            crashes += loss.crashed() ? 1 : 0;
             last.health().failed();
         } else {
             last.health().answered();
@@ -518,6 +520,10 @@ final class CommandRun implements Attempt.Listener {
     /** Returns whether a provider was lost while it may have run the function. */
     boolean wasLost() {
         return lost;
+    }
+
+    int crashes() {
+        return crashes;
     }
 
     long startedAt() {

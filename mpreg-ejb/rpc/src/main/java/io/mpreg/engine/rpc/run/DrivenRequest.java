@@ -159,6 +159,7 @@ public final class DrivenRequest extends OpenRequest {
                         report.attempt(),
                         report.durationMs(),
                         run.wasLost(),
+                        run.crashes(),
                         hops[run.plan().index()],
                         report.usage());
         post(() -> listener.accept(run.plan(), tried));

@@ -94,6 +94,10 @@ public final class OpenRequests {
         return services.resultCache();
     }
 
+    public ProviderSelector selector() {
+        return services.selector();
+    }
+
     /** Checks a request and starts it. */
     public OpenRequest accept(RpcRequest request, ClientContext caller) {
         return begin(create(request, caller, false));

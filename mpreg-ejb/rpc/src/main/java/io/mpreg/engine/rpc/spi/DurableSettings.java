@@ -15,9 +15,9 @@ import java.time.Duration;
  * @param parallel {@code mpreg.rpc.durable-parallel}: the limit of workflows that call one function
  *     at once, not counting waiting ones; also of one provider's calls by topic
  * @param lifetime {@code mpreg.rpc.durable-time}: the time without a provider after which a
- *     confirmed call by topic is dropped, and a workflow's command fails. It also limits the wait
- *     of a signal for its workflow. With {@code never}, the call waits without limit, and commands
- *     and signals wait for a day.
+ *     confirmed call by topic is dropped, and a workflow's step fails in the editions up to 0.4. It
+ *     also limits the wait of a signal for its workflow. With {@code never}, the call waits without
+ *     limit, and commands and signals wait for a day.
  * @param resultTime {@code mpreg.rpc.durable-result-time}: how long a workflow's result is kept
  * @param dropsTriggered whether the lifetime ends the calls of publications too
  */

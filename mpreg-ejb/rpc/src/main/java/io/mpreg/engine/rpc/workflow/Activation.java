@@ -18,14 +18,14 @@ import org.jspecify.annotations.Nullable;
  *
  * <p><b>Threads.</b> {@link #post} and {@link #expect} are thread-safe; all else runs in its tasks.
  */
-final class Activation implements SerialExecutor.Handler<Runnable> {
+final class Activation implements SerialExecutor.Handler<Runnable>, WorkflowHost {
 
     private static final Logger LOG = System.getLogger(Activation.class.getName());
 
     private static final long RETRY_AFTER_MS = 5_000;
     private static final int TASKS_PER_TURN = 256;
 
-    final SerialExecutor<Runnable> serial;
+    private final SerialExecutor<Runnable> serial;
 
     private final Activations all;
     private final WorkflowStore store;
@@ -79,8 +79,18 @@ final class Activation implements SerialExecutor.Handler<Runnable> {
         expected++;
     }
 
-    /** Returns whether a further task will follow, which may bring an event. */
-    boolean expectsMore() {
+    @Override
+    public SerialExecutor<Runnable> serial() {
+        return serial;
+    }
+
+    @Override
+    public void lineUp() {
+        all.lineUp(resident, null);
+    }
+
+    @Override
+    public boolean expectsMore() {
         synchronized (resident) {
             return expected > 0 || resident.storing != null;
         }
@@ -113,7 +123,14 @@ final class Activation implements SerialExecutor.Handler<Runnable> {
             if (!resident.resumed) {
                 var unused = all.resume(resident, call, history);
             }
-            workflow = new Workflow(all, this, resident, call, history);
+            workflow =
+                    new Workflow(
+                            new Workflow.Shared(store, all.watches, all.endings),
+                            this,
+                            resident,
+                            call,
+                            history,
+                            new BuiltInSteps(all, resident, call.caller()));
             store.services.memory().add(resident.size);
         }
         return workflow;
@@ -126,12 +143,9 @@ final class Activation implements SerialExecutor.Handler<Runnable> {
         }
     }
 
-    /**
-     * Returns whether calls of a function may start. If not, the request is activated again in its
-     * turn.
-     */
-    boolean takeTurn(String function) {
-        if (!turns.contains(function) && !all.calls.take(resident, function)) {
+    @Override
+    public boolean takeTurn(String function, boolean joinsLine) {
+        if (!turns.contains(function) && !all.calls.take(resident, function, joinsLine)) {
             return false;
         }
         turns.add(function);
@@ -175,7 +189,7 @@ final class Activation implements SerialExecutor.Handler<Runnable> {
                 if (!resident.stuck && !(e instanceof MpregException)) {
                     LOG.log(
                             Logger.Level.ERROR,
-                            "request " + LogText.of(resident.id) + " has met an internal error",
+                            "workflow " + LogText.of(resident.id) + " has met an internal error",
                             LogText.of(e));
                 }
                 store.services

@@ -190,7 +190,10 @@ final class Activations {
     CompletableFuture<?> resume(WorkflowHandle resident, LoadedCall call, History history) {
         resident.resumed = true;
         // The clock of the former owner may have been ahead.
-        resident.uncertainUntil = Math.max(resident.uncertainUntil, history.latest());
+        resident.uncertainUntil =
+                history.starts.areStored()
+                        ? 0
+                        : Math.max(resident.uncertainUntil, history.latest());
         Waits waits = new Waits(history, call.request());
         resident.state = WorkflowView.state(history, false);
         return watches.begin(resident, watchesOf(resident, call, waits::isOpen));

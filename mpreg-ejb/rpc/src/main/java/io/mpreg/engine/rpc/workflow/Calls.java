@@ -10,19 +10,17 @@ import io.mpreg.engine.rpc.graph.CallArguments;
 import io.mpreg.engine.rpc.graph.CommandEnd;
 import io.mpreg.engine.rpc.graph.CommandPlan;
 import io.mpreg.engine.rpc.graph.FailureType;
-import io.mpreg.engine.rpc.graph.LazyJson;
 import io.mpreg.engine.rpc.graph.RetryRules;
-import io.mpreg.engine.rpc.graph.Template;
 import io.mpreg.engine.rpc.history.Fact;
 import io.mpreg.engine.rpc.history.History;
 import io.mpreg.engine.rpc.history.Previews;
+import io.mpreg.engine.rpc.history.StepArguments;
 import io.mpreg.engine.rpc.history.StepState;
 import io.mpreg.engine.rpc.history.Verdicts;
 import io.mpreg.engine.rpc.history.Waits;
 import io.mpreg.engine.rpc.history.WorkflowView;
-import io.mpreg.engine.rpc.provider.StepQuery;
+import io.mpreg.engine.rpc.provider.AttemptEnd;
 import io.mpreg.engine.rpc.run.DrivenRequest;
-import io.mpreg.engine.rpc.run.OpenRequest;
 import io.mpreg.engine.rpc.run.RequestMemory;
 import io.mpreg.engine.rpc.run.TryEnd;
 import io.mpreg.wire.rpc.StepTry;
@@ -34,7 +32,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -42,6 +42,8 @@ import org.jspecify.annotations.Nullable;
  * thread-safe.
  */
 final class Calls {
+
+    private static final CallArguments NO_ARGUMENTS = new CallArguments(List.of(), Map.of());
 
     private final WorkflowStore store;
     private final WorkflowServices services;
@@ -59,9 +61,15 @@ final class Calls {
      * @param memory the heap of its arguments
      */
     private record Try(
-            CommandPlan plan, StepState from, RequestMemory memory, WorkflowView.Running shown) {}
+            CommandPlan plan,
+            RequestMemory memory,
+            WorkflowView.Running shown,
+            Consumer<TryEnd> listener) {}
 
     private final Map<Integer, Try> running = new HashMap<>();
+
+    /** The searches for earlier tries, by the calls that wait for them. */
+    private final Map<Integer, CompletableFuture<?>> searches = new HashMap<>();
 
     /** The number of the history's outcomes that have been reported. */
     private int reported;
@@ -155,163 +163,162 @@ final class Calls {
     /**
      * Begins a try.
      *
-     * @param alone true if it must not reach its function while an earlier try of its step runs
+     * @param unprovided true if it has no stored start for lack of a provider, and so must not
+     *     reach one that has come since
      * @return the reason why its arguments cannot be made; empty if the listener will get its end
      */
-    Optional<CommandEnd> start(CommandPlan plan, StepState from, boolean alone) {
-        // The references of a compensation stand in the name of the command that it undoes.
-        CommandPlan named = call.graph().commandOf(plan);
-        Map<String, LazyJson> values = new HashMap<>();
+    Optional<CommandEnd> start(CommandPlan plan, StepState from, boolean unprovided) {
         CallArguments arguments;
         try {
             arguments =
-                    CallArguments.of(
-                            plan,
-                            name ->
-                                    values.computeIfAbsent(
-                                            name, first -> new LazyJson(value(named, first))),
-                            services.ends().gate());
-        } catch (Template.Unresolvable e) {
-            return Optional.of(unresolvable(plan, e.getMessage()));
-        } catch (MissingValue e) {
-            return Optional.of(
-                    unresolvable(
-                            plan,
-                            "it refers to '"
-                                    + e.getMessage()
-                                    + "', whose value could not be stored"));
+                    from.callsFunction()
+                            ? new StepArguments(history, waits, services.ends().gate()).of(plan)
+                            : NO_ARGUMENTS;
         } catch (MpregException e) {
-            if (e.code() != ErrorCode.PAYLOAD_TOO_LARGE && e.code() != ErrorCode.BAD_REQUEST) {
+            if (!StepArguments.isFinal(e)) {
                 throw e;
             }
             return Optional.of(new CommandEnd.Failed(e.code(), String.valueOf(e.getMessage())));
         }
         DrivenRequest driven = request();
         waits.timeLeft(plan).ifPresent(left -> driven.limit(plan, left));
+        Duration timeout = driven.timeOf(plan.command());
+        Optional<String> shown =
+                from.callsFunction()
+                        ? Optional.of(Previews.of(arguments, Previews.length(call.graph().calls())))
+                        : history.tries(plan.index()).arguments();
+        open(
+                plan,
+                arguments,
+                shown,
+                end ->
+                        listener.accept(
+                                new Verdicts.Tried(
+                                        plan, from, end, shown, timeout, store.now(resident))));
+        if (plan.isBuiltIn()) {
+            var unused =
+                    builtIns.run(plan, arguments.args())
+                            .thenAccept(end -> serial.offer(() -> ended(plan, TryEnd.of(end, 1))));
+        } else {
+            whenAlone(plan, from, timeout, () -> invoke(plan, from, arguments, unprovided));
+        }
+        return Optional.empty();
+    }
+
+    private void open(
+            CommandPlan plan,
+            CallArguments arguments,
+            Optional<String> shown,
+            Consumer<TryEnd> onEnd) {
         RequestMemory memory = new RequestMemory(services.host().requestMemory());
         memory.add(arguments.weight());
         running.put(
                 plan.index(),
                 new Try(
                         plan,
-                        from,
                         memory,
-                        new WorkflowView.Running(
-                                store.now(resident),
-                                Previews.of(arguments, Previews.length(call.graph().calls())))));
-        int attempts = history.tries(plan.index()).attempts();
-        if (plan.isBuiltIn()) {
-            var unused =
-                    builtIns.run(plan, arguments.args())
-                            .thenAccept(end -> serial.offer(() -> ended(plan, TryEnd.of(end, 1))));
-        } else if (alone) {
-            whenAlone(plan, named, () -> driven.start(plan, arguments, attempts, terms(plan)));
-        } else {
-            driven.start(plan, arguments, attempts, terms(plan));
-        }
-        return Optional.empty();
+                        new WorkflowView.Running(store.now(resident), shown.orElse("")),
+                        onEnd));
     }
 
-    private StepTry terms(CommandPlan plan) {
+    private void whenAlone(CommandPlan plan, StepState from, Duration timeout, Runnable invoke) {
+        EarlierTries earlier = new EarlierTries(resident, call.stored(), history, services.peers());
+        List<CommandPlan> awaited = earlier.toAwait(plan, from);
+        if (awaited.isEmpty()) {
+            invoke.run();
+            return;
+        }
+        CompletableFuture<Optional<TryEnd>> search = earlier.search(plan, awaited, timeout);
+        searches.put(plan.index(), search);
+        Consumer<Optional<TryEnd>> goOn =
+                found -> {
+                    if (searches.remove(plan.index(), search)) {
+                        found.ifPresentOrElse(end -> ended(plan, end), invoke);
+                    }
+                };
+        var unused = search.thenAccept(found -> serial.offer(() -> goOn.accept(found)));
+    }
+
+    private void invoke(
+            CommandPlan plan, StepState from, CallArguments arguments, boolean unprovided) {
+        if (from == StepState.AWAITED) {
+            endUncalled(plan, AttemptEnd.unknown("its last try has left no value").outcome());
+        } else if (unprovided) {
+            endUncalled(
+                    plan,
+                    new CommandEnd.Failed(
+                            ErrorCode.UNKNOWN_FUNCTION,
+                            services.requests()
+                                    .selector()
+                                    .noProviderMessage(plan.requirements(), resident.priority)));
+        } else if (!store.records.isCurrent()) {
+            endUncalled(
+                    plan,
+                    new CommandEnd.Failed(
+                            ErrorCode.PROVIDER_UNREACHABLE, "this node may start no call now"));
+        } else {
+            request()
+                    .start(
+                            plan,
+                            arguments,
+                            history.tries(plan.index()).attempts(),
+                            terms(plan, from));
+        }
+    }
+
+    private void endUncalled(CommandPlan plan, CommandEnd end) {
+        serial.offer(() -> ended(plan, TryEnd.of(end, history.tries(plan.index()).attempts())));
+    }
+
+    private StepTry terms(CommandPlan plan, StepState from) {
+        if (from == StepState.INQUIRED) {
+            return StepTry.inquiry(call.stored().run());
+        }
         return new StepTry(
                 call.stored().run(),
-                history.isCommand(plan.index()) ? StepTry.Purpose.CALL : StepTry.Purpose.UNDO,
-                RetryRules.repeatedRefusals(plan.command(), history.tries(plan.index()).failures()),
+                from == StepState.UNDOING ? StepTry.Purpose.UNDO : StepTry.Purpose.CALL,
+                from == StepState.SETTLING
+                        ? List.of()
+                        : RetryRules.repeatedRefusals(
+                                plan.command(), history.tries(plan.index()).failures()),
                 store.records.maxBytes() - Verdicts.FACT_BYTES);
     }
 
-    private void whenAlone(CommandPlan plan, CommandPlan step, Runnable start) {
-        StepQuery query =
-                new StepQuery(
-                        resident.id,
-                        step.name(),
-                        step.command().function(),
-                        call.caller().caller().principal(),
-                        request().timeOf(step.command()));
-        var unused =
-                services.peers()
-                        .thenCompose(peers -> peers.stillRuns(query))
-                        .handle(
-                                (node, failure) ->
-                                        failure == null
-                                                ? node.map(
-                                                        id ->
-                                                                "an earlier try of the step may still run at node '"
-                                                                        + id
-                                                                        + "'")
-                                                : Optional.of(
-                                                        "an earlier try of the step may still run: "
-                                                                + OpenRequest.failure(failure)
-                                                                        .getMessage()))
-                        .thenAccept(
-                                obstacle ->
-                                        serial.offer(
-                                                () -> {
-                                                    if (obstacle.isEmpty()
-                                                            && isRunning(plan.index())
-                                                            && store.records.isCurrent()) {
-                                                        start.run();
-                                                    } else {
-                                                        ended(
-                                                                plan,
-                                                                TryEnd.of(
-                                                                        new CommandEnd.Failed(
-                                                                                ErrorCode
-                                                                                        .PROVIDER_UNREACHABLE,
-                                                                                obstacle.orElse(
-                                                                                        "this node may start no call now")),
-                                                                        history.tries(plan.index())
-                                                                                .attempts()));
-                                                    }
-                                                }));
-    }
-
-    private static CommandEnd unresolvable(CommandPlan plan, @Nullable String reason) {
-        return new CommandEnd.Failed(
-                ErrorCode.UNRESOLVABLE_REFERENCE, "command '" + plan.name() + "': " + reason);
-    }
-
-    /** A reference to a command that has had its effect, and has no value. */
-    private static final class MissingValue extends RuntimeException {
-        private static final long serialVersionUID = 1L;
-
-        MissingValue(String command) {
-            super(command, null, false, false);
-        }
-    }
-
-    private Payload value(CommandPlan named, String name) {
-        Integer command = call.graph().indexes().get(name);
-        if (command == null) {
-            return waits.value(call.graph().event(named, name));
-        }
-        if (!Objects.requireNonNull(history.outcome(command)).succeeded()) {
-            throw new MissingValue(name);
-        }
-        return history.read(history.value(command));
+    /**
+     * Asks for the row of a call that does not run, and voids it if there is none. The call counts
+     * as running until the future completes, on the workflow's executor.
+     */
+    CompletableFuture<CommandEnd> voidRow(CommandPlan plan) {
+        CompletableFuture<CommandEnd> answer = new CompletableFuture<>();
+        DrivenRequest driven = request();
+        Fact.Tries tries = history.tries(plan.index());
+        open(plan, NO_ARGUMENTS, tries.arguments(), end -> answer.complete(end.end()));
+        driven.start(plan, NO_ARGUMENTS, tries.attempts(), StepTry.voiding(call.stored().run()));
+        return answer;
     }
 
     private void ended(CommandPlan plan, TryEnd end) {
         Try over = running.remove(plan.index());
         if (over != null) {
             over.memory.close();
-            listener.accept(
-                    new Verdicts.Tried(
-                            plan,
-                            over.from,
-                            end,
-                            Optional.of(over.shown.arguments()),
-                            store.now(resident)));
+            over.listener.accept(end);
         }
+    }
+
+    /** Drops the tries that still search for earlier ones, and so have called nothing. */
+    void dropSearching() {
+        searches.keySet()
+                .forEach(index -> Objects.requireNonNull(running.remove(index)).memory.close());
+        searches.clear();
     }
 
     Optional<WorkflowView.Running> shown(int index) {
         return Optional.ofNullable(running.get(index)).map(Try::shown);
     }
 
-    boolean runs(String function) {
+    boolean runs(Predicate<CommandPlan> test) {
         for (Try one : running.values()) {
-            if (one.plan.command().function().equals(function)) {
+            if (test.test(one.plan)) {
                 return true;
             }
         }
@@ -361,8 +368,15 @@ final class Calls {
 
     /** Cancels the tries, and leaves the open requests of the node. */
     void suspend() {
-        running.values().forEach(one -> one.memory.close());
-        running.clear();
+        dropSearching();
+        List.copyOf(running.values())
+                .forEach(
+                        one ->
+                                ended(
+                                        one.plan,
+                                        TryEnd.of(
+                                                new CommandEnd.Cancelled("the node is stopping"),
+                                                0)));
         if (request != null) {
             request.suspend();
             request = null;

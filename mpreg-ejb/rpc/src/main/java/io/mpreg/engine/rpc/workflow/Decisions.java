@@ -51,20 +51,10 @@ record Decisions(
                 writes.add(
                         pause.obstacle()
                                 ? CompletableFuture.completedFuture(true)
-                                : writer.decide(ended(pause)));
+                                : writer.decide(pause.ended(now)));
             }
         }
         return Futures.allOf(writes).thenApply(stored -> !writes.isEmpty());
-    }
-
-    private Fact.Pause ended(Fact.Pause pause) {
-        return new Fact.Pause(
-                pause.call(),
-                Math.min(pause.until(), now),
-                false,
-                pause.doubt(),
-                pause.error(),
-                pause.tries());
     }
 
     /** Goes on without the call of a command, or without its compensation. It may be repeated. */

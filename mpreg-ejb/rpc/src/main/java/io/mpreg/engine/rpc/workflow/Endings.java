@@ -106,6 +106,7 @@ final class Endings {
             Announcement announcement) {
         results.add(resident.id, resident.since, result.end(), ref, result.record().size());
         resident.state = result.end().state();
+        services.unknown().add(resident.id, result.end());
         if (!WorkflowFunctions.serves(resident.origin.kind())) {
             services.counts().ended(resident.state);
         }

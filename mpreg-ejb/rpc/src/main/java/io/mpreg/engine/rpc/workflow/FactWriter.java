@@ -14,7 +14,9 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.LongConsumer;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -27,18 +29,29 @@ final class FactWriter {
     private final WorkflowHandle resident;
     private final History history;
     private final SerialExecutor<Runnable> serial;
+    private final Function<Fact, List<Integer>> startsWith;
     private final List<Fact> underWay = new ArrayList<>(2);
+
+    /** The calls whose starts are under way. */
+    private final List<Integer> starting = new ArrayList<>(1);
 
     /** The number of those writes that the store has refused at least once. */
     private int refused;
 
     private String refusal = "";
 
+    /**
+     * Creates a writer.
+     *
+     * @param startsWith gives the steps whose starts share the record of a fact
+     */
     FactWriter(
             WorkflowStore store,
             WorkflowHandle resident,
             History history,
-            SerialExecutor<Runnable> serial) {
+            SerialExecutor<Runnable> serial,
+            Function<Fact, List<Integer>> startsWith) {
+        this.startsWith = startsWith;
         this.store = store;
         this.resident = resident;
         this.history = history;
@@ -52,11 +65,16 @@ final class FactWriter {
 
     /** Stores the decision of a caller, whose future fails at the first refusal. */
     CompletableFuture<Boolean> decide(Fact fact) {
+        return decide(fact, Payload.NULL);
+    }
+
+    /** Stores a decision with a value. */
+    CompletableFuture<Boolean> decide(Fact fact, Payload value) {
         CompletableFuture<Boolean> answer = new CompletableFuture<>();
         var unused =
                 write(
                                 fact,
-                                Payload.NULL,
+                                value,
                                 failure ->
                                         answer.completeExceptionally(
                                                 MpregException.of(
@@ -75,13 +93,22 @@ final class FactWriter {
 
     private CompletableFuture<Boolean> write(
             Fact fact, Payload value, Consumer<MpregException> onRefusal) {
+        FactRecord record =
+                new FactRecord(resident.id, resident.since, fact, value, startsWith.apply(fact));
+        Payload encoded = record.encode();
+        List<Integer> started =
+                fact instanceof Fact.Start start && !start.withdrawn()
+                        ? List.of(start.call())
+                        : record.starts();
+        starting.addAll(started);
         return keep(
                 fact,
-                new FactRecord(resident.id, resident.since, fact, value).encode(),
+                encoded,
                 onRefusal,
                 ref -> {
+                    starting.removeAll(started);
                     resident.addFact(ref);
-                    long replaced = history.add(fact, ref, value);
+                    long replaced = history.add(record, ref);
                     if (replaced != History.UNSTORED) {
                         resident.removeFact(replaced);
                         store.discard(replaced);
@@ -139,22 +166,27 @@ final class FactWriter {
         return underWay.stream().filter(kind::isInstance).map(kind::cast);
     }
 
-    /** Returns whether an outcome or a pause of a call is under way. */
+    /** Returns whether an outcome, a pause or a start of a call is under way. */
     boolean concerns(int call) {
         for (Fact fact : underWay) {
             if ((fact instanceof Fact.Outcome outcome && outcome.call() == call)
-                    || (fact instanceof Fact.Pause pause && pause.call() == call)) {
+                    || (fact instanceof Fact.Pause pause && pause.call() == call)
+                    || (fact instanceof Fact.Start start && start.call() == call)) {
                 return true;
             }
         }
         return false;
     }
 
-    /** Returns whether the outcome of a call of a function is under way. */
-    boolean concerns(String function) {
+    /** Returns the calls whose starts are under way, which the caller must not change. */
+    List<Integer> starting() {
+        return starting;
+    }
+
+    /** Returns whether an outcome is under way that passes a test. */
+    boolean storesOutcome(Predicate<Fact.Outcome> test) {
         for (Fact fact : underWay) {
-            if (fact instanceof Fact.Outcome outcome
-                    && history.plan(outcome.call()).command().function().equals(function)) {
+            if (fact instanceof Fact.Outcome outcome && test.test(outcome)) {
                 return true;
             }
         }

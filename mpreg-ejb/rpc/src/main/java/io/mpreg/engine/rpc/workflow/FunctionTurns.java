@@ -18,6 +18,9 @@ import java.util.function.BiConsumer;
  * <p><b>Threads.</b> Thread-safe.
  */
 final class FunctionTurns {
+    /** The name of the single turn that the calls share during which several servers were lost. */
+    static final String SUSPECTS = "";
+
     private static final Comparator<WorkflowHandle> URGENT_FIRST =
             Comparator.<WorkflowHandle, Priority>comparing(one -> one.priority)
                     .thenComparingLong(one -> one.since)
@@ -46,13 +49,15 @@ final class FunctionTurns {
         this.grant = grant;
     }
 
-    /** Takes a turn, or else joins the line. */
-    boolean take(WorkflowHandle resident, String function) {
-        int limit = limit(resident);
+    /** Takes a turn, if one is free. */
+    boolean take(WorkflowHandle resident, String function, boolean joinsLine) {
+        int limit = limit(resident, function);
         synchronized (this) {
             Line line = lines.computeIfAbsent(function, any -> new Line());
             if (line.taken >= limit) {
-                line.waiting.add(resident);
+                if (joinsLine) {
+                    line.waiting.add(resident);
+                }
                 return false;
             }
             line.taken++;
@@ -60,9 +65,14 @@ final class FunctionTurns {
         }
     }
 
+    synchronized boolean hasFree(String function) {
+        Line line = lines.get(function);
+        return line == null || (line.taken < perFunction && line.waiting.isEmpty());
+    }
+
     /* The number of functions has no bound, so each gets one turn while the memory is short. */
-    private int limit(WorkflowHandle typical) {
-        if (!memory.reserve(typical.size)) {
+    private int limit(WorkflowHandle typical, String function) {
+        if (function.equals(SUSPECTS) || !memory.reserve(typical.size)) {
             return 1;
         }
         memory.release(typical.size);
@@ -70,7 +80,7 @@ final class FunctionTurns {
     }
 
     void giveBack(WorkflowHandle resident, String function) {
-        int limit = limit(resident);
+        int limit = limit(resident, function);
         List<WorkflowHandle> next = new ArrayList<>(1);
         synchronized (this) {
             Line line = Objects.requireNonNull(lines.get(function));

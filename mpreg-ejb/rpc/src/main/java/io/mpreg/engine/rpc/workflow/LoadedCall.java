@@ -14,6 +14,7 @@ import io.mpreg.engine.rpc.history.Fact;
 import io.mpreg.engine.rpc.history.FactRecord;
 import io.mpreg.engine.rpc.history.History;
 import io.mpreg.engine.rpc.history.StoredCall;
+import io.mpreg.engine.rpc.provider.ProviderSelector;
 import io.mpreg.engine.rpc.spi.RpcSettings;
 import io.mpreg.wire.rpc.TriggeredCalls;
 import java.util.List;
@@ -57,16 +58,21 @@ record LoadedCall(StoredCall stored, Graph graph, ClientContext caller) {
         }
     }
 
+    /** Returns whether a call would reach its function now. */
+    boolean isProvided(CommandPlan plan, ProviderSelector selector) {
+        return plan.isBuiltIn() || selector.fits(plan.requirements(), request().priority());
+    }
+
     /** Reads the facts of the request. */
     History history(WorkflowHandle resident, WorkflowStore store) {
-        History history = new History(graph, stored.since(), ref -> store.fact(ref).value());
+        History history = new History(graph, stored, ref -> store.fact(ref).value());
         long shift = 0;
         for (long ref : resident.facts()) {
             FactRecord record = store.fact(ref);
             if (record.fact() instanceof Fact.Shift move) {
                 shift += move.millis();
             } else {
-                history.add(record.fact(), ref, record.value());
+                history.add(record, ref);
             }
         }
         resident.shift = shift;

@@ -15,8 +15,8 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The stop of one workflow by a failure, a cancellation or its deadline. From then on no command
- * starts, but for those that may have run and have a compensation. Not thread-safe.
+ * The stop of one workflow by a failure, a cancellation or its deadline. From then on no step
+ * starts, and those in doubt are settled. Not thread-safe.
  */
 final class Stopping {
 
@@ -26,12 +26,19 @@ final class Stopping {
     private final Waits waits;
     private final FactWriter writer;
     private final Calls calls;
+    private final Starts starts;
 
     /** The write of the stop; null unless this activation has begun it. */
     private @Nullable CompletableFuture<Boolean> write;
 
     Stopping(
-            WorkflowHandle resident, History history, Waits waits, FactWriter writer, Calls calls) {
+            WorkflowHandle resident,
+            History history,
+            Waits waits,
+            FactWriter writer,
+            Calls calls,
+            Starts starts) {
+        this.starts = starts;
 
         this.resident = resident;
 
@@ -51,10 +58,15 @@ final class Stopping {
 
     /** Returns whether a command that does not run now may have had its effect. */
     boolean isInDoubt(CommandPlan command) {
+        if (!History.mayHaveEffect(command)) {
+            return false;
+        }
         Fact.Pause pause = history.pause(command.index());
-        return pause == null
-                ? waits.startAt(command) <= resident.uncertainUntil
-                : pause.doubt() || pause.until() <= resident.uncertainUntil;
+        long gapUntil = Math.max(resident.uncertainUntil, history.starts.gapUntil());
+        return starts.isInherited(command.index())
+                || (pause == null
+                        ? waits.startAt(command) <= gapUntil
+                        : pause.doubt() || pause.until() <= gapUntil);
     }
 
     /** Returns the state from which a call is tried. */
@@ -65,7 +77,16 @@ final class Stopping {
         if (!isInDoubt(call)) {
             return StepState.OPEN;
         }
-        return hasBegun() ? StepState.SETTLING : StepState.IN_DOUBT;
+        if (history.hold(call.index()) == Fact.Hold.ANSWER) {
+            return StepState.AWAITED;
+        }
+        if (!hasBegun()) {
+            return StepState.IN_DOUBT;
+        }
+        if (history.isUndoable(call.index())) {
+            return StepState.SETTLING;
+        }
+        return history.onPurpose ? StepState.INQUIRED : StepState.AWAITED;
     }
 
     /** Stops the request if it has to, and else returns the time at which it will have to. */
@@ -85,7 +106,7 @@ final class Stopping {
             var unused =
                     begin(
                             ErrorCode.CALL_TIMED_OUT,
-                            "the request's deadline, "
+                            "the workflow's deadline, "
                                     + Instant.ofEpochMilli(deadline)
                                     + ", has passed",
                             now);
@@ -111,11 +132,12 @@ final class Stopping {
     }
 
     /**
-     * Stores the stop, and cancels the running commands that have no compensation.
+     * Stores the stop. An older edition cancels the running steps that have no compensation.
      *
      * @param cause the command that has failed
      */
     CompletableFuture<Boolean> begin(Optional<String> cause, CommandOutcome.Error error, long now) {
+        calls.dropSearching();
         List<Integer> unsettled = new ArrayList<>();
         List<Integer> interrupted = new ArrayList<>();
         for (CommandPlan command : history.graph.commands()) {
@@ -123,11 +145,16 @@ final class Stopping {
             if (history.outcome(index) != null) {
                 continue;
             }
-            if (command.command().compensation().isPresent()
-                    && (calls.isRunning(index) || writer.concerns(index) || isInDoubt(command))) {
+            boolean mayHaveRun = calls.isRunning(index) || isInDoubt(command);
+            boolean settled = history.onPurpose || history.isUndoable(index);
+            if ((settled || history.awaitsLateValue(command))
+                    && (mayHaveRun || writer.concerns(index))) {
                 unsettled.add(index);
-            } else if (calls.isRunning(index)) {
+            }
+            if (!settled && mayHaveRun) {
                 interrupted.add(index);
+            }
+            if (!settled && calls.isRunning(index)) {
                 calls.interrupt(index, error.message());
             }
         }

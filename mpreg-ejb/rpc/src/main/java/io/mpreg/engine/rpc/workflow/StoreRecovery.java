@@ -128,6 +128,7 @@ final class StoreRecovery {
 
     private void add(FactRecord record, long ref, int size) {
         if (record.fact() instanceof Fact.End end) {
+            store.services.unknown().add(record.requestId(), end);
             results.add(record.requestId(), record.since(), end, ref, size);
         } else if (record.fact() instanceof Fact.Departure) {
             departures.put(ref, record);

@@ -21,6 +21,7 @@ import io.mpreg.engine.rpc.history.Waits;
 import io.mpreg.engine.rpc.history.WorkflowView;
 import io.mpreg.engine.rpc.spi.DurableSettings;
 import io.mpreg.wire.rpc.TriggeredCalls;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -41,8 +42,11 @@ final class Workflow implements WorkflowView.Present {
     /** The time after which a node that may not start calls looks again. */
     private static final long HOLD_MS = 200;
 
-    private final Activations all;
-    private final Activation activation;
+    /** The parts that the workflows of a store share. */
+    record Shared(WorkflowStore store, Watches watches, Endings endings) {}
+
+    private final Shared all;
+    private final WorkflowHost activation;
     private final WorkflowStore store;
     private final WorkflowHandle resident;
     private final LoadedCall call;
@@ -52,6 +56,7 @@ final class Workflow implements WorkflowView.Present {
     private final Verdicts verdicts;
     private final FactWriter writer;
     private final Calls calls;
+    private final Starts starts;
     private final Arrivals arrivals;
     private final WorkflowView view;
 
@@ -62,11 +67,12 @@ final class Workflow implements WorkflowView.Present {
     private long wakeAt;
 
     Workflow(
-            Activations all,
-            Activation activation,
+            Shared all,
+            WorkflowHost activation,
             WorkflowHandle resident,
             LoadedCall call,
-            History history) {
+            History history,
+            BuiltInSteps builtIns) {
         this.all = all;
         this.activation = activation;
         this.store = all.store;
@@ -79,12 +85,14 @@ final class Workflow implements WorkflowView.Present {
         this.verdicts =
                 new Verdicts(
                         history,
+                        store.services.retries(),
                         TriggeredCalls.includes(call.request())
                                 ? settings.triggeredLifetimeMs()
                                 : settings.lifetime().toMillis(),
                         settings.triggeredLifetimeMs(),
                         store.records.maxBytes());
-        this.writer = new FactWriter(store, resident, history, activation.serial);
+        this.writer =
+                new FactWriter(store, resident, history, activation.serial(), this::startsWith);
         this.calls =
                 new Calls(
                         store,
@@ -92,8 +100,8 @@ final class Workflow implements WorkflowView.Present {
                         call,
                         history,
                         waits,
-                        activation.serial,
-                        new BuiltInSteps(all, resident, call.caller()),
+                        activation.serial(),
+                        builtIns,
                         this::tryEnded);
         this.arrivals =
                 new Arrivals(
@@ -104,13 +112,15 @@ final class Workflow implements WorkflowView.Present {
                         resident.shift,
                         call.stored().oneEventEach());
         this.view = new WorkflowView(history, waits, this);
-        this.stopping = new Stopping(resident, history, waits, writer, calls);
+        this.starts =
+                new Starts(store.services, activation, resident, call, history, writer, calls);
+        this.stopping = new Stopping(resident, history, waits, writer, calls, starts);
     }
 
     /** Does all that is due, and returns the time at which more will be. */
     long advance() {
         wakeAt = Waits.NEVER;
-        if (!finishing && isIdle() && store.postpones(resident, () -> all.lineUp(resident, null))) {
+        if (!finishing && isIdle() && store.postpones(resident, activation::lineUp)) {
             Optional.ofNullable(idle).ifPresent(move -> move.complete(false));
             return wakeAt;
         }
@@ -128,9 +138,10 @@ final class Workflow implements WorkflowView.Present {
         }
         if (!finishing) {
             calls.report();
+            boolean mayStart = starts.takeOver(verdicts, now);
             dueAt(stopping.beginIfDue(now));
             all.watches.retain(resident, waits::isOpen);
-            if (!stopping.isBeingStored()) {
+            if (mayStart && !stopping.isBeingStored()) {
                 dueAt(activation.expectsMore() ? Waits.NEVER : arrivals.expire(now));
                 if (resident.hurried && isIdle()) {
                     resident.hurried = false;
@@ -139,6 +150,7 @@ final class Workflow implements WorkflowView.Present {
                 history.forEachDue(command -> advance(command, now));
                 history.dueCompensations().forEach(undo -> startIfDue(undo, 0, now));
             }
+            starts.withdrawUnused();
         }
         resident.state =
                 WorkflowView.state(history, finishing || calls.running() > 0 || !writer.isIdle());
@@ -150,9 +162,16 @@ final class Workflow implements WorkflowView.Present {
         wakeAt = Math.min(wakeAt, time);
     }
 
-    /** Returns whether it keeps its turn for a function: the next step often has the same. */
+    /** Returns whether it keeps its turn for a function. */
     boolean needsTurn(String function) {
-        return calls.runs(function) || writer.concerns(function);
+        return starts.needsTurn(function);
+    }
+
+    /* A workflow that is to move or to stop begins no further step. */
+    private List<Integer> startsWith(Fact fact) {
+        return idle != null || resident.halt != null || stopping.hasBegun() || !starts.isTakenOver()
+                ? List.of()
+                : starts.with(fact);
     }
 
     @Override
@@ -167,7 +186,7 @@ final class Workflow implements WorkflowView.Present {
 
     @Override
     public boolean isBusy(int index) {
-        return calls.isRunning(index) || writer.concerns(index);
+        return calls.isRunning(index) || writer.concerns(index) || starts.isInherited(index);
     }
 
     private void advance(CommandPlan command, long now) {
@@ -203,24 +222,27 @@ final class Workflow implements WorkflowView.Present {
             dueAt(due);
         } else if (!store.records.isCurrent() || store.services.waiting().isFull()) {
             dueAt(now + HOLD_MS);
-        } else if (calls.running() < store.services.host().settings().maxParallel()
-                && isAllowed(plan, now)
-                && activation.takeTurn(plan.command().function())) {
+        } else if (starts.hasRoom(plan)) {
             StepState state = stopping.stateOf(plan);
-            calls.start(
-                            plan,
-                            state,
-                            state == StepState.SETTLING
-                                    || (state == StepState.UNDOING
-                                            && mayHaveLateTry(graph.commandOf(plan))))
-                    .ifPresent(end -> write(verdicts.unresolvable(plan, end, now), Payload.NULL));
+            if ((state == StepState.AWAITED || isAllowed(plan, now)) && starts.takeTurn(plan)) {
+                start(plan, state, now);
+            }
         }
     }
 
-    private boolean mayHaveLateTry(CommandPlan done) {
-        return resident.uncertainUntil > 0
-                || history.pause(done.index()) != null
-                || Objects.requireNonNull(history.outcome(done.index())).tries().attempts() > 1;
+    private void start(CommandPlan plan, StepState state, long now) {
+        boolean lacksStart = state.callsFunction() && starts.lacksStart(plan);
+        if (lacksStart && starts.isProvided(plan)) {
+            write(new Fact.Start(plan.index(), false), Payload.NULL);
+        } else {
+            calls.start(plan, state, lacksStart)
+                    .ifPresent(
+                            end ->
+                                    write(
+                                            verdicts.unresolvable(
+                                                    plan, end, state.isInDoubt(), now),
+                                            Payload.NULL));
+        }
     }
 
     /** Pauses a call that its author may not make now. */
@@ -242,7 +264,7 @@ final class Workflow implements WorkflowView.Present {
     private void tryEnded(Verdicts.Tried tried) {
         CommandPlan plan = tried.plan();
         int index = plan.index();
-        if (tried.end().end() instanceof CommandEnd.Cancelled
+        if ((tried.end().end() instanceof CommandEnd.Cancelled && !history.awaitsLateValue(plan))
                 || history.outcome(index) != null
                 || store.isClosed()) {
             return;
@@ -267,7 +289,8 @@ final class Workflow implements WorkflowView.Present {
         return history.openCommands() == 1
                 && !stopping.hasBegun()
                 && !history.mustStop()
-                && isIdle()
+                && calls.running() == 0
+                && writer.isIdle()
                 && fact instanceof Fact.Outcome outcome
                 && outcome.succeeded();
     }
@@ -275,7 +298,9 @@ final class Workflow implements WorkflowView.Present {
     private void pause(Fact.Pause pause, long now) {
         Fact.Pause earlier = history.pause(pause.call());
         resident.noteObstacle(pause.error().message());
-        if (pause.obstacle()) {
+        if (pause.hold() == Fact.Hold.ANSWER && history.hold(pause.call()) != Fact.Hold.ANSWER) {
+            resident.retryAt = 0;
+        } else if (pause.obstacle()) {
             resident.retryAt =
                     now + Math.min(MAX_PAUSE_MS, Math.max(0, now - pause.until()) + FIRST_PAUSE_MS);
         } else if (!history.isCommand(pause.call())) {
@@ -286,6 +311,10 @@ final class Workflow implements WorkflowView.Present {
                 || !pause.obstacle()
                 || !earlier.obstacle()
                 || earlier.doubt() != pause.doubt()
+                || earlier.crashes() != pause.crashes()
+                || earlier.hold() != pause.hold()
+                || history.starts.isOpen(pause.call())
+                || history.isOvertaken(pause.call())
                 || !earlier.error().code().equals(pause.error().code())) {
             write(pause, Payload.NULL);
         }
@@ -311,7 +340,7 @@ final class Workflow implements WorkflowView.Present {
     }
 
     boolean isIdle() {
-        return calls.running() == 0 && writer.isIdle();
+        return calls.running() == 0 && writer.isIdle() && starts.isIdle();
     }
 
     /**
@@ -365,7 +394,7 @@ final class Workflow implements WorkflowView.Present {
     private Optional<Payload> valueOf(String step) {
         int index = Objects.requireNonNull(graph.indexes().get(step));
         return Optional.ofNullable(history.outcome(index))
-                .filter(Fact.Outcome::succeeded)
+                .filter(any -> history.hasValue(index))
                 .map(any -> history.read(history.value(index)));
     }
 }

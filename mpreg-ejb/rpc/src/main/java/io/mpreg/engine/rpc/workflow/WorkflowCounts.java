@@ -68,6 +68,11 @@ public final class WorkflowCounts {
                 LogText.of(text));
     }
 
+    /** Tells all stores of an orderly stop. */
+    public void announceStop() {
+        stores.forEach(Workflows::announceStop);
+    }
+
     /** Returns the number of results that have made room for newer ones. */
     public long droppedResults() {
         return droppedResults.sum();

@@ -56,7 +56,9 @@ final class WorkflowHandle {
     /** The milliseconds by which the store's clock is ahead of the times in its records. */
     volatile long shift;
 
-    /** The time until which a former owner may have started commands; 0 if there was none. */
+    /**
+     * The time until which a former owner may have begun steps without a stored start; 0 for none.
+     */
     long uncertainUntil;
 
     /** The time of the next try of the calls that have met an obstacle. */
@@ -64,6 +66,12 @@ final class WorkflowHandle {
 
     /** Whether the start of the request has been reported. */
     boolean begun;
+
+    /** Whether it was submitted in this period, so that it has had no former owner. */
+    boolean submittedHere;
+
+    /** Whether a try has a stored start, and no stored end. */
+    volatile boolean trying;
 
     /** Whether its waits have begun in this period. */
     boolean resumed = true;

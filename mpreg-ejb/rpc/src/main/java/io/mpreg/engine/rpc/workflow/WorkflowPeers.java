@@ -2,6 +2,7 @@ package io.mpreg.engine.rpc.workflow;
 
 import io.mpreg.api.workflow.WorkflowState;
 import io.mpreg.engine.gate.ClientContext;
+import io.mpreg.engine.rpc.provider.LateValues;
 import io.mpreg.engine.rpc.provider.StepQuery;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -17,6 +18,9 @@ public interface WorkflowPeers {
      * members answer.
      */
     CompletableFuture<Optional<String>> stillRuns(StepQuery step);
+
+    /** Yields the value of a try that has ended too late, by its {@link LateValues#key}. */
+    CompletableFuture<Optional<LateValues.Found>> lateValue(String key);
 
     /** Yields true once a wait has the signal, and false if it comes too early. */
     CompletableFuture<Boolean> deliver(SentSignal signal, ClientContext by);

@@ -2,6 +2,7 @@ package io.mpreg.engine.rpc.workflow;
 
 import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.memory.MemoryAccount;
+import io.mpreg.engine.queue.spi.LongRetries;
 import io.mpreg.engine.rpc.await.EventWaitRegistry;
 import io.mpreg.engine.rpc.history.ResultPublication;
 import io.mpreg.engine.rpc.run.OpenRequests;
@@ -31,6 +32,9 @@ public record WorkflowServices(
         WaitingResults waiting,
         WorkflowCounts counts,
         Expectations expectations,
+        ClusterLevel level,
+        LongRetries retries,
+        UnknownSteps unknown,
         CompletableFuture<WorkflowPeers> peers) {
 
     DurableSettings settings() {

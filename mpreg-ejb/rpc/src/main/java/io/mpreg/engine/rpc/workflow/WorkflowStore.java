@@ -64,6 +64,10 @@ final class WorkflowStore {
                 records.quarantine(resident.since + resident.shift).orElse(null);
         if (hold != null) {
             services.counts().mark(resident, hold.reason());
+            if (hold.reason().isPresent()) {
+                // An old copy lacks the starts that were stored after it was made.
+                resident.uncertainUntil = now(resident);
+            }
             if (postponed.add(resident)) {
                 hold.end()
                         .thenRun(

@@ -185,11 +185,17 @@ public final class Workflows {
      */
     public CompletableFuture<?> submit(StoredCall given, Permissions by, Runnable kept) {
         Optional<ListenerTakeover> takeover = ListenerTakeover.of(given, open, activations);
-        StoredCall call = takeover.map(one -> one.backdate(given)).orElse(given);
-        LoadedCall loaded = LoadedCall.of(call, services);
+        LoadedCall loaded =
+                Starts.addFirst(
+                        LoadedCall.of(
+                                takeover.map(one -> one.backdate(given)).orElse(given), services),
+                        services,
+                        activations.calls);
+        StoredCall call = loaded.stored();
         WorkflowHandle resident = new WorkflowHandle(call, store.origin(call.origin()));
         List<Watch> waiting = activations.watchesOf(resident, loaded, any -> true);
         resident.storing = new PendingStore();
+        resident.submittedHere = true;
         CompletableFuture<Void> stored = resident.stored();
         synchronized (submissions) {
             Optional<CompletableFuture<Void>> first = first(call.requestId(), call.digest(), by);
@@ -355,6 +361,19 @@ public final class Workflows {
     /** Returns false while another node may have taken the store over. */
     public boolean isCurrent() {
         return store.records.isCurrent();
+    }
+
+    /**
+     * Stores that the running tries have met an orderly stop. If that fails, they count a crash.
+     */
+    void announceStop() {
+        for (WorkflowHandle resident : open.all()) {
+            if (resident.trying) {
+                // Only a recovery needs the record, and it also removes one that outlasts its
+                // workflow.
+                var unused = store.append(resident, new Fact.Shutdown(store.now(resident)));
+            }
+        }
     }
 
     /** Ends the period. Running calls are cancelled, and are made again in the next. */
