@@ -538,6 +538,9 @@ function demandOf(op, fields) {
   if ((op === "subscribe" || op === "rpc.register" || CHOOSING.test(op)) && fields.longRetries) {
     return { field: "longRetries", feature: "retries", what: "the long retries of edition 0.5" };
   }
+  if (op === "rpc.signal" && fields.signalId != null) {
+    return { field: "signalId", feature: "workflowOptions", what: "the ids of signals" };
+  }
   if (op === "subscribe" && fields.selector) {
     return { field: "selector", feature: "selectors", what: "selectors" };
   }
@@ -1171,9 +1174,10 @@ export class Mpreg {
        *
        * @param {string} signal
        * @param {any} [payload]
+       * @param {{signalId?: string}} [options] a repetition with the same `signalId` succeeds and does nothing
        * @returns {Promise<boolean>} whether a wait has taken it
        */
-      signal: async (signal, payload = null) => (await ask("signal", { signal, payload })).delivered,
+      signal: async (signal, payload = null, { signalId } = {}) => (await ask("signal", { signal, payload, signalId })).delivered,
       /** Makes the calls now that wait for their next try. @returns {Promise<boolean>} whether there were any */
       retry: async () => (await ask("retry")).retried,
       /**

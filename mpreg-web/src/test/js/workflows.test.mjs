@@ -190,6 +190,15 @@ test("an unknown edition or value is refused", async () => {
   await assert.rejects(current().connect({ strictIds: "false" }), { details: { field: "strictIds" } });
 });
 
+test("the id of a signal goes only to a node that knows it", async () => {
+  const send = async (...features) => {
+    const it = node({ hello: () => ({ features: ["workflows", "signals", ...features] }), "rpc.signal": ({ signalId }) => ({ delivered: signalId === "p1" }) });
+    return (await it.connect()).workflow("w").signal("paid", 1, { signalId: "p1" });
+  };
+  assert.equal(await send("workflowOptions"), true);
+  await assert.rejects(send(), { details: { field: "signalId" } });
+});
+
 test("a node that would wait for a second event does not get a workflow that shares one", async () => {
   const it = node({ hello: () => ({ features: ["workflows", "signals"] }), "rpc.submit": () => ({ requestId: "r" }) });
   const mpreg = await it.connect({ compatibility: "0.3" });

@@ -42,6 +42,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -355,6 +356,20 @@ class OlderNodeTest {
 
             client.transactions().check(of03.call(RpcRequest.of(book)));
             assertThat(asked).containsOnlyOnce("transaction.check");
+        }
+    }
+
+    @Test
+    void theIdOfASignalIsNotSentToANodeThatWouldIgnoreIt() {
+        DeferredOperation row =
+                new DeferredOperations(Codecs.plain(), Clock.systemUTC())
+                        .call(WorkflowFunctions.carrier("w", "paid", 1, Optional.of("p1")));
+        features = List.of("workflows", "signals");
+        try (RemoteMpregClient client = connect(ClientSettings.of("test"))) {
+            assertThatThrownBy(() -> client.rpc().signal("w", "paid", 1, "p1"))
+                    .hasMessageStartingWith("signalId: the node is too old");
+            assertThatThrownBy(() -> client.transactions().check(row))
+                    .hasMessageStartingWith("signalId: the node is too old");
         }
     }
 

@@ -101,6 +101,14 @@ class WorkflowCommandsTest extends ScriptedNode {
     }
 
     @Test
+    void aSignalTakesAnId() {
+        replies.add("{'delivered':true}");
+
+        assertThat(run("workflow", "signal", "w", "paid", "1", "--id", "p1").exit()).isZero();
+        assertThat(requests.get(0)).contains("\"signalId\":\"p1\"");
+    }
+
+    @Test
     void aRequestIsSubmittedAsItIsWritten() {
         replies.add("{'requestId':'r'}");
         String commands = "\"commands\":[{\"name\":\"a\",\"function\":\"f\",\"args\":[1.50]}]";

@@ -115,6 +115,10 @@ public final class Connection implements AutoCloseable {
         return begin(operation, request).get();
     }
 
+    public String application() {
+        return settings.application();
+    }
+
     /** Starts an operation at the node, and returns the wait for its reply. */
     public <Q, R> Supplier<R> begin(Operation<Q, R> operation, Q request) {
         CompletionStage<Fields> reply = request(Request.of(operation, request));

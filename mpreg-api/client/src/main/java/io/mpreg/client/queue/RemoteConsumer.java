@@ -26,6 +26,7 @@ import io.mpreg.wire.bin.QueueCodec;
 import io.mpreg.wire.form.Operation;
 import io.mpreg.wire.queue.ConsumerForms;
 import io.mpreg.wire.queue.UnreadablePayload;
+import io.mpreg.wire.rpc.SignalIds;
 import io.mpreg.wire.text.LogText;
 import java.time.Duration;
 import java.util.Optional;
@@ -62,6 +63,7 @@ final class RemoteConsumer<T> implements Consumer, DistantConsumer, Restorable {
     private final RateLimit warnings;
     private final BiConsumer<String, RemoteConsumer<?>> ended;
     private final AckBatcher acks;
+    private final SignalIds signalIds;
     private final SerialExecutor<Callback> callbacks;
     private final AtomicBoolean open = new AtomicBoolean(true);
     private final CompletableFuture<Void> finished = new CompletableFuture<>();
@@ -81,6 +83,7 @@ final class RemoteConsumer<T> implements Consumer, DistantConsumer, Restorable {
         this.longRetries =
                 OrdinaryRetries.areLengthened(listener.codec().edition(), listener.listener());
         this.connection = connection;
+        this.signalIds = SignalIds.of(listener.codec().edition(), spec);
         this.warnings = new RateLimit(WARNING_PAUSE, connection.threads()::nanos);
         this.ended = ended;
         this.acks = new AckBatcher(connection);
@@ -210,6 +213,7 @@ final class RemoteConsumer<T> implements Consumer, DistantConsumer, Restorable {
             Correlation.leave(before);
             return;
         }
+        SignalIds.Call signals = signalIds.enter(delivery.messageId());
         try {
             if (spec.autoAck()) {
                 settled(delivery.ack());
@@ -219,6 +223,8 @@ final class RemoteConsumer<T> implements Consumer, DistantConsumer, Restorable {
             logRejection(e);
             settled(delivery.nack(Refusal.requeue(reason(e)), ExceptionText.of(e)));
         } finally {
+            SignalIds.leave(signals);
+
             delivery.passed();
             Correlation.leave(before);
         }

@@ -23,6 +23,7 @@ import io.mpreg.wire.form.Operation;
 import io.mpreg.wire.json.Json;
 import io.mpreg.wire.rpc.CallScope;
 import io.mpreg.wire.rpc.NewerFields;
+import io.mpreg.wire.rpc.SignalIds;
 import io.mpreg.wire.rpc.WorkflowOptions;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -163,6 +164,10 @@ public final class Request {
     public Request withWorkflowField(Supplier<List<Fields>> calls) {
         jsonFields =
                 () -> {
+                    if (!terms.features().contains(Feature.WORKFLOW_OPTIONS)
+                            && calls.get().stream().anyMatch(NewerFields::hasSignalId)) {
+                        requireSignalIds();
+                    }
                     if (!terms.features().contains(Feature.WORKFLOWS)) {
                         calls.get()
                                 .forEach(
@@ -205,6 +210,18 @@ public final class Request {
                     }
                 };
         return this;
+    }
+
+    /** Keeps a signal from a node that would ignore its id. */
+    public Request withSignalId() {
+        jsonFields = this::requireSignalIds;
+        return this;
+    }
+
+    private void requireSignalIds() {
+        if (!terms.features().contains(Feature.WORKFLOW_OPTIONS)) {
+            refuse(SignalIds.FIELD, "the ids of signals (" + EditionOption.SIGNAL_IDS.key() + ")");
+        }
     }
 
     private boolean isWorkflow(Fields call) {

@@ -27,6 +27,7 @@ import io.mpreg.wire.rpc.CallRefusal;
 import io.mpreg.wire.rpc.CallScope;
 import io.mpreg.wire.rpc.FunctionFailure;
 import io.mpreg.wire.rpc.RpcForms;
+import io.mpreg.wire.rpc.SignalIds;
 import io.mpreg.wire.rpc.StepHandler;
 import io.mpreg.wire.rpc.StepTry;
 import io.mpreg.wire.rpc.ThreadUsage;
@@ -124,6 +125,7 @@ final class RemoteInvocation implements RpcContext, WaitingCall {
         Supplier<Optional<CommandOutcome.Usage>> meter =
                 metered ? ThreadUsage.start() : Optional::empty;
         Object before = enter();
+        SignalIds.Call signals = SignalIds.enter(codec.edition(), this, terms);
         try {
             return CleanCall.call(
                     ThreadTransaction.ofServer(),
@@ -132,6 +134,7 @@ final class RemoteInvocation implements RpcContext, WaitingCall {
                                     ? ofSteps.step(this, terms.get())
                                     : handler.invoke(this));
         } finally {
+            SignalIds.leave(signals);
             Correlation.leave(before);
             usage = meter.get();
         }

@@ -30,6 +30,7 @@ import io.mpreg.wire.form.Nothing;
 import io.mpreg.wire.rpc.CallWriter;
 import io.mpreg.wire.rpc.ResultForm;
 import io.mpreg.wire.rpc.RpcForms;
+import io.mpreg.wire.rpc.SignalIds;
 import io.mpreg.wire.rpc.WorkflowForms;
 import java.time.Duration;
 import java.util.List;
@@ -154,9 +155,25 @@ public final class RemoteRpc implements RpcClient {
 
     @Override
     public boolean signal(String requestId, String signal, @Nullable Object payload) {
-        return connection.call(
-                WorkflowForms.SIGNAL,
-                new WorkflowForms.Signalled(requestId, signal, new Literal(payload).encode(codec)));
+        return SignalIds.send(requestId, signal, id -> send(requestId, signal, payload, id));
+    }
+
+    @Override
+    public boolean signal(
+            String requestId, String signal, @Nullable Object payload, String signalId) {
+        return send(requestId, signal, payload, Optional.of(SignalIds.checked(signalId)));
+    }
+
+    private boolean send(
+            String requestId, String signal, @Nullable Object payload, Optional<String> id) {
+        Request request =
+                Request.of(
+                        WorkflowForms.SIGNAL,
+                        new WorkflowForms.Signalled(
+                                requestId, signal, new Literal(payload).encode(codec), id));
+        return WorkflowForms.SIGNAL
+                .reply()
+                .read(connection.await(id.isPresent() ? request.withSignalId() : request));
     }
 
     @Override

@@ -22,6 +22,7 @@ import io.mpreg.concurrent.SerialExecutor;
 import io.mpreg.wire.Fields;
 import io.mpreg.wire.queue.UnreadablePayload;
 import io.mpreg.wire.rpc.CallDenial;
+import io.mpreg.wire.rpc.SignalIds;
 import io.mpreg.wire.text.LogText;
 import io.mpreg.wire.topic.KeptListener;
 import io.mpreg.wire.topic.ListenerStop;
@@ -63,6 +64,7 @@ final class RemoteSubscription<T> implements Subscription, Restorable {
     private final Connection connection;
     private final RateLimit warnings;
     private final RemoteTopics topics;
+    private final SignalIds signalIds;
     private final int window;
 
     /** Whether a new link continues after the last message. */
@@ -117,6 +119,8 @@ final class RemoteSubscription<T> implements Subscription, Restorable {
         this.id = id;
         this.spec = spec;
         this.listener = listener;
+        this.signalIds =
+                SignalIds.of(listener.codec().edition(), spec, connection.application(), id);
         this.connection = connection;
         this.warnings = new RateLimit(WARNING_PAUSE, connection.threads()::nanos);
         this.window = window;
@@ -316,6 +320,7 @@ final class RemoteSubscription<T> implements Subscription, Restorable {
                 Correlation.enter(
                         TraceScope.ofMessage(
                                 given != null ? given : message.id(), message.headers()));
+        SignalIds.Call signals = signalIds.enter(message.id());
         try {
             Message<T> decoded = decode(message);
             if (decoded != null) {
@@ -336,6 +341,8 @@ final class RemoteSubscription<T> implements Subscription, Restorable {
                     "the listener of subscription '" + id + "' failed on " + message.topic(),
                     LogText.of(e));
         } finally {
+            SignalIds.leave(signals);
+
             ThreadScope.restoreSpan(before);
         }
     }

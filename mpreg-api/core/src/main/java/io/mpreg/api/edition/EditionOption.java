@@ -88,6 +88,12 @@ public enum EditionOption {
     HOLD_WHILE_POLLING(false, false, false, true),
 
     /**
+     * A signal that a consumer, subscriber, function or step sends without an id gets one from its
+     * message, so a repeated call does not signal twice. If false, each such signal is a new one.
+     */
+    SIGNAL_IDS(false, false, false, true),
+
+    /**
      * A persistent name that has had no subscriber for a day becomes an orphan. If false, it
      * refuses guaranteed publications for as long as it is full.
      */

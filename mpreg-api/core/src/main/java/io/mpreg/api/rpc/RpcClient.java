@@ -132,6 +132,10 @@ public interface RpcClient {
      * mpreg.rpc.durable-time}, and then becomes a dead letter of the queue {@code unroutable}. In a
      * transaction it takes effect with the commit, and a refusal makes it such a dead letter.
      *
+     * <p>From edition 0.5, a signal on the thread of a consumer, subscriber, function or step has
+     * an id that comes from its message. A repeated call then repeats its signals, provided that it
+     * sends those of one workflow and name in the same order.
+     *
      * @return true if a wait has taken it; false if it is kept
      * @throws MpregException {@link ErrorCode#CONFLICT} if the workflow has ended or has no open
      *     wait for it
@@ -140,6 +144,22 @@ public interface RpcClient {
     default boolean signal(String requestId, String signal, @Nullable Object payload) {
         throw MpregException.of(
                 ErrorCode.BAD_REQUEST, "this client's node has no signals; upgrade the node");
+    }
+
+    /**
+     * Sends a signal that is safe to repeat. If the workflow has taken one with this name and id,
+     * the repetition succeeds and does nothing, whatever its payload, and also after the workflow's
+     * end.
+     *
+     * @param signalId 1 to 256 characters, such as the id of a payment
+     * @return true if a wait has taken it, now or earlier; false if it is kept
+     * @since 0.5
+     */
+    default boolean signal(
+            String requestId, String signal, @Nullable Object payload, String signalId) {
+        throw MpregException.of(
+                ErrorCode.BAD_REQUEST,
+                "this client's node has no ids of signals; upgrade the node");
     }
 
     private static MpregException withoutWorkflows() {

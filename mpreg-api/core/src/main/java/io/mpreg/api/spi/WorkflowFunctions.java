@@ -24,8 +24,18 @@ public final class WorkflowFunctions {
     /** Waits for the end of the workflow of an id, and returns its state. */
     public static final String AWAIT = "mpreg.workflow.await";
 
-    /** Gives the workflow of an id a signal with a name and a payload, as soon as it exists. */
+    /**
+     * Gives the workflow of an id a signal with a name, a payload and perhaps an id, as soon as it
+     * exists.
+     */
     public static final String SIGNAL = "mpreg.workflow.signal";
+
+    /**
+     * The position of the signal's id among the arguments of {@link #SIGNAL}.
+     *
+     * @since 0.5
+     */
+    public static final int SIGNAL_ID = 3;
 
     /** The kind of a signal on its way. */
     public static final String CARRIER = "mpreg.signal";
@@ -53,6 +63,27 @@ public final class WorkflowFunctions {
     public static RpcRequest carrier(String requestId, String signal, @Nullable Object payload) {
         return RpcRequest.of(Command.of("deliver", SIGNAL, requestId, signal, new Literal(payload)))
                 .kind(CARRIER);
+    }
+
+    /**
+     * Returns the workflow that delivers a signal, which may have an id.
+     *
+     * @since 0.5
+     */
+    public static RpcRequest carrier(
+            String requestId, String signal, @Nullable Object payload, Optional<String> signalId) {
+        return signalId.map(
+                        id ->
+                                RpcRequest.of(
+                                                Command.of(
+                                                        "deliver",
+                                                        SIGNAL,
+                                                        requestId,
+                                                        signal,
+                                                        new Literal(payload),
+                                                        id))
+                                        .kind(CARRIER))
+                .orElseGet(() -> carrier(requestId, signal, payload));
     }
 
     /** Returns the id of the listener of a deferred submission. */

@@ -30,8 +30,18 @@ public final class WorkflowClient {
         return new Flow(rpc, kind, Objects.requireNonNull(id, "id"));
     }
 
-    /** Sends a signal as {@link RpcClient#signal} does. */
+    /** Sends a signal as {@link RpcClient#signal(String, String, Object)} does. */
     public <T> boolean signal(String id, Signal<T> signal, T payload) {
         return rpc.signal(id, signal.name(), payload);
+    }
+
+    /**
+     * Sends a signal that is safe to repeat, as {@link RpcClient#signal(String, String, Object,
+     * String)} does.
+     *
+     * @since 0.5
+     */
+    public <T> boolean signal(String id, Signal<T> signal, T payload, String signalId) {
+        return rpc.signal(id, signal.name(), payload, signalId);
     }
 }

@@ -58,6 +58,18 @@ public final class NewerFields {
                         > 1;
     }
 
+    /** Returns whether a workflow sends a signal with an id, which a node of 0.4.0 would ignore. */
+    public static boolean hasSignalId(Fields request) {
+        return request.objects("commands").stream()
+                .filter(command -> command.text("function", "").equals(WorkflowFunctions.SIGNAL))
+                .map(command -> command.fields().get("args"))
+                .map(args -> args instanceof RawJson raw ? Json.message(raw.utf8()) : args)
+                .anyMatch(
+                        args ->
+                                args instanceof List<?> all
+                                        && all.size() > WorkflowFunctions.SIGNAL_ID);
+    }
+
     /** Returns whether a command waits for a signal, or else for an event. */
     public static boolean waits(Fields command, boolean signal) {
         return command.objects("after").stream()

@@ -57,23 +57,26 @@ public final class WorkflowForms {
             Operation.of("rpc.skip", Form.of(Skip.class), FLAG.in("skipped"));
 
     /** The request of {@link #SIGNAL}. */
-    public record Signalled(String requestId, String signal, Payload payload) {}
+    public record Signalled(
+            String requestId, String signal, Payload payload, Optional<String> signalId) {}
 
     /** The reply says whether a wait has taken the signal. */
     public static final Operation<Signalled, Boolean> SIGNAL =
             Operation.of(
                     "rpc.signal",
                     Form.byHand(
-                            List.of("requestId", "signal", "payload"),
+                            List.of("requestId", "signal", "payload", SignalIds.FIELD),
                             in ->
                                     new Signalled(
                                             in.text("requestId"),
                                             in.text("signal"),
-                                            in.payload("payload")),
+                                            in.payload("payload"),
+                                            in.optionalText(SignalIds.FIELD)),
                             (one, out) -> {
                                 out.put("requestId", one.requestId);
                                 out.put("signal", one.signal);
                                 out.put("payload", Payloads.toFrame(one.payload));
+                                one.signalId.ifPresent(id -> out.put(SignalIds.FIELD, id));
                             }),
                     FLAG.in("delivered"));
 

@@ -127,6 +127,11 @@ public final class WorkflowCommands extends BaseCommand {
                             paramLabel = "PAYLOAD",
                             description = "JSON, or - for the standard input.")
                     @Nullable String payload,
+            @Option(
+                            names = "--id",
+                            paramLabel = "SIGNAL_ID",
+                            description = "The id of the signal, under which it counts only once.")
+                    @Nullable String signalId,
             @Mixin PayloadSource source) {
         Row reply =
                 post(
@@ -135,6 +140,8 @@ public final class WorkflowCommands extends BaseCommand {
                         Row.of(
                                 "signal",
                                 signal,
+                                "signalId",
+                                signalId,
                                 "payload",
                                 source.jsonIfGiven(terminal, payload).orElse(null)));
         terminal.result(

@@ -28,6 +28,7 @@ import io.mpreg.engine.pubsub.spi.SubscriptionTerms;
 import io.mpreg.engine.route.Router;
 import io.mpreg.engine.route.UnifiedMessage;
 import io.mpreg.wire.name.ArchiveName;
+import io.mpreg.wire.rpc.SignalIds;
 import java.lang.reflect.Type;
 import java.util.List;
 import java.util.Optional;
@@ -89,7 +90,17 @@ final class Subscribing {
                         owner(context.caller(), spec, terms),
                         spec,
                         terms,
-                        new ListenerAdapter(shared, context, id, type, listener));
+                        new ListenerAdapter(
+                                shared,
+                                context,
+                                id,
+                                type,
+                                listener,
+                                SignalIds.of(
+                                        context.codec().edition(),
+                                        spec,
+                                        context.caller().application(),
+                                        id)));
         LocalSubscription handle =
                 spec.persistent() ? onDisk(context, request, before) : inMemory(request, before);
         if (shared.isClosed()) {
@@ -128,7 +139,12 @@ final class Subscribing {
 
     private ListenerAdapter deaf(ClientContext context) {
         return new ListenerAdapter(
-                shared, context, shared.ulids.next().toString(), Payload.class, message -> {});
+                shared,
+                context,
+                shared.ulids.next().toString(),
+                Payload.class,
+                message -> {},
+                SignalIds.NONE);
     }
 
     private LocalSubscription onDisk(

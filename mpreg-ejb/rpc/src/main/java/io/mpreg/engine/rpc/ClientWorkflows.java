@@ -27,6 +27,7 @@ import io.mpreg.engine.rpc.spi.KnownRequest;
 import io.mpreg.engine.rpc.spi.RpcHost;
 import io.mpreg.engine.rpc.workflow.SentSignal;
 import io.mpreg.wire.Fields;
+import io.mpreg.wire.rpc.SignalIds;
 import io.mpreg.wire.transaction.RefusalKind;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -83,17 +84,22 @@ record ClientWorkflows(KeptCalls durable, @Nullable ClusterRpc cluster, ClientCo
     }
 
     /** Yields true once a wait has a signal, and false once it is stored for later. */
-    CompletableFuture<Boolean> signal(String id, String name, @Nullable Object value) {
+    CompletableFuture<Boolean> signal(
+            String id, String name, @Nullable Object value, Optional<String> signalId) {
         if (requireShort("requestId", id).isBlank()) {
             throw MpregRequestException.field("requestId", "it is empty");
         }
         Signal.checkName("signal", name);
+        signalId.ifPresent(SignalIds::checked);
         Payload payload = new Literal(value).encode(caller.codec());
         caller.gate().admitPayload(payload);
         RpcHost host = durable.services().host();
-        SentSignal signal = new SentSignal("signal-" + host.ulids().next(), id, name, payload);
-        RpcRequest carrier = WorkflowFunctions.carrier(id, name, payload).requestId(signal.id());
+        SentSignal signal =
+                new SentSignal("signal-" + host.ulids().next(), id, name, payload, signalId);
+        RpcRequest carrier =
+                WorkflowFunctions.carrier(id, name, payload, signalId).requestId(signal.id());
         CallRights.authorizeCall(caller.permissions(), carrier, true);
+        requireSignalIds(carrier);
         return deliver(signal)
                 .exceptionally(
                         failure -> {
@@ -109,6 +115,16 @@ record ClientWorkflows(KeptCalls durable, @Nullable ClusterRpc cluster, ClientCo
                                         : durable.submit(carrier, caller, Optional.empty())
                                                 .thenApply(stored -> false),
                         host.platform().workers());
+    }
+
+    private void requireSignalIds(RpcRequest request) {
+        if (request.commands().stream()
+                .anyMatch(
+                        step ->
+                                step.function().equals(WorkflowFunctions.SIGNAL)
+                                        && step.args().size() > WorkflowFunctions.SIGNAL_ID)) {
+            durable.services().workflows().level().requireNoOlderNode("the id of a signal");
+        }
     }
 
     CompletableFuture<Boolean> deliver(SentSignal signal) {
@@ -145,6 +161,7 @@ record ClientWorkflows(KeptCalls durable, @Nullable ClusterRpc cluster, ClientCo
 
     /** Stores a request, with the events of its listener if it has one, which then ends. */
     CompletableFuture<String> submit(RpcRequest request, Optional<Ulid> operation) {
+        requireSignalIds(request);
         CallDraft plain = durable.draft(request, caller, Optional.empty());
         StoredCall call = operation.map(plain.call()::withRun).orElse(plain.call());
         Optional<String> listening =

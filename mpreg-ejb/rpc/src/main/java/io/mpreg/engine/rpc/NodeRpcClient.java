@@ -34,6 +34,7 @@ import io.mpreg.engine.topic.TopicName;
 import io.mpreg.engine.topic.TopicPattern;
 import io.mpreg.engine.traffic.TrafficMeter;
 import io.mpreg.wire.rpc.CallScope;
+import io.mpreg.wire.rpc.SignalIds;
 import io.mpreg.wire.rpc.TriggeredCalls;
 import java.util.List;
 import java.util.Map;
@@ -210,13 +211,20 @@ final class NodeRpcClient implements SessionRpc {
 
     @Override
     public boolean signal(String requestId, String signal, @Nullable Object payload) {
-        return answer(signalAsync(requestId, signal, payload));
+        return SignalIds.send(
+                requestId, signal, id -> answer(signalAsync(requestId, signal, payload, id)));
+    }
+
+    @Override
+    public boolean signal(
+            String requestId, String signal, @Nullable Object payload, String signalId) {
+        return answer(signalAsync(requestId, signal, payload, Optional.of(signalId)));
     }
 
     @Override
     public CompletableFuture<Boolean> signalAsync(
-            String requestId, String signal, @Nullable Object payload) {
-        return submitted().signal(requestId, signal, payload);
+            String requestId, String signal, @Nullable Object payload, Optional<String> signalId) {
+        return submitted().signal(requestId, signal, payload, signalId);
     }
 
     private ClientWorkflows submitted() {

@@ -16,12 +16,15 @@ import io.mpreg.api.transaction.TransactionWork;
 import io.mpreg.api.workflow.WorkflowInfo;
 import io.mpreg.api.workflow.WorkflowQuery;
 import io.mpreg.api.workflow.WorkflowState;
+import io.mpreg.engine.cluster.spi.ReleaseLevel;
+import io.mpreg.engine.registry.RegistrySteps;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -34,7 +37,7 @@ class SignalsTest extends ClusterFixture {
     private static final Command PAID = echo("paid", Ref.signal("paid"));
 
     private boolean signal(String node, String id, Object payload) {
-        return lab.await(rpc(node).signalAsync(id, "paid", payload));
+        return lab.await(rpc(node).signalAsync(id, "paid", payload, Optional.empty()));
     }
 
     @ParameterizedTest
@@ -53,7 +56,7 @@ class SignalsTest extends ClusterFixture {
         assertThat(steps("w")).containsExactly("1", "{\"$ref\":\"x\"}", "WAITING");
         assertThatThrownBy(() -> signal("c", "w", 3))
                 .hasMessageContainingAll("MPREG-1409", "has had one");
-        assertThatThrownBy(() -> lab.await(rpc("b").signalAsync("w", "payed", 1)))
+        assertThatThrownBy(() -> lab.await(rpc("b").signalAsync("w", "payed", 1, Optional.empty())))
                 .hasMessageContaining("[paid, other]");
         rpc("a").cancel("w");
         lab.pass(300);
@@ -74,6 +77,64 @@ class SignalsTest extends ClusterFixture {
         lab.pass(300);
         assertThat(steps("w")).containsExactly("1");
         assertThat(rpc("c").workflows(WorkflowQuery.all()).kinds()).isEmpty();
+    }
+
+    private boolean pay(String node, String payment) {
+        return lab.await(rpc(node).signalAsync("w", "paid", payment, Optional.of(payment)));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"1", "3"})
+    void aRepetitionDoesNothingAfterARestartAMoveAndTheEnd(String replicas) {
+        start("mpreg.queue.replicas", replicas);
+        submit("a", "w", PAID, echo("rest", Ref.signal("paid")));
+        assertThat(List.of("b", "a")).allMatch(node -> pay(node, "p1"));
+        lab.cutPower("a");
+        lab.start("a").pass(5_000);
+        assertThat(pay("b", "p1")).isTrue();
+        lab.leave("a");
+        assertThat(pay("c", "p1")).isTrue();
+        assertThat(steps("w")).containsExactly("\"p1\"", "WAITING");
+
+        pay("b", "p2");
+
+        assertThat(steps("w")).containsExactly("\"p1\"", "\"p2\"");
+        assertThat(List.of("p1", "p2")).allMatch(payment -> pay("c", payment));
+        assertThatThrownBy(() -> pay("c", "p3")).hasMessageContaining("has ended");
+        assertThatThrownBy(
+                        () -> lab.await(rpc("c").signalAsync("w", "other", 1, Optional.of("p1"))))
+                .hasMessageContaining("has ended");
+    }
+
+    @Test
+    void theRepetitionsOfAKeptSignalTakeNoRoomAndNoWait() {
+        start("mpreg.rpc.durable-calls", "10");
+        assertThat(List.of("b", "b", "b", "c")).noneMatch(node -> pay(node, "p1"));
+
+        submit("a", "w", PAID, echo("rest", Ref.signal("paid")));
+        lab.pass(5_000);
+
+        assertThat(steps("w")).containsExactly("\"p1\"", "WAITING");
+        assertThat(lab.at("c").list()).doesNotContain("unroutable");
+    }
+
+    @Test
+    void anIdIsRefusedBesideAnOlderNode() {
+        lab = new RegistrySteps(1);
+        lab.network().installRelease(ReleaseLevel.V0_4, "b");
+        lab.form("a", "b", "c");
+
+        assertThatThrownBy(() -> pay("a", "p1"))
+                .hasMessageContaining("needs the release level 0.5");
+        assertThat(signal("a", "w", 1)).isFalse();
+    }
+
+    @Test
+    void aBlankOrLongIdIsRefused() {
+        start();
+        for (String id : List.of(" ", "x".repeat(257))) {
+            assertThatThrownBy(() -> pay("a", id)).hasMessageStartingWith("signalId: it must have");
+        }
     }
 
     @Test

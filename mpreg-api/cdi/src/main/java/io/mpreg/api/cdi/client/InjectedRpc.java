@@ -24,6 +24,7 @@ import io.mpreg.api.workflow.Signal;
 import io.mpreg.api.workflow.WorkflowPage;
 import io.mpreg.api.workflow.WorkflowQuery;
 import io.mpreg.api.workflow.WorkflowStatus;
+import io.mpreg.wire.rpc.SignalIds;
 import io.mpreg.wire.text.LogText;
 import io.mpreg.wire.transaction.DeferredCall;
 import java.util.List;
@@ -155,11 +156,24 @@ final class InjectedRpc implements RpcClient {
 
     @Override
     public boolean signal(String requestId, String signal, @Nullable Object payload) {
+        return SignalIds.send(requestId, signal, id -> send(requestId, signal, payload, id));
+    }
+
+    @Override
+    public boolean signal(
+            String requestId, String signal, @Nullable Object payload, String signalId) {
+        return send(requestId, signal, payload, Optional.of(SignalIds.checked(signalId)));
+    }
+
+    private boolean send(
+            String requestId, String signal, @Nullable Object payload, Optional<String> id) {
         if (!joining.joins(Optional.empty())) {
-            return rpc().signal(requestId, signal, payload);
+            return id.isPresent()
+                    ? rpc().signal(requestId, signal, payload, id.get())
+                    : rpc().signal(requestId, signal, payload);
         }
         Signal.checkName("signal", signal);
-        submit(WorkflowFunctions.carrier(requestId, signal, payload));
+        submit(WorkflowFunctions.carrier(requestId, signal, payload, id));
         return false;
     }
 

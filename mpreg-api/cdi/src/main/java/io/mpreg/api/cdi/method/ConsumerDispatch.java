@@ -13,6 +13,7 @@ import io.mpreg.api.queue.Refusal;
 import io.mpreg.api.spi.DistantConsumer;
 import io.mpreg.client.ClientThreads;
 import io.mpreg.client.DeliveryLeases;
+import io.mpreg.wire.rpc.SignalIds;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.HashSet;
@@ -90,6 +91,7 @@ final class ConsumerDispatch implements DeliveryListener<Object> {
         final DeliveryLeases.Lease lease;
         // Reads the id without converting it to text.
         final @Nullable Object correlation = Correlation.capture();
+        final SignalIds.@Nullable Call signals = SignalIds.capture();
         long arrived;
         long begun;
 
@@ -196,6 +198,7 @@ final class ConsumerDispatch implements DeliveryListener<Object> {
     private @Nullable Call run(Call call) {
         boolean called = false;
         Object before = Correlation.enter(call.correlation);
+        SignalIds.Call signals = SignalIds.resume(call.signals);
         try (InboxShare.Place place = method.awaitDatabase()) {
             called = !call.isTakenBack() && call.lease.start(() -> overdue(call));
             if (called) {
@@ -206,6 +209,7 @@ final class ConsumerDispatch implements DeliveryListener<Object> {
             called = false;
             LOG.log(System.Logger.Level.WARNING, "a delivery was not settled and will time out", e);
         } finally {
+            SignalIds.leave(signals);
             Correlation.leave(before);
         }
         if (!called) {

@@ -12,11 +12,13 @@ import io.mpreg.client.Receiver;
 import io.mpreg.concurrent.Futures;
 import io.mpreg.concurrent.RateLimit;
 import io.mpreg.wire.rpc.CallDenial;
+import io.mpreg.wire.rpc.SignalIds;
 import io.mpreg.wire.text.LogText;
 import io.mpreg.wire.topic.ListenerStop;
 import java.lang.reflect.Method;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -44,6 +46,7 @@ public final class SubscriberCalls {
     private final NodeTracker node;
     private final boolean persistent;
     private final FailureRule rule;
+    private final SignalIds signalIds;
     private final RateLimit warnings;
 
     /** The end of the calls that are repeated after their return. Further messages wait for it. */
@@ -61,6 +64,12 @@ public final class SubscriberCalls {
         this.running = running;
         this.node = node;
         this.persistent = spec.persistent();
+        this.signalIds =
+                SignalIds.of(
+                        node.application().settings().edition(),
+                        spec,
+                        node.application().name(),
+                        method == null ? UUID.randomUUID().toString() : receiver.name());
         this.rule =
                 node.application()
                         .failureRule(
@@ -132,6 +141,7 @@ public final class SubscriberCalls {
         while (running.enter()) {
             Duration pause;
             receiver.callBegins();
+            SignalIds.Call signals = signalIds.enter(call.message());
             try {
                 watch(call, call.method().call());
                 return true;
@@ -143,6 +153,7 @@ public final class SubscriberCalls {
                 }
                 pause = judge(call, e).orElseThrow(() -> e);
             } finally {
+                SignalIds.leave(signals);
                 receiver.callReturned();
                 running.leave();
             }

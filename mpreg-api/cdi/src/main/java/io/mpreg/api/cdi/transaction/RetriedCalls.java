@@ -2,6 +2,7 @@ package io.mpreg.api.cdi.transaction;
 
 import io.mpreg.api.MpregException;
 import io.mpreg.api.spi.Outage;
+import io.mpreg.wire.rpc.SignalIds;
 import jakarta.interceptor.InvocationContext;
 import java.lang.reflect.Method;
 import java.util.ArrayDeque;
@@ -38,6 +39,9 @@ public final class RetriedCalls {
     private static final class Try {
         /** The actions that withdraw its sends, in the order of the sends. */
         final Deque<BooleanSupplier> withdrawals = new ArrayDeque<>();
+
+        /** Lets the next try repeat its signals. */
+        volatile Runnable rewindSignals = () -> {};
 
         final Thread thread = Thread.currentThread();
         volatile @Nullable Throwable failure;
@@ -148,7 +152,9 @@ public final class RetriedCalls {
         Try earlier = latest == null ? null : latest.getAndSet(own);
         if (earlier != null) {
             withdraw(earlier, call.getMethod());
+            earlier.rewindSignals.run();
         }
+        own.rewindSignals = SignalIds.rewinder();
         Try outer = current.get();
         current.set(own);
         boolean wasInterrupted = own.thread.isInterrupted();

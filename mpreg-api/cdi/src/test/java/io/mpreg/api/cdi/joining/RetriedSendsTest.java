@@ -5,6 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.mpreg.api.MpregClient;
 import io.mpreg.api.cdi.fake.FakeServer;
+import io.mpreg.api.edition.Edition;
+import io.mpreg.api.queue.ConsumerSpec;
+import io.mpreg.wire.rpc.SignalIds;
 import jakarta.annotation.Priority;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -12,8 +15,10 @@ import jakarta.interceptor.AroundInvoke;
 import jakarta.interceptor.Interceptor;
 import jakarta.interceptor.InvocationContext;
 import jakarta.transaction.Transactional;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.eclipse.microprofile.faulttolerance.Fallback;
 import org.eclipse.microprofile.faulttolerance.Retry;
@@ -145,6 +150,30 @@ class RetriedSendsTest extends TransactionFixture {
                 .singleElement()
                 .asString()
                 .contains("Shipping.ship(int)");
+    }
+
+    @Test
+    void theTriesOfOneCallRepeatTheIdsOfTheirSignals() throws Exception {
+        Shipping shipping = shipping(false);
+        List<Optional<String>> ids = new ArrayList<>();
+        SignalIds.Call call =
+                SignalIds.of(Edition.of("0.5"), ConsumerSpec.of("payments")).enter("message");
+        try {
+            SignalIds.send("order", "paid", ids::add);
+            shipping.retried(
+                    () -> {
+                        SignalIds.send("order", "paid", ids::add);
+                        if (ids.size() < 4) {
+                            throw new IllegalStateException("busy");
+                        }
+                        return true;
+                    });
+            SignalIds.send("order", "paid", ids::add);
+        } finally {
+            SignalIds.leave(call);
+        }
+
+        assertThat(ids).map(ids::indexOf).containsExactly(0, 1, 1, 1, 4);
     }
 
     private Shipping withOrders(String edition) throws Exception {

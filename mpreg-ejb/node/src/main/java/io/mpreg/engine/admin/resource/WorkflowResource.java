@@ -97,7 +97,17 @@ final class WorkflowResource {
     static Row signal(Inquiry in) {
         return byId(in).reply(
                         WorkflowForms.SIGNAL,
-                        one -> rpc(in).signal(one.requestId(), one.signal(), one.payload()));
+                        one ->
+                                one.signalId().isPresent()
+                                        ? rpc(in).signal(
+                                                        one.requestId(),
+                                                        one.signal(),
+                                                        one.payload(),
+                                                        one.signalId().get())
+                                        : rpc(in).signal(
+                                                        one.requestId(),
+                                                        one.signal(),
+                                                        one.payload()));
     }
 
     static Row retry(Inquiry in) {

@@ -61,7 +61,9 @@ public final class CallOperations {
                 WorkflowForms.SIGNAL,
                 CANCEL,
                 WORKER,
-                (rpc, one) -> rpc.signalAsync(one.requestId(), one.signal(), one.payload()));
+                (rpc, one) ->
+                        rpc.signalAsync(
+                                one.requestId(), one.signal(), one.payload(), one.signalId()));
         rows.add(RpcForms.PROGRESS, CALL, WORKER, RpcClient::progress);
         rows.addByHand(RpcForms.LIST, MONITOR, WORKER, CallOperations::list);
         rows.add(RpcForms.ACTIVE, MONITOR, WORKER, (rpc, none) -> rpc.active());

@@ -27,6 +27,7 @@ import io.mpreg.engine.route.ControlView;
 import io.mpreg.engine.route.UnifiedMessage;
 import io.mpreg.wire.queue.UnreadablePayload;
 import io.mpreg.wire.rpc.CallDenial;
+import io.mpreg.wire.rpc.SignalIds;
 import io.mpreg.wire.text.LogText;
 import io.mpreg.wire.topic.KeptListener;
 import io.mpreg.wire.topic.ListenerStop;
@@ -54,6 +55,7 @@ public final class ListenerAdapter {
     private final ClientContext context;
     private final String id;
     private final Type type;
+    private final SignalIds signalIds;
     private final MessageListener<Object> listener;
     private final @Nullable BatchedListener batched;
 
@@ -87,7 +89,9 @@ public final class ListenerAdapter {
             ClientContext context,
             String id,
             Type type,
-            MessageListener<Object> listener) {
+            MessageListener<Object> listener,
+            SignalIds signalIds) {
+        this.signalIds = signalIds;
         this.shared = shared;
         this.context = context;
         this.id = id;
@@ -367,6 +371,7 @@ public final class ListenerAdapter {
         }
         deliveries.add(message, replayed, details());
         CleanCall clean = CleanCall.begin();
+        SignalIds.Call signals = signalIds.enter(message.id());
         try {
             KeptListener.call(
                     listener,
@@ -384,6 +389,8 @@ public final class ListenerAdapter {
             failed(message, e);
             return false;
         } finally {
+            SignalIds.leave(signals);
+
             clean.end();
         }
     }

@@ -13,6 +13,7 @@ import io.mpreg.engine.route.UnifiedRouter;
 import io.mpreg.engine.time.Platform;
 import io.mpreg.engine.time.UlidSource;
 import io.mpreg.engine.time.VirtualTime;
+import io.mpreg.wire.rpc.SignalIds;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
@@ -43,7 +44,7 @@ class SubscriberLifecycleTest {
     }
 
     private ListenerAdapter listener(String id) {
-        return new ListenerAdapter(shared, null, id, Object.class, message -> {});
+        return new ListenerAdapter(shared, null, id, Object.class, message -> {}, SignalIds.NONE);
     }
 
     @Test

@@ -19,6 +19,7 @@ import io.mpreg.engine.route.TrafficClass;
 import io.mpreg.engine.time.Deadlines;
 import io.mpreg.engine.time.Scheduler;
 import io.mpreg.wire.queue.UnreadablePayload;
+import io.mpreg.wire.rpc.SignalIds;
 import io.mpreg.wire.text.LogText;
 import java.lang.System.Logger;
 import java.lang.reflect.Type;
@@ -48,6 +49,7 @@ final class DeliveryTask implements CooperativeTask {
     private final Type type;
     private final DeliverySink<? super LocalDelivery> listener;
     private final boolean autoAck;
+    private final SignalIds signalIds;
 
     // Used only within a turn.
     private final LocalDelivery[] batch = new LocalDelivery[BATCH];
@@ -69,6 +71,7 @@ final class DeliveryTask implements CooperativeTask {
 
     DeliveryTask(LocalConsumer consumer, LocalConsumer.Request request) {
         this.consumer = consumer;
+        this.signalIds = SignalIds.of(request.client().context().codec().edition(), request.spec());
         this.live = consumer.live;
         this.context = request.client().context();
         this.type = request.type();
@@ -260,6 +263,7 @@ final class DeliveryTask implements CooperativeTask {
                         TraceScope.ofMessage(
                                 QueueEvents.correlation(content, delivery.messageId()),
                                 content.headers()));
+        SignalIds.Call signals = signalIds.enter(delivery.messageId());
         try {
             listener.onDelivery(delivery);
             if (autoAck) {
@@ -283,6 +287,8 @@ final class DeliveryTask implements CooperativeTask {
                                 Optional.of(ExceptionText.of(e)));
             }
         } finally {
+            SignalIds.leave(signals);
+
             Correlation.leave(before);
         }
     }

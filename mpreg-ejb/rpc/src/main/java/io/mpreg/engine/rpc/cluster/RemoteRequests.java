@@ -242,7 +242,12 @@ public final class RemoteRequests {
     /** Yields whether a signal has to follow one that another member keeps. */
     public CompletableFuture<Boolean> keepEarlier(SentSignal signal, ClientContext by) {
         SentSignal bare =
-                new SentSignal(signal.id(), signal.requestId(), signal.name(), Payload.NULL);
+                new SentSignal(
+                        signal.id(),
+                        signal.requestId(),
+                        signal.name(),
+                        Payload.NULL,
+                        Optional.empty());
         return holderOf(
                         new RequestQuery(
                                 Kind.EARLIER_SIGNAL, signal.id(), by.caller(), bare.toText()),

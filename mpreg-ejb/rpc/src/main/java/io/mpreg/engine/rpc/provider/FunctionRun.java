@@ -22,6 +22,7 @@ import io.mpreg.wire.rpc.CallDenial;
 import io.mpreg.wire.rpc.CallRefusal;
 import io.mpreg.wire.rpc.CallScope;
 import io.mpreg.wire.rpc.FunctionFailure;
+import io.mpreg.wire.rpc.SignalIds;
 import io.mpreg.wire.rpc.ThrownFailures;
 import java.util.ArrayList;
 import java.util.List;
@@ -199,6 +200,9 @@ final class FunctionRun implements AwaitedCallback {
                         CallScope.of(
                                 context.correlationId(),
                                 span == null ? headers : span.context().onto(headers)));
+        SignalIds.Call signals =
+                SignalIds.enter(
+                        provider.owner.codec().edition(), context, attempt.invocation().terms());
         try {
             result =
                     attempt.invocation().measured()
@@ -210,6 +214,7 @@ final class FunctionRun implements AwaitedCallback {
         } catch (Throwable e) {
             return failure(e);
         } finally {
+            SignalIds.leave(signals);
             Correlation.leave(before);
         }
         if (result instanceof CompletionStage<?> later) {

@@ -52,7 +52,7 @@ public interface SessionRpc extends RpcClient {
 
     /** Sends a signal without blocking. */
     CompletableFuture<Boolean> signalAsync(
-            String requestId, String signal, @Nullable Object payload);
+            String requestId, String signal, @Nullable Object payload, Optional<String> signalId);
 
     /**
      * Submits the request of a transaction's operation, with the events that its listener has

@@ -114,7 +114,7 @@ final class Admission {
         services.memory().add(resident.bytes());
         bytes.addAndGet(resident.size);
         if (resident.signal != null) {
-            signals.add(resident.signal, resident);
+            signals.add(resident.signal.line(), resident);
         }
         open.put(resident.id, resident);
     }
@@ -124,7 +124,7 @@ final class Admission {
             services.memory().release(resident.bytes());
             bytes.addAndGet(-resident.size);
             if (resident.signal != null) {
-                signals.remove(resident.signal, resident);
+                signals.remove(resident.signal.line(), resident);
             }
             services.expectations().forget(resident);
             services.counts().mark(resident, Optional.empty());

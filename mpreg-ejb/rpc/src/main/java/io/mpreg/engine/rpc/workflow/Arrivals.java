@@ -108,7 +108,7 @@ final class Arrivals {
                         .toList();
         List<EventPlan> named =
                 all.stream().filter(wait -> wait.spec().pattern().equals(signal.name())).toList();
-        if (named.stream().anyMatch(wait -> has(wait.index(), signal.id()))) {
+        if (named.stream().anyMatch(wait -> has(wait.index(), signal.key()))) {
             return Futures.forAll(pending, Pending::stored).thenApply(stored -> true);
         }
         if (named.isEmpty()) {
@@ -133,7 +133,7 @@ final class Arrivals {
         CommandPlan step = history.plan(first.command());
         return open.size() > 1 && !step.conditions().isEmpty() && !waits.isReached(step)
                 ? IGNORED
-                : store(new Fact.Arrival(first.index(), now, signal.id()), value);
+                : store(new Fact.Arrival(first.index(), now, signal.key()), value);
     }
 
     private boolean isOmitted(CommandPlan step) {

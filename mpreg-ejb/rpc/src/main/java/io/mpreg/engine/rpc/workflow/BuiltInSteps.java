@@ -11,10 +11,12 @@ import io.mpreg.engine.rpc.graph.CommandPlan;
 import io.mpreg.engine.rpc.run.OpenRequest;
 import io.mpreg.wire.Fields;
 import io.mpreg.wire.json.Json;
+import io.mpreg.wire.rpc.SignalIds;
 import io.mpreg.wire.text.LogText;
 import io.mpreg.wire.transaction.RefusalKind;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -33,19 +35,7 @@ record BuiltInSteps(Activations all, WorkflowHandle resident, ClientContext auth
                                 switch (step.command().function()) {
                                     case WorkflowFunctions.AWAIT -> awaitEnd(peers, text(args, 0));
                                     case WorkflowFunctions.SIGNAL ->
-                                            deliver(
-                                                    peers,
-                                                    new SentSignal(
-                                                            step.index() == 0
-                                                                    ? resident.id
-                                                                    : resident.id
-                                                                            + ":"
-                                                                            + step.name(),
-                                                            text(args, 0),
-                                                            text(args, 1),
-                                                            args.size() > 2
-                                                                    ? args.get(2)
-                                                                    : Payload.NULL));
+                                            deliver(peers, signal(step, args));
                                     default -> done(args.isEmpty() ? Payload.NULL : args.get(0));
                                 })
                 .exceptionally(
@@ -58,6 +48,17 @@ record BuiltInSteps(Activations all, WorkflowHandle resident, ClientContext auth
                                             : ErrorCode.PROVIDER_UNREACHABLE,
                                     String.valueOf(known.getMessage()));
                         });
+    }
+
+    private SentSignal signal(CommandPlan step, List<Payload> args) {
+        return new SentSignal(
+                step.index() == 0 ? resident.id : resident.id + ":" + step.name(),
+                text(args, 0),
+                text(args, 1),
+                args.size() > 2 ? args.get(2) : Payload.NULL,
+                args.size() > WorkflowFunctions.SIGNAL_ID
+                        ? Optional.of(SignalIds.checked(text(args, WorkflowFunctions.SIGNAL_ID)))
+                        : Optional.empty());
     }
 
     private static String text(List<Payload> args, int index) {

@@ -1,5 +1,6 @@
 package io.mpreg.engine.rpc.workflow;
 
+import io.mpreg.api.rpc.Command;
 import io.mpreg.api.spi.WorkflowFunctions;
 import io.mpreg.engine.gate.Permissions;
 import io.mpreg.engine.rpc.history.StoredCall;
@@ -7,10 +8,10 @@ import io.mpreg.wire.json.Json;
 import io.mpreg.wire.json.RawJson;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,19 +28,23 @@ final class KeptSignals {
                     .thenComparing(Comparator.naturalOrder());
 
     /** The signals of one sender and name for one workflow. */
-    record Line(String sender, String workflow, String name) {
+    record Line(String sender, String workflow, String name) {}
 
-        /** Returns the line of a request; null unless it carries a signal. */
-        static @Nullable Line of(StoredCall call) {
+    /** The signal that a workflow carries, without its payload. */
+    record Carried(Line line, @Nullable String chosenId) {
+        /** Returns the signal of a workflow; null unless it carries one. */
+        static @Nullable Carried of(StoredCall call) {
             if (!call.request().kind().equals(Optional.of(WorkflowFunctions.CARRIER))) {
                 return null;
             }
-            List<@Nullable Object> args = call.request().commands().get(0).args();
-            return args.size() >= 2
-                            && json(args.get(0)) instanceof String workflow
-                            && json(args.get(1)) instanceof String name
-                    ? new Line(call.caller().owner(), workflow, name)
-                    : null;
+            Command step = call.request().commands().get(0);
+            String workflow = text(step, 0);
+            String name = text(step, 1);
+            return workflow == null || name == null
+                    ? null
+                    : new Carried(
+                            new Line(call.caller().owner(), workflow, name),
+                            text(step, WorkflowFunctions.SIGNAL_ID));
         }
     }
 
@@ -75,7 +80,21 @@ final class KeptSignals {
                 .isPresent();
     }
 
-    private static @Nullable Object json(@Nullable Object argument) {
-        return argument instanceof RawJson value ? Json.parse(value.utf8()) : null;
+    /** Returns the carrier of the signal that a new one repeats. */
+    synchronized Optional<WorkflowHandle> original(@Nullable Carried signal) {
+        return signal == null || signal.chosenId == null
+                ? Optional.empty()
+                : Stream.ofNullable(lines.get(signal.line))
+                        .flatMap(kept -> kept.values().stream())
+                        .filter(carrier -> signal.equals(carrier.signal) && !carrier.offered)
+                        .findFirst();
+    }
+
+    private static @Nullable String text(Command step, int argument) {
+        return argument < step.args().size()
+                        && step.args().get(argument) instanceof RawJson value
+                        && Json.parse(value.utf8()) instanceof String text
+                ? text
+                : null;
     }
 }

@@ -8,13 +8,20 @@ import io.mpreg.wire.bin.BinaryWriter;
 import io.mpreg.wire.text.LogText;
 import java.util.Base64;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * A signal on its way to a workflow.
  *
- * @param id tells a repeated delivery from a second signal
+ * @param id the id of this sending, which gives its order
+ * @param chosenId the id that its sender has given it
  */
-public record SentSignal(String id, String requestId, String name, Payload payload) {
+public record SentSignal(
+        String id, String requestId, String name, Payload payload, Optional<String> chosenId) {
+    /** Returns the id that tells a repetition from a second signal of its name. */
+    String key() {
+        return chosenId.orElse(id);
+    }
 
     /** Returns the refusal of a signal that its workflow will never take. */
     MpregException conflict(String reason) {
@@ -34,16 +41,23 @@ public record SentSignal(String id, String requestId, String name, Payload paylo
         return Base64.getEncoder()
                 .encodeToString(
                         BinaryWriter.record(
-                                out ->
-                                        out.text(id)
-                                                .text(requestId)
-                                                .text(name)
-                                                .text(payload.contentType())
-                                                .sized(payload.bytes())));
+                                out -> {
+                                    out.text(id)
+                                            .text(requestId)
+                                            .text(name)
+                                            .text(payload.contentType())
+                                            .sized(payload.bytes());
+                                    chosenId.ifPresent(out::text);
+                                }));
     }
 
     public static SentSignal of(String text) {
         BinaryReader in = BinaryReader.record(Base64.getDecoder().decode(text));
-        return new SentSignal(in.text(), in.text(), in.text(), new Payload(in.text(), in.sized()));
+        return new SentSignal(
+                in.text(),
+                in.text(),
+                in.text(),
+                new Payload(in.text(), in.sized()),
+                in.hasMoreFields() ? Optional.of(in.text()) : Optional.empty());
     }
 }

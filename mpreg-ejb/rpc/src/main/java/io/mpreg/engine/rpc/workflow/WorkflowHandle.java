@@ -34,8 +34,8 @@ final class WorkflowHandle {
     final Origin origin;
     final Priority priority;
 
-    /** The line of the signal that it carries; null for any other request. */
-    final KeptSignals.@Nullable Line signal;
+    /** The signal that it carries; null for any other request. */
+    final KeptSignals.@Nullable Carried signal;
 
     /** Whether a function has triggered it, by publishing a message. */
     final boolean chained;
@@ -117,7 +117,7 @@ final class WorkflowHandle {
         this.since = call.since();
         this.digest = shortDigest(call.digest());
         this.origin = origin;
-        this.signal = KeptSignals.Line.of(call);
+        this.signal = KeptSignals.Carried.of(call);
         this.priority = call.request().priority();
         this.chained = TriggeredCalls.continuesChain(call.request());
         this.size = call.payload().size();

@@ -128,7 +128,10 @@ public final class WorkflowQueries {
         }
         if (end.steps().stream()
                 .flatMap(step -> step.waits().stream())
-                .noneMatch(wait -> wait.messageId().equals(Optional.of(signal.id())))) {
+                .noneMatch(
+                        wait ->
+                                wait.name().equals(signal.name())
+                                        && wait.messageId().equals(Optional.of(signal.key())))) {
             throw signal.conflict("it has ended as " + end.state());
         }
         return true;

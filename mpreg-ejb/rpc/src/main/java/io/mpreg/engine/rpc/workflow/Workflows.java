@@ -151,8 +151,8 @@ public final class Workflows {
     private void gone(WorkflowHandle ended, CompletableFuture<?> removed) {
         open.remove(ended);
         activations.calls.leave(ended);
-        KeptSignals.Line line = ended.signal;
-        if (line != null) {
+        if (ended.signal != null) {
+            KeptSignals.Line line = ended.signal.line();
             open.signals
                     .first(line)
                     .ifPresentOrElse(activations::hurry, () -> services.announce(line.workflow()));
@@ -198,7 +198,13 @@ public final class Workflows {
         resident.submittedHere = true;
         CompletableFuture<Void> stored = resident.stored();
         synchronized (submissions) {
-            Optional<CompletableFuture<Void>> first = first(call.requestId(), call.digest(), by);
+            Optional<CompletableFuture<Void>> first =
+                    first(call.requestId(), call.digest(), by)
+                            .or(
+                                    () ->
+                                            open.signals
+                                                    .original(resident.signal)
+                                                    .map(WorkflowHandle::stored));
             if (first.isPresent()) {
                 return first.get();
             }

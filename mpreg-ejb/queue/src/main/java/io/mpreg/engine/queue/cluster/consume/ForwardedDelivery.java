@@ -22,6 +22,7 @@ import io.mpreg.wire.bin.BinaryWriter;
 import io.mpreg.wire.bin.StreamMark;
 import io.mpreg.wire.queue.Postponements;
 import io.mpreg.wire.queue.UnreadablePayload;
+import io.mpreg.wire.rpc.SignalIds;
 import io.mpreg.wire.text.LogText;
 import java.lang.System.Logger;
 import java.time.Duration;
@@ -160,6 +161,9 @@ final class ForwardedDelivery implements NodeDelivery, DistantConsumer.Delivered
                 Correlation.enter(
                         TraceScope.ofMessage(
                                 QueueEvents.correlation(content, messageId), headers()));
+        SignalIds.Call signals =
+                SignalIds.of(request.client().context().codec().edition(), request.spec())
+                        .enter(messageId);
         try {
             request.listener().onDelivery(this);
             if (request.spec().autoAck() && settle()) {
@@ -180,6 +184,8 @@ final class ForwardedDelivery implements NodeDelivery, DistantConsumer.Delivered
                 nack(Refusal.requeue(LocalConsumer.reason(e)), ExceptionText.of(e));
             }
         } finally {
+            SignalIds.leave(signals);
+
             if (!buffered) {
                 passed();
             }
