@@ -1,4 +1,4 @@
--- MPREG's outbox and inbox for Db2 on Linux, UNIX and Windows, in a Unicode database.
+-- MPREG's outbox, inbox and rows of steps for Db2 on Linux, UNIX and Windows, in a Unicode database.
 -- Times are milliseconds since 1970, and lengths are bytes.
 -- Not run by MPREG's tests.
 CREATE TABLE MPREG_OUTBOX (
@@ -20,3 +20,12 @@ CREATE TABLE MPREG_INBOX (
     PRIMARY KEY (ID, RECEIVER)
 );
 CREATE INDEX MPREG_INBOX_EXPIRES ON MPREG_INBOX (EXPIRES);
+CREATE TABLE MPREG_STEP (
+    ID CHAR(64) NOT NULL PRIMARY KEY,
+    APPLICATION VARCHAR(765) NOT NULL,
+    WORKFLOW VARCHAR(1500) NOT NULL,
+    ENDED SMALLINT NOT NULL,
+    DUE BIGINT NOT NULL,
+    OUTCOME BLOB(1G) NOT NULL
+);
+CREATE INDEX MPREG_STEP_DUE ON MPREG_STEP (APPLICATION, DUE);

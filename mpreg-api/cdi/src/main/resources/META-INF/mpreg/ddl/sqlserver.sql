@@ -1,4 +1,4 @@
--- MPREG's outbox and inbox for SQL Server 2016 and later. Times are milliseconds since 1970.
+-- MPREG's outbox, inbox and rows of steps for SQL Server 2016 and later. Times are milliseconds since 1970.
 -- Not run by MPREG's tests.
 -- Without the database option READ_COMMITTED_SNAPSHOT, the relay waits for every open transaction that has sent.
 CREATE TABLE MPREG_OUTBOX (
@@ -21,3 +21,12 @@ CREATE TABLE MPREG_INBOX (
     PRIMARY KEY NONCLUSTERED (ID, RECEIVER)
 );
 CREATE CLUSTERED INDEX MPREG_INBOX_EXPIRES ON MPREG_INBOX (EXPIRES);
+CREATE TABLE MPREG_STEP (
+    ID NCHAR(64) NOT NULL PRIMARY KEY,
+    APPLICATION NVARCHAR(255) COLLATE Latin1_General_100_BIN2 NOT NULL,
+    WORKFLOW NVARCHAR(1500) NOT NULL,
+    ENDED SMALLINT NOT NULL,
+    DUE BIGINT NOT NULL,
+    OUTCOME VARBINARY(MAX) NOT NULL
+);
+CREATE INDEX MPREG_STEP_DUE ON MPREG_STEP (APPLICATION, DUE);

@@ -55,6 +55,9 @@ public final class ThrownFailures {
      */
     public static FunctionFailure of(Throwable thrown) {
         Throwable cause = unwrap(thrown);
+        if (cause instanceof ReportedFailure report) {
+            return report.failure();
+        }
         List<String> types = new ArrayList<>();
         if (cause instanceof MpregRefusalException refusal) {
             types.add(refusal.type());

@@ -52,11 +52,26 @@ final class Database {
             ApplicationHost host,
             Executor background,
             Predicate<DataSource> isOutsideJta) {
-        this.name = name;
+        this(new SqlFailures(name, false), host, background, isOutsideJta);
+    }
+
+    private Database(
+            SqlFailures failures,
+            ApplicationHost host,
+            Executor background,
+            Predicate<DataSource> isOutsideJta) {
+        this.name = failures.name();
         this.host = host;
         this.background = background;
         this.isOutsideJta = isOutsideJta;
-        this.failures = new SqlFailures(name);
+        this.failures = failures;
+    }
+
+    /**
+     * Returns this database with the table of steps too. Other work goes on while that is missing.
+     */
+    Database withSteps() {
+        return new Database(new SqlFailures(name, true), host, background, isOutsideJta);
     }
 
     /** Work with a connection. */
@@ -262,6 +277,9 @@ final class Database {
                     "MPREG_OUTBOX",
                     "SEQ, ID, APPLICATION, ORIGIN, DESTINATION, CREATED, ATTEMPTS, REFUSAL, CALLER, BODY");
             ensure(connection, "MPREG_INBOX", "ID, RECEIVER, EXPIRES");
+            if (failures.ofSteps()) {
+                ensure(connection, "MPREG_STEP", StepTable.COLUMNS);
+            }
         } catch (SQLException e) {
             throw failures.unusable(e, dialect);
         }

@@ -95,7 +95,12 @@ enum Dialect {
                 .toList();
     }
 
-    /** Returns the script that creates both tables. */
+    /** Returns the place of its script in the API's jar. */
+    String script() {
+        return file.substring(1);
+    }
+
+    /** Returns the script that creates all tables. */
     String ddl() {
         try (InputStream in =
                 Objects.requireNonNull(Dialect.class.getResourceAsStream(file), file)) {

@@ -34,7 +34,7 @@ record InboxTable(InstantSource clock, Duration retention) {
 
     private static final int RECEIVER_LENGTH = 512;
     private static final int PURGE_ROWS = 500;
-    private static final int PURGE_TIMEOUT_S = 5;
+    private static final int STATEMENT_TIMEOUT_S = 5;
 
     private record Key(String id, String receiver) {}
 
@@ -199,10 +199,9 @@ record InboxTable(InstantSource clock, Duration retention) {
     }
 
     /* H2 keeps a statement's timeout for the whole session, which the application gets next. */
-    private static void limitTime(PreparedStatement statement, Dialect dialect)
-            throws SQLException {
+    static void limitTime(PreparedStatement statement, Dialect dialect) throws SQLException {
         if (dialect != Dialect.H2) {
-            statement.setQueryTimeout(PURGE_TIMEOUT_S);
+            statement.setQueryTimeout(STATEMENT_TIMEOUT_S);
         }
     }
 

@@ -1,6 +1,7 @@
 package io.mpreg.api.cdi.outbox;
 
 import io.mpreg.api.ErrorCode;
+import io.mpreg.api.MpregClient;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.MpregTimeoutException;
 import io.mpreg.api.MpregUnavailableException;
@@ -8,6 +9,7 @@ import io.mpreg.api.Ulid;
 import io.mpreg.api.cdi.config.TransactionSettings;
 import io.mpreg.api.cdi.node.Application;
 import io.mpreg.api.cdi.node.NodeTracker;
+import io.mpreg.api.edition.EditionOption;
 import io.mpreg.api.spi.Identity;
 import io.mpreg.api.transaction.DeferredOperation;
 import io.mpreg.api.transaction.TransactionClient;
@@ -22,7 +24,7 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * The outbox and inbox of one application.
+ * The outbox, the inbox and the rows of steps of one application.
  *
  * <p><b>Threads.</b> Thread-safe.
  */
@@ -37,6 +39,8 @@ public final class JdbcOutbox {
     private final Database database;
     private final OutboxTable table;
     private final InboxTable inbox;
+    private final StepRows steps;
+    private final StepSweep sweep;
     private final OutboxRelay relay;
     private final RelayLoop loop;
     private final MonitorLoop monitor;
@@ -73,6 +77,18 @@ public final class JdbcOutbox {
                         node.host(),
                         this::runApart,
                         new EnlistmentCheck(inbox, application.context(), trial)::isOutsideJta);
+        StepTable stepTable =
+                new StepTable(table.owner().application(), clock, settings.retention());
+        this.steps = new StepRows(database, stepTable);
+        this.sweep =
+                new StepSweep(
+                        database,
+                        stepTable,
+                        () ->
+                                node.connectedClient()
+                                        .filter(any -> running.get())
+                                        .map(MpregClient::rpc),
+                        threads.callbacks());
         this.relay =
                 new OutboxRelay(
                         database,
@@ -95,6 +111,10 @@ public final class JdbcOutbox {
     /** Returns the data source, without a connection; empty if it does not exist now. */
     public Optional<Object> dataSource() {
         return database.known();
+    }
+
+    public StepRows steps() {
+        return steps;
     }
 
     /** Starts the relay, which first sends the rows of earlier runs. */
@@ -227,6 +247,9 @@ public final class JdbcOutbox {
         if (now >= nextCount) {
             nextCount = now + HOUSEKEEPING_MS;
             reportStuck();
+            if (node.application().settings().edition().has(EditionOption.DURABLE_TRANSACTIONS)) {
+                sweep.start(steps.isUsed());
+            }
         }
         if (more) {
             return 0;

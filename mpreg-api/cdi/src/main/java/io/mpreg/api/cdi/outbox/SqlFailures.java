@@ -13,8 +13,9 @@ import org.jspecify.annotations.Nullable;
  * The translation of a data source's failures to errors with a remedy.
  *
  * @param name the JNDI name of the data source
+ * @param ofSteps whether the work concerns the rows of steps, whose table an upgrade adds
  */
-record SqlFailures(String name) {
+record SqlFailures(String name, boolean ofSteps) {
 
     /** The servers' texts for a second connection in a one-phase transaction. */
     private static final Pattern NOT_SHARED =
@@ -52,6 +53,16 @@ record SqlFailures(String name) {
     }
 
     MpregException noTables(SQLException failure, Dialect dialect) {
+        if (ofSteps) {
+            // An alert shows this text, so it is short and has the remedy first.
+            return misconfigured(
+                    "cannot keep the rows of steps; create the table MPREG_STEP as in "
+                            + dialect.script()
+                            + " of mpreg-api.jar, and grant SELECT, INSERT, UPDATE and DELETE ("
+                            + describe(failure)
+                            + ")",
+                    failure);
+        }
         return misconfigured(
                 (SqlErrors.isReadOnly(failure, dialect) ? "is read-only and " : "")
                         + "lacks MPREG's tables or the right to use them ("

@@ -14,6 +14,7 @@ import java.sql.DriverManager;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Nested;
@@ -89,6 +90,30 @@ class DatabaseServersTest {
             assertThatThrownBy(() -> write(table, "q", 1))
                     .isInstanceOf(MpregConfigException.class)
                     .hasMessageContaining("CREATE TABLE MPREG_OUTBOX");
+        }
+
+        @Test
+        void aUserWhoHasOnlyTheOlderTablesCanStillSend() throws Exception {
+            write(table, "q", 1);
+            connectAsNewUser("upgrader");
+            try (Connection owner = server.connect();
+                    Statement statement = owner.createStatement()) {
+                String user = product.equals("mariadb") ? "upgrader@127.0.0.1" : "upgrader";
+                if (product.equals("postgresql")) {
+                    statement.execute("GRANT USAGE ON SCHEMA " + owner.getSchema() + " TO " + user);
+                }
+                statement.execute("GRANT ALL ON MPREG_OUTBOX TO " + user);
+                statement.execute("GRANT ALL ON MPREG_INBOX TO " + user);
+            }
+            StepRows rows =
+                    new StepRows(database, new StepTable("shop", clock, Duration.ofDays(7)));
+
+            assertThatThrownBy(() -> rows.find(new StepKey("key", "claim")))
+                    .isInstanceOf(MpregConfigException.class)
+                    .hasMessageContaining("create the table MPREG_STEP");
+            write(table, "q", 2);
+            drain(relay);
+            assertThat(node.delivered).containsExactly("q 1", "q 2");
         }
 
         @Test

@@ -11,7 +11,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** The errors of the databases that no test runs, as their manuals list them. */
 class SqlFailuresTest {
 
-    private final SqlFailures failures = new SqlFailures("jdbc/app");
+    private final SqlFailures failures = new SqlFailures("jdbc/app", false);
 
     @ParameterizedTest
     @CsvSource({

@@ -1,16 +1,19 @@
-package io.mpreg.engine.rpc.spi;
+package io.mpreg.wire.rpc;
 
 import io.mpreg.api.queue.ExceptionText;
-import io.mpreg.wire.rpc.FunctionFailure;
 import java.util.Optional;
 
-/** The failure of a function that runs in a client, as the client has reported it. */
+/** A function's failure that is judged already: by the client that ran it, or for a step's row. */
 public final class ReportedFailure extends RuntimeException {
 
     private static final long serialVersionUID = 1L;
 
     private final transient FunctionFailure failure;
     private final transient Optional<ExceptionText> exception;
+
+    public ReportedFailure(FunctionFailure failure) {
+        this(failure, Optional.empty());
+    }
 
     public ReportedFailure(FunctionFailure failure, Optional<ExceptionText> exception) {
         super(failure.message(), null, false, false);

@@ -1,0 +1,37 @@
+package io.mpreg.api.cdi.outbox;
+
+import io.mpreg.api.rpc.RpcContext;
+import io.mpreg.wire.Sha256;
+import io.mpreg.wire.bin.BinaryWriter;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.UUID;
+
+/**
+ * The key of a step's row. It has no part of the arguments, which an operator may edit.
+ *
+ * @param id a digest of 64 digits, which no collation confuses with another
+ * @param workflow the id of the step's workflow
+ */
+public record StepKey(String id, String workflow) {
+
+    /** Returns the key of a try. It has the caller, because users choose the other parts. */
+    public static StepKey of(RpcContext call, String run) {
+        List<String> parts =
+                List.of(
+                        call.principal().orElse(""),
+                        call.requestId(),
+                        run,
+                        call.command(),
+                        call.function());
+        return new StepKey(
+                Sha256.hex(BinaryWriter.record(out -> out.texts(parts))), call.requestId());
+    }
+
+    /** Returns a key of the same workflow that no other try has. */
+    StepKey provisional() {
+        return new StepKey(
+                Sha256.hex(UUID.randomUUID().toString().getBytes(StandardCharsets.UTF_8)),
+                workflow);
+    }
+}

@@ -1,0 +1,58 @@
+package io.mpreg.api.cdi.outbox;
+
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/**
+ * The rows of one application's steps, in the caller's transaction. Their table is checked or
+ * created when the first step comes.
+ *
+ * <p><b>Threads.</b> Thread-safe.
+ */
+public final class StepRows {
+
+    private final Database database;
+    private final StepTable table;
+    private volatile boolean used;
+
+    StepRows(Database database, StepTable table) {
+        this.database = database.withSteps();
+        this.table = table;
+    }
+
+    /** Returns whether a step has found the table. */
+    boolean isUsed() {
+        return used;
+    }
+
+    public Optional<StepOutcome> find(StepKey key) {
+        Optional<StepOutcome> found =
+                database.joined(connection -> table.find(connection, database.dialect(), key));
+        used = true;
+        return found;
+    }
+
+    /**
+     * Stores an outcome. If it returns false, the step has one, and the transaction must roll back.
+     */
+    public boolean insert(StepKey key, StepOutcome outcome) {
+        return database.joined(
+                connection -> table.insert(connection, database.dialect(), key, outcome));
+    }
+
+    /**
+     * Begins the row of a try, under a key of its own. With the step's key, a try that hangs would
+     * block all other tries and any verdict, and would win when it wakes.
+     *
+     * @return the action that ends the row just before the commit, like {@link #insert}. It also
+     *     returns false if the database has rolled back at a deadlock and gone on without the row
+     */
+    public Predicate<StepOutcome> begin(StepKey key) {
+        StepKey own = key.provisional();
+        insert(own, StepOutcome.VOID);
+        return outcome ->
+                database.joined(
+                        connection ->
+                                table.rekey(connection, database.dialect(), own, key, outcome));
+    }
+}

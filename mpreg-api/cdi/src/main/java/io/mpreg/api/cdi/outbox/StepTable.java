@@ -1,0 +1,172 @@
+package io.mpreg.api.cdi.outbox;
+
+import io.mpreg.wire.Millis;
+import java.net.URLDecoder;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * The table {@code MPREG_STEP}, with the first outcome of each step. {@code DUE} is the time at
+ * which {@link StepSweep} next asks about the row's workflow, and {@code ENDED} its last answer.
+ *
+ * @param retention the time for which a row outlasts its workflow, so that late tries still lose
+ */
+record StepTable(String application, InstantSource clock, Duration retention) {
+
+    static final String COLUMNS = "ID, APPLICATION, WORKFLOW, ENDED, DUE, OUTCOME";
+    static final int BATCH_ROWS = 200;
+
+    private static final int WORKFLOW_LENGTH = 1_500;
+    private static final Duration BETWEEN_QUESTIONS = Duration.ofDays(1);
+
+    /** A row whose workflow is to be asked about. */
+    record DueRow(String id, String workflow, boolean ended, long due) {}
+
+    Optional<StepOutcome> find(Connection connection, Dialect dialect, StepKey key)
+            throws SQLException {
+        try (PreparedStatement query =
+                connection.prepareStatement("SELECT OUTCOME FROM MPREG_STEP WHERE ID = ?")) {
+            InboxTable.limitTime(query, dialect);
+            query.setString(1, key.id());
+            try (ResultSet row = query.executeQuery()) {
+                return row.next()
+                        ? Optional.of(StepOutcome.read(row.getBytes(1)))
+                        : Optional.empty();
+            }
+        }
+    }
+
+    /** Inserts a row, and returns false if its key is taken. */
+    boolean insert(Connection connection, Dialect dialect, StepKey key, StepOutcome outcome)
+            throws SQLException {
+        // An id that the column's character set had changed would look like that of an ended
+        // workflow.
+        String workflow = URLEncoder.encode(key.workflow(), StandardCharsets.UTF_8);
+        try (PreparedStatement insert =
+                connection.prepareStatement(
+                        "INSERT INTO MPREG_STEP (" + COLUMNS + ") VALUES (?, ?, ?, 0, ?, ?)")) {
+            insert.setString(1, key.id());
+            insert.setString(2, application);
+            // Only an id from another cluster is too long, and this cluster knows none of those.
+            insert.setString(3, workflow.length() <= WORKFLOW_LENGTH ? workflow : key.id());
+            insert.setLong(4, nextDue(false));
+            insert.setBytes(5, outcome.write());
+            return takesKey(insert, dialect);
+        }
+    }
+
+    /**
+     * Gives a row another key and its outcome. Returns false if that key is taken, or the row is
+     * gone.
+     */
+    boolean rekey(
+            Connection connection, Dialect dialect, StepKey from, StepKey to, StepOutcome outcome)
+            throws SQLException {
+        try (PreparedStatement update =
+                connection.prepareStatement(
+                        "UPDATE MPREG_STEP SET ID = ?, OUTCOME = ? WHERE ID = ?")) {
+            update.setString(1, to.id());
+            update.setBytes(2, outcome.write());
+            update.setString(3, from.id());
+            return takesKey(update, dialect);
+        }
+    }
+
+    /* It waits for a try that has the key and is committing, but only briefly: that server may be frozen. */
+    private static boolean takesKey(PreparedStatement change, Dialect dialect) throws SQLException {
+        InboxTable.limitTime(change, dialect);
+        try {
+            return change.executeUpdate() != 0;
+        } catch (SQLException e) {
+            if (SqlErrors.isDuplicateKey(e, dialect)) {
+                return false;
+            }
+            throw e;
+        }
+    }
+
+    private long nextDue(boolean ended) {
+        return clock.millis()
+                + Millis.of(
+                        ended || retention.compareTo(BETWEEN_QUESTIONS) < 0
+                                ? retention
+                                : BETWEEN_QUESTIONS);
+    }
+
+    /** Returns a batch of the rows that are due; empty if the table cannot be used. */
+    Optional<List<DueRow>> due(Connection connection, Dialect dialect) throws SQLException {
+        try (PreparedStatement query =
+                connection.prepareStatement(
+                        "SELECT ID, WORKFLOW, ENDED, DUE FROM MPREG_STEP WHERE APPLICATION = ? AND DUE <= ? ORDER BY DUE"
+                                + dialect.limit(BATCH_ROWS))) {
+            InboxTable.limitTime(query, dialect);
+            query.setMaxRows(BATCH_ROWS);
+            query.setString(1, application);
+            query.setLong(2, clock.millis());
+            List<DueRow> all = new ArrayList<>();
+            try (ResultSet rows = query.executeQuery()) {
+                while (rows.next()) {
+                    all.add(
+                            new DueRow(
+                                    rows.getString(1),
+                                    URLDecoder.decode(rows.getString(2), StandardCharsets.UTF_8),
+                                    rows.getInt(3) != 0,
+                                    rows.getLong(4)));
+                }
+            }
+            // Servers that sweep at the same time take the locks in one order.
+            all.sort(Comparator.comparing(DueRow::id));
+            return Optional.of(all);
+        } catch (SQLException e) {
+            if (!SqlErrors.isSchemaError(e, dialect)) {
+                throw e;
+            }
+            connection.rollback();
+            return Optional.empty();
+        }
+    }
+
+    /**
+     * Deletes the rows whose workflows are found ended for the second time, and puts the others
+     * off.
+     *
+     * @return whether more rows may be due
+     */
+    boolean sweep(Connection connection, Dialect dialect, List<DueRow> rows, Set<String> ended)
+            throws SQLException {
+        try (PreparedStatement delete =
+                        connection.prepareStatement(
+                                "DELETE FROM MPREG_STEP WHERE ID = ? AND DUE = ?");
+                PreparedStatement update =
+                        connection.prepareStatement(
+                                "UPDATE MPREG_STEP SET ENDED = ?, DUE = ? WHERE ID = ? AND DUE = ?")) {
+            InboxTable.limitTime(delete, dialect);
+            InboxTable.limitTime(update, dialect);
+            for (DueRow row : rows) {
+                boolean over = ended.contains(row.workflow());
+                if (over && row.ended()) {
+                    OutboxTable.bind(delete, List.of(row.id(), row.due()));
+                    delete.addBatch();
+                } else {
+                    OutboxTable.bind(
+                            update, List.of(over ? 1L : 0L, nextDue(over), row.id(), row.due()));
+                    update.addBatch();
+                }
+            }
+            delete.executeBatch();
+            update.executeBatch();
+        }
+        return rows.size() == BATCH_ROWS;
+    }
+}
