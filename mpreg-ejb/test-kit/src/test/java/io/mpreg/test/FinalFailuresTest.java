@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 @MpregTest(beans = FinalFailuresTest.Labels.class, config = "mpreg.client.transactions=JOIN")
 public class FinalFailuresTest {
 
-    private static final Validator VALIDATOR =
+    static final Validator VALIDATOR =
             Validation.byDefaultProvider()
                     .configure()
                     .messageInterpolator(new ParameterMessageInterpolator())

@@ -12,6 +12,7 @@ import io.mpreg.api.queue.MpregConsumer;
 import io.mpreg.api.queue.MpregQueue;
 import io.mpreg.api.rpc.MpregProvider;
 import io.mpreg.api.rpc.MpregService;
+import io.mpreg.api.rpc.MpregTouches;
 import io.mpreg.api.topic.MpregSubscribe;
 import io.mpreg.api.topic.MpregTopic;
 import jakarta.inject.Inject;
@@ -122,6 +123,12 @@ public class TypedMistakesTest {
         public void hear(Order order) {}
     }
 
+    @Singleton
+    public static class NoFunction {
+        @MpregTouches(MpregTouches.Scope.NOTHING)
+        public void read() {}
+    }
+
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
@@ -140,6 +147,7 @@ NoService   | annotate the one to offer
 Overloads   | two methods are the function vans.book
 NoParameter | no parameter 'code'
 NoConsumer  | remove it
+NoFunction  | add @MpregFunction
 """)
     void theDeploymentNamesIt(String bean, String remedy) throws Exception {
         Class<?> type = Class.forName(getClass().getName() + "$" + bean);

@@ -154,10 +154,10 @@ public class MpregExtension implements Extension {
         this.gate = new StartGate(ejbUsers, node, transactions::callClean);
         this.client = new InjectedClient(node, transactions);
         this.observed = new ObservedCalls(transactions);
-        this.methods = new ServedMethods(transactions, observed);
         this.cacheCalls = new CacheCalls(node, cacheMethods, transactions);
         this.rewriter = new AnnotationRewriter(() -> Configuration.from(configuration.get()));
         this.locked = new LockedCalls(node, client.locks(), transactions, rewriter);
+        this.methods = new ServedMethods(transactions, observed, locked);
         this.senders = new SenderInjectionPoints(rewriter, payloads);
         this.services = new ServiceInjectionPoints(client, rewriter);
         this.regions = new RegionInjectionPoints();

@@ -26,6 +26,7 @@ import io.mpreg.wire.rpc.CallDenial;
 import io.mpreg.wire.rpc.CallRefusal;
 import io.mpreg.wire.rpc.CallScope;
 import io.mpreg.wire.rpc.FunctionFailure;
+import io.mpreg.wire.rpc.ReportedFailure;
 import io.mpreg.wire.rpc.RpcForms;
 import io.mpreg.wire.rpc.SignalIds;
 import io.mpreg.wire.rpc.StepHandler;
@@ -195,7 +196,10 @@ final class RemoteInvocation implements RpcContext, WaitingCall {
             refuse(typed.code(), ThrownFailures.message(thrown));
         } else if (isOfMessage()) {
             FunctionFailure failure = ThrownFailures.of(thrown);
-            ExceptionText text = ExceptionText.of(thrown);
+            ExceptionText text =
+                    thrown instanceof ReportedFailure report && report.exception().isPresent()
+                            ? report.exception().get()
+                            : ExceptionText.of(thrown);
             // The compact form has no field for the stack, which a dead letter keeps.
             ask(
                     withUsage(

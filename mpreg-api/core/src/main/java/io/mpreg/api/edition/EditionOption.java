@@ -25,8 +25,9 @@ public enum EditionOption {
     TRANSACTIONS(List.of("WARN", "JOIN", "IGNORE"), "WARN", "WARN", "WARN", "JOIN"),
     /**
      * With {@code JOIN}, a function by topic and a shared persistent subscriber handle a guaranteed
-     * message in a transaction with the inbox, as a consumer does. If false, only consumers and
-     * scheduled methods have that.
+     * message in a transaction with the inbox, as a consumer does. A step of a workflow and its
+     * compensation have a transaction and a row. If false, only consumers and scheduled methods
+     * have a transaction.
      */
     DURABLE_TRANSACTIONS(false, false, false, true),
     /**
@@ -123,6 +124,12 @@ public enum EditionOption {
      * If false, it is retried first.
      */
     VALIDATION_ABORTS(false, false, true, true),
+
+    /**
+     * A call whose argument fails the Bean Validation of a function's parameter is refused. If
+     * false, it is a fault.
+     */
+    VALIDATION_REFUSES(false, false, false, true),
 
     /**
      * Placeholders are also expanded in the free text of annotations, such as selectors, groups,

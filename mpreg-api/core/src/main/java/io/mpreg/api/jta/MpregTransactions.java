@@ -14,8 +14,8 @@ import java.lang.annotation.Target;
  * @Inject @MpregTransactions(TransactionMode.IGNORE) MpregClient audit;
  * }</pre>
  *
- * <p>On a consumer method, a function by topic or a shared subscriber it decides whether MPREG
- * begins a transaction around the method.
+ * <p>On a consumer method, a step, a function by topic or a shared subscriber it decides whether
+ * MPREG begins a transaction around the method.
  *
  * @since 0.2
  */

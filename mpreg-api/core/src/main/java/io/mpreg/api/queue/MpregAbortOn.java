@@ -9,6 +9,7 @@ import java.lang.annotation.Target;
 /**
  * Names the exceptions of a consumer, scheduled method or persistent subscriber that are not
  * retried: the message is a dead letter at once. A parameter that fails Bean Validation always is.
+ * For a function they are refusals, which also end a step of a workflow.
  *
  * <pre><code>
  * &#64;MpregConsumer(queue = "labels")

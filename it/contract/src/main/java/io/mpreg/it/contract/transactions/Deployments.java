@@ -19,6 +19,7 @@ final class Deployments {
     static final String JOIN = "mpreg.client.transactions=JOIN";
     static final String OUTBOX = "mpreg.client.outbox=" + DATA_SOURCE;
 
+    private static final String STEPS = "mpreg.client.durable-transactions=true";
     private static final String CONFIGURATION = "META-INF/microprofile-config.properties";
     private static final String PERSISTENCE = "META-INF/persistence.xml";
 
@@ -65,7 +66,9 @@ final class Deployments {
         return withDataSource(ShrinkWrap.create(WebArchive.class, name + ".war"), database)
                 .addPackage(Script.class.getPackage())
                 .addAsResource(new StringAsset(unit), PERSISTENCE)
-                .addAsResource(new StringAsset(String.join("\n", configuration)), CONFIGURATION);
+                .addAsResource(
+                        new StringAsset(STEPS + "\n" + String.join("\n", configuration)),
+                        CONFIGURATION);
     }
 
     private static WebArchive withDataSource(WebArchive war, TestDatabase database) {

@@ -11,8 +11,11 @@ import io.mpreg.api.queue.Delivery;
 import io.mpreg.api.queue.QueueInfo;
 import io.mpreg.api.queue.QueueSettings;
 import io.mpreg.api.queue.QueueSpec;
+import io.mpreg.api.rpc.Command;
+import io.mpreg.api.rpc.RpcRequest;
 import io.mpreg.api.stream.StreamMessage;
 import io.mpreg.api.stream.StreamPosition;
+import io.mpreg.api.workflow.Retry;
 import io.mpreg.it.contract.Node;
 import io.mpreg.it.probe.transactions.Script;
 import java.time.Duration;
@@ -247,6 +250,18 @@ public abstract class TransactionContract extends NodeFixture {
 
         awaitNotes(id, "a", "b", "succeed", "SUCCEEDED booking a");
         assertThat(database.rows(id)).isEqualTo(2);
+    }
+
+    @Test
+    void aStepOfPlainJpaCodeCommitsOnceAlthoughACheckedExceptionEndsItsFirstTry() {
+        PROBE.run("user", id, "persist").assertSucceeded();
+        client.rpc()
+                .submit(RpcRequest.of(Command.of("pay", "saga.pay", id).retry(Retry.attempts(2))));
+
+        eventually(() -> assertThat(database.rows(id + " settled")).isOne());
+        flush(PROBE);
+        assertThat(database.rows(id + " payment")).isOne();
+        awaitSent(id, 1);
     }
 
     @Test

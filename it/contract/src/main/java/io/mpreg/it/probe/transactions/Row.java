@@ -27,6 +27,10 @@ public class Row {
         this.onInsert = onInsert;
     }
 
+    void relabel(String text) {
+        label = text;
+    }
+
     @PostPersist
     void inserted() {
         onInsert.run();

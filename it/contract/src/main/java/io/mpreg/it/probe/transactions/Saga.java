@@ -20,6 +20,8 @@ import jakarta.transaction.Transactional;
 import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * A saga of annotated functions. Its steps and its end are noted at once in the queue that has the
@@ -30,7 +32,10 @@ public class Saga {
 
     private static final String ENDS = "saga-ends";
 
+    private final Set<String> tried = ConcurrentHashMap.newKeySet();
+
     @PersistenceContext EntityManager database;
+    @Inject MpregClient mpreg;
 
     @Inject
     @MpregTransactions(TransactionMode.IGNORE)
@@ -58,6 +63,24 @@ public class Saga {
         database.persist(new Row(id));
         notes.queues().send(id, step);
         return "booking " + step;
+    }
+
+    /**
+     * A step of plain JPA code. Its first try fails after its writes, and its last change is not
+     * flushed.
+     */
+    @MpregFunction("saga.pay")
+    public void pay(String id) throws IOException {
+        database.persist(new Row(id + " payment"));
+        database.flush();
+        mpreg.queues().send(id, "paid");
+        if (tried.add(id)) {
+            throw new IOException(Script.CAUSE);
+        }
+        database.createQuery("SELECT r FROM ProbeRow r WHERE r.label = :label", Row.class)
+                .setParameter("label", id)
+                .getSingleResult()
+                .relabel(id + " settled");
     }
 
     @MpregFunction("saga.undo")

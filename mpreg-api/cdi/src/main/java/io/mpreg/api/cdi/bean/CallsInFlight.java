@@ -173,4 +173,9 @@ public final class CallsInFlight {
         }
         return calls.get();
     }
+
+    /** Returns a method's result, or the value for which it waits if that is a stage. */
+    public @Nullable Object awaited(@Nullable Object result) throws Exception {
+        return result instanceof CompletionStage<?> stage ? valueOf(untilAbandoned(stage)) : result;
+    }
 }

@@ -37,7 +37,10 @@ public record TransactionSettings(
     /** The age at which a server relays another server's outbox rows. */
     static final String TAKEOVER = "mpreg.client.outbox-takeover";
 
-    /** The time that the inbox remembers a processed message. */
+    /**
+     * The time that the inbox remembers a processed message, and that the row of a step outlasts
+     * its workflow.
+     */
     static final String RETENTION = "mpreg.client.inbox-retention";
 
     private static final Duration DEFAULT_TAKEOVER = Duration.ofMinutes(1);

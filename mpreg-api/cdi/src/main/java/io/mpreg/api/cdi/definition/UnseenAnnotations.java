@@ -2,9 +2,11 @@ package io.mpreg.api.cdi.definition;
 
 import io.mpreg.api.lock.MpregElected;
 import io.mpreg.api.lock.MpregLocked;
+import io.mpreg.api.queue.MpregAbortOn;
 import io.mpreg.api.queue.MpregConsumer;
 import io.mpreg.api.rpc.MpregFunction;
 import io.mpreg.api.rpc.MpregProvider;
+import io.mpreg.api.rpc.MpregTouches;
 import io.mpreg.api.schedule.MpregSchedule;
 import io.mpreg.api.topic.MpregSubscribe;
 import jakarta.enterprise.inject.Vetoed;
@@ -46,7 +48,9 @@ public final class UnseenAnnotations {
                     MpregSchedule.class,
                     MpregElected.class,
                     MpregProvider.class,
-                    MpregLocked.class);
+                    MpregLocked.class,
+                    MpregTouches.class,
+                    MpregAbortOn.class);
 
     private static final List<String> SIGNS = KINDS.stream().map(Class::descriptorString).toList();
 

@@ -24,9 +24,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -96,23 +98,42 @@ public final class LockedCalls {
         if (outside && method.leavesThread()) {
             return call.proceed();
         }
-        LockSpec spec = method.spec(call.getParameters(), node.application().settings().dev());
+        return under(method, call.getMethod(), call.getParameters(), call::proceed);
+    }
+
+    /**
+     * Runs work under the lock of a method, if it has one that this thread would take. The work
+     * then calls the method, which shares the lock.
+     */
+    public @Nullable Object ahead(
+            Method member, Supplier<@Nullable Object[]> arguments, Callable<?> work)
+            throws Exception {
+        LockedMethod method = methods.get(member);
+        return method == null || method.leavesThread()
+                ? work.call()
+                : under(method, member, arguments.get(), work);
+    }
+
+    private @Nullable Object under(
+            LockedMethod method, Method member, @Nullable Object[] arguments, Callable<?> work)
+            throws Exception {
+        LockSpec spec = method.spec(arguments, node.application().settings().dev());
         List<Object> ofThread = List.of(Thread.currentThread(), spec.name());
         List<Object> ofTransaction = List.of(this, spec.name());
         Grant grant =
                 Optional.ofNullable(running.get(ofThread))
                         .or(() -> transactions.guard(ofTransaction).map(Grant.class::cast))
                         .filter(Grant::share)
-                        .orElseGet(() -> new Grant(hold(spec, call.getMethod())));
+                        .orElseGet(() -> new Grant(hold(spec, member)));
         boolean outermost = running.putIfAbsent(ofThread, grant) == null;
         try {
             grant.check();
             if (grant.share() && !transactions.addGuard(ofTransaction, grant)) {
                 grant.release();
             }
-            Object result = call.proceed();
+            Object result = work.call();
             return result instanceof CompletionStage<?> stage && grant.share()
-                    ? releaseAfter(stage, grant, call.getMethod().getReturnType())
+                    ? releaseAfter(stage, grant, member.getReturnType())
                     : result;
         } finally {
             if (outermost) {

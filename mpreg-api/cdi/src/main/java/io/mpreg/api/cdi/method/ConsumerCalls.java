@@ -98,9 +98,7 @@ record ConsumerCalls(
     }
 
     private void callAndWait(Delivery<Object> delivery) throws Exception {
-        if (call(arguments(delivery)) instanceof CompletionStage<?> stage) {
-            running.valueOf(running.untilAbandoned(stage));
-        }
+        running.awaited(call(arguments(delivery)));
     }
 
     /** Calls the method, and waits for a future that it returns unless that is a stage. */

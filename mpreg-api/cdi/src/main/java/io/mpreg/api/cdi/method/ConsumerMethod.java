@@ -101,12 +101,13 @@ record ConsumerMethod(
             }
             SubscriptionOptions options = found.read(SubscriptionOptions.class);
             if (found.has(MpregAbortOn.class)
+                    && !found.has(MpregFunction.class)
                     && (options == null || !options.persistent())
                     && !scheduled) {
                 problems.add(
                         MpregAbortOn.class,
                         method,
-                        "only a @MpregConsumer, a @MpregSchedule or a persistent subscriber takes it; remove it. A function by topic makes a dead letter at once by throwing an MpregRefusalException or an @ApplicationException");
+                        "only a @MpregConsumer, a @MpregSchedule, a function or a persistent subscriber takes it; remove it");
             }
             if (found.has(MpregStream.class)) {
                 problems.add(

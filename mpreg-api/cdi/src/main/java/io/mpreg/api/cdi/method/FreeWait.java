@@ -2,44 +2,46 @@ package io.mpreg.api.cdi.method;
 
 import io.mpreg.api.rpc.RpcContext;
 import io.mpreg.api.spi.WaitingCall;
+import io.mpreg.client.ClientThreads;
 import java.time.Duration;
-import java.util.function.BooleanSupplier;
-import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
-/** A wait before the body of a function, which costs none of its time. Confined to one thread. */
-final class FreeWait {
+/**
+ * A wait before the body of a function, which costs none of its time.
+ *
+ * <p><b>Threads.</b> A timer renews the time of the call while its thread waits.
+ */
+final class FreeWait implements AutoCloseable {
+
+    private static final long MIN_PERIOD_MS = 5;
+
     private final RpcContext call;
-    private final Duration renewBelow;
-    private boolean waited;
+    private final ClientThreads threads;
+    private final long wholeMs;
+    private final long since;
 
-    private FreeWait(RpcContext call) {
+    /** Null once the wait has ended. Guarded by this. */
+    private @Nullable Runnable cancelTimer;
+
+    /** Begins the wait. */
+    FreeWait(RpcContext call, ClientThreads threads) {
         this.call = call;
-        this.renewBelow = Duration.ofMillis(call.timeLeft().toMillis() * 2 / 3);
+        this.threads = threads;
+        this.wholeMs = call.timeLeft().toMillis();
+        this.since = threads.millis();
+        renewLater();
     }
 
-    /**
-     * Returns the result of a wait.
-     *
-     * @param wait asks its argument again and again whether to give up, but only if it has to wait
-     */
-    static <T> T of(RpcContext call, BooleanSupplier givesUp, Function<BooleanSupplier, T> wait) {
-        FreeWait free = new FreeWait(call);
-        T result =
-                wait.apply(
-                        () -> {
-                            free.goesOn();
-                            return givesUp.getAsBoolean();
-                        });
-        if (free.waited) {
-            free.renew();
-        }
-        return result;
+    private synchronized void renewLater() {
+        cancelTimer =
+                threads.after(
+                        Duration.ofMillis(Math.max(MIN_PERIOD_MS, wholeMs / 3)), this::goesOn);
     }
 
-    private void goesOn() {
-        waited = true;
-        if (call.timeLeft().compareTo(renewBelow) < 0) {
+    private synchronized void goesOn() {
+        if (cancelTimer != null && !call.isCancelled()) {
             renew();
+            renewLater();
         }
     }
 
@@ -47,5 +49,21 @@ final class FreeWait {
         if (call instanceof WaitingCall waiting) {
             waiting.renew();
         }
+    }
+
+    /** Ends the wait. One of less than a hundredth of the call's time is not worth a message. */
+    synchronized void end() {
+        if (cancelTimer != null) {
+            cancelTimer.run();
+            cancelTimer = null;
+            if (threads.millis() - since > wholeMs / 100) {
+                renew();
+            }
+        }
+    }
+
+    @Override
+    public void close() {
+        end();
     }
 }

@@ -28,7 +28,12 @@ import io.mpreg.client.FailureRule;
 import io.mpreg.client.Receiver;
 import io.mpreg.concurrent.Futures;
 import io.mpreg.wire.rpc.CallDenial;
+import io.mpreg.wire.rpc.CallRefusal;
 import io.mpreg.wire.rpc.CallScope;
+import io.mpreg.wire.rpc.ReportedFailure;
+import io.mpreg.wire.rpc.StepHandler;
+import io.mpreg.wire.rpc.StepTry;
+import io.mpreg.wire.rpc.ThrownFailures;
 import io.mpreg.wire.rpc.TriggeredCalls;
 import java.util.Map;
 import java.util.Optional;
@@ -41,12 +46,12 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The calls of one function method. One that a guaranteed publication has caused runs as that of a
- * consumer does.
+ * The calls of one function method. A step, and a call that a guaranteed publication has caused,
+ * run as the call of a consumer does.
  *
  * <p><b>Threads.</b> Thread-safe.
  */
-final class FunctionCalls implements FunctionHandler {
+final class FunctionCalls {
     private final FunctionMethod method;
     private final String name;
     private final BeanInvoker invoker;
@@ -56,6 +61,13 @@ final class FunctionCalls implements FunctionHandler {
     private final ArgumentBinder arguments;
     private final FailureRule rule;
     private final boolean retries;
+    private final Edition edition;
+    private final StepCalls steps;
+
+    /** The exception that the node gets in place of a failure; null for the failure itself. */
+    private interface Report {
+        @Nullable Exception of(Throwable failure);
+    }
 
     FunctionCalls(
             FunctionMethod method,
@@ -70,7 +82,8 @@ final class FunctionCalls implements FunctionHandler {
         this.node = node;
         this.receiver = receiver;
         this.arguments = new ArgumentBinder(name, method.signature());
-        Edition edition = node.application().settings().edition();
+        this.steps = new StepCalls(method, running, node.application());
+        this.edition = node.application().settings().edition();
         this.rule =
                 new FailureRule(
                         receiver,
@@ -81,37 +94,56 @@ final class FunctionCalls implements FunctionHandler {
         this.retries = edition.has(EditionOption.LONG_RETRIES);
     }
 
-    @Override
-    public @Nullable Object invoke(RpcContext context) throws Exception {
+    /** Returns the handler to register. In an older edition, a step is a call like any other. */
+    FunctionHandler handler() {
+        FunctionHandler calls = context -> invoke(context, Optional.empty());
+        return edition.has(EditionOption.DURABLE_TRANSACTIONS)
+                        || method.asStep().touches().isPresent()
+                ? StepHandler.of(calls, terms -> context -> invoke(context, Optional.of(terms)))
+                : calls;
+    }
+
+    private @Nullable Object invoke(RpcContext context, Optional<StepTry> terms) throws Exception {
         Optional<Ulid> message = TriggeredCalls.message(context.requestId(), name);
+        // Release 0.4.0 has stored the calls of messages as workflows. The inbox knows those.
+        Optional<StepTry> step = terms.filter(given -> message.isEmpty() || given.isInquiry());
+        Report report =
+                failure ->
+                        step.isPresent()
+                                ? reportedOfStep(context, failure)
+                                : reported(message, failure);
         if (running.isStarting()) {
             HeldCall.await(invoker.hold(), context, () -> node.client().rpc());
         }
         if (!running.enter()) {
-            throw stopping();
+            throw step.isPresent()
+                    ? CallRefusal.of(ThrownFailures.message(stopping()))
+                    : stopping();
         }
         boolean later = false;
         receiver.callBegins();
         try {
             Identity caller = method.guard().admit(context, node.callers());
-            boolean transacts = message.isPresent() && method.transaction().applies();
             Object result =
                     CurrentCall.with(
                             context,
-                            () ->
-                                    transacts
-                                            ? callInTransaction(
-                                                    context, caller, message.orElseThrow())
-                                            : call(context, caller));
+                            () -> {
+                                if (step.isPresent()) {
+                                    return step(context, caller, step.get());
+                                }
+                                return message.isPresent() && method.transaction().applies()
+                                        ? callInTransaction(context, caller, message.get())
+                                        : call(context, caller);
+                            });
             if (result instanceof CompletionStage<?> stage) {
                 later = true;
                 return running.untilAbandoned(stage)
-                        .handle((answer, failure) -> ended(message, answer, failure));
+                        .handle((answer, failure) -> ended(report, answer, failure));
             }
             receiver.worked();
             return result;
         } catch (Exception | Error e) {
-            Exception reported = reported(message, e);
+            Exception reported = report.of(e);
             if (reported != null) {
                 throw reported;
             }
@@ -130,14 +162,36 @@ final class FunctionCalls implements FunctionHandler {
                 "the application that provides " + name + " is stopping");
     }
 
-    /** Calls the method, and waits for a future that it returns unless that is a stage. */
+    private @Nullable Object step(RpcContext context, Identity caller, StepTry terms)
+            throws Exception {
+        Callable<?> work =
+                () -> steps.run(context, terms, () -> arguments.bind(context), () -> call(context));
+        return method.guard().call(caller, node.callers(), () -> invoker.inContext(work));
+    }
+
     private @Nullable Object call(RpcContext context, Identity caller) throws Exception {
-        Object result =
-                method.guard()
-                        .call(caller, node.callers(), () -> invoker.call(arguments.bind(context)));
-        return result instanceof Future<?> future && !(result instanceof CompletionStage)
-                ? running.valueOf(future)
-                : result;
+        return method.guard().call(caller, node.callers(), () -> call(context));
+    }
+
+    /** Calls the method, and waits for a future that it returns unless that is a stage. */
+    private @Nullable Object call(RpcContext context) throws Exception {
+        @Nullable Object[] values = arguments.bind(context);
+        try {
+            Object result = invoker.call(values);
+            return result instanceof Future<?> future && !(result instanceof CompletionStage)
+                    ? running.valueOf(future)
+                    : result;
+        } catch (Exception | Error e) {
+            throwIfRefusal(e);
+            throw e;
+        }
+    }
+
+    private void throwIfRefusal(Throwable failure) {
+        Optional<ReportedFailure> refusal = method.refusals().refusal(failure, edition);
+        if (refusal.isPresent() && !running.isStopping()) {
+            throw refusal.get();
+        }
     }
 
     /** Returns the result that is left for the node to publish; null if the outbox has it. */
@@ -147,22 +201,16 @@ final class FunctionCalls implements FunctionHandler {
         AtomicReference<@Nullable Object> left = new AtomicReference<>();
         Callable<Boolean> body =
                 () -> {
-                    Object result = call(context, caller);
-                    Object value =
-                            result instanceof CompletionStage<?> stage
-                                    ? running.valueOf(running.untilAbandoned(stage))
-                                    : result;
+                    Object value = running.awaited(call(context, caller));
                     left.set(value == null || publishAtCommit(context, value) ? null : value);
                     return true;
                 };
         ConsumerTransaction transaction = method.transaction();
-        try (InboxShare.Place place =
-                FreeWait.of(
-                        context,
-                        running::isStopping,
-                        givesUp ->
-                                transaction.awaitPlace(
-                                        method.annotation().concurrency(), givesUp))) {
+        try (FreeWait wait = new FreeWait(context, node.application().threads());
+                InboxShare.Place place =
+                        transaction.awaitPlace(
+                                method.annotation().concurrency(), running::isStopping)) {
+            wait.end();
             if (running.isStopping()) {
                 throw stopping();
             }
@@ -198,13 +246,14 @@ final class FunctionCalls implements FunctionHandler {
     }
 
     private @Nullable Object ended(
-            Optional<Ulid> message, @Nullable Object value, @Nullable Throwable failure) {
+            Report report, @Nullable Object value, @Nullable Throwable failure) {
         try {
             if (failure == null) {
                 receiver.worked();
                 return value;
             }
-            Exception reported = reported(message, failure);
+            throwIfRefusal(Futures.unwrap(failure));
+            Exception reported = report.of(failure);
             throw failure instanceof CompletionException wrapped && reported == null
                     ? wrapped
                     : new CompletionException(reported == null ? failure : reported);
@@ -213,9 +262,38 @@ final class FunctionCalls implements FunctionHandler {
         }
     }
 
-    /**
-     * Returns the exception that the node gets in place of a failure; null for the failure itself.
+    private @Nullable Exception reportedOfStep(RpcContext context, Throwable failure) {
+        Throwable cause = Futures.unwrap(failure);
+        if (CallRefusal.is(cause) || CallDenial.is(cause)) {
+            return null;
+        }
+        if (cause instanceof ReportedFailure) {
+            receiver.worked();
+            return null;
+        }
+        Ulid id = new Ulid(context.requestId().hashCode(), context.command().hashCode());
+        boolean free = rule.judge(id, cause).isPresent();
+        if (BeforeBody.of(cause, method.signature().method()).isPresent()) {
+            return CallRefusal.of("'" + name + "' has not run: " + RootCause.describe(cause));
+        }
+        if (running.isStopping()) {
+            return lost("has stopped during the call", failure);
+        }
+        return free ? lost("cannot run it now", failure) : withRootCause(cause);
+    }
+
+    /*
+     * The wrapper shows the root cause, such as that of a failed commit. It also keeps the node from
+     * taking the lost provider of a nested call for this one.
      */
+    private static @Nullable Exception withRootCause(Throwable cause) {
+        boolean wraps =
+                cause instanceof MpregException typed
+                        ? typed.code() == ErrorCode.PROVIDER_UNREACHABLE
+                        : RootCause.chain(cause).size() > 1;
+        return wraps ? new ExecutionException(RootCause.describe(cause), cause) : null;
+    }
+
     private @Nullable Exception reported(Optional<Ulid> message, Throwable failure) {
         Throwable cause = Futures.unwrap(failure);
         if (running.isStopping() && !CallDenial.is(failure)) {
@@ -228,13 +306,7 @@ final class FunctionCalls implements FunctionHandler {
             if (rule.judge(message.get(), cause).isPresent()) {
                 return lost("cannot run it now", failure);
             }
-            // The wrapper shows the root cause, such as that of a failed commit. It also keeps the
-            // node from taking the lost provider of a nested call for this one.
-            boolean wraps =
-                    cause instanceof MpregException typed
-                            ? typed.code() == ErrorCode.PROVIDER_UNREACHABLE
-                            : RootCause.chain(cause).size() > 1;
-            return wraps ? new ExecutionException(RootCause.describe(cause), cause) : null;
+            return withRootCause(cause);
         }
         receiver.failed(cause);
         if (message.isPresent() && BeforeBody.of(cause, method.signature().method()).isPresent()) {

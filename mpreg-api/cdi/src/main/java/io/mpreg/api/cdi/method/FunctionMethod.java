@@ -7,13 +7,16 @@ import io.mpreg.api.cdi.bean.BeanMethod;
 import io.mpreg.api.cdi.bean.CallsInFlight;
 import io.mpreg.api.cdi.definition.DefinitionErrors;
 import io.mpreg.api.cdi.definition.MethodSignature;
+import io.mpreg.api.cdi.lock.LockedCalls;
 import io.mpreg.api.cdi.node.NodeTracker;
 import io.mpreg.api.cdi.node.TrackedRegistration;
 import io.mpreg.api.cdi.security.MethodGuard;
 import io.mpreg.api.cdi.transaction.ApplicationTransactions;
 import io.mpreg.api.cdi.transaction.ConsumerTransaction;
+import io.mpreg.api.rpc.FunctionHandler;
 import io.mpreg.api.rpc.FunctionSpec;
 import io.mpreg.api.rpc.MpregFunction;
+import io.mpreg.api.rpc.MpregTouches;
 import io.mpreg.client.Receiver;
 import io.mpreg.wire.DurationText;
 import io.mpreg.wire.name.TopicGrammar;
@@ -29,7 +32,9 @@ record FunctionMethod(
         MethodGuard guard,
         MethodSignature signature,
         MpregFunction annotation,
-        ConsumerTransaction transaction)
+        ConsumerTransaction transaction,
+        FinalFailures refusals,
+        StepCalls.Declared asStep)
         implements ServedMethod {
     private static final System.Logger LOG = System.getLogger(FunctionMethod.class.getName());
 
@@ -38,10 +43,21 @@ record FunctionMethod(
 
     /** Validates a method and returns its function, if it is one. */
     static Optional<ServedMethod> of(
-            BeanMethod found, ApplicationTransactions transactions, DefinitionErrors problems) {
+            BeanMethod found,
+            ApplicationTransactions transactions,
+            LockedCalls locks,
+            DefinitionErrors problems) {
         Method method = found.method();
         MpregFunction function = found.read(MpregFunction.class);
+        Optional<MpregTouches.Scope> touches =
+                Optional.ofNullable(found.read(MpregTouches.class)).map(MpregTouches::value);
         if (function == null) {
+            if (touches.isPresent()) {
+                problems.add(
+                        MpregTouches.class,
+                        method,
+                        "the method is no function; add @MpregFunction, or remove it");
+            }
             return Optional.empty();
         }
         problems.check(MpregFunction.class, method, () -> checkFunction(function));
@@ -66,7 +82,9 @@ record FunctionMethod(
                                                 transactions,
                                                 found.bean(),
                                                 found.type(),
-                                                found.annotated())));
+                                                found.annotated()),
+                                        FinalFailures.of(found),
+                                        new StepCalls.Declared(touches, locks)));
     }
 
     private static void checkFunction(MpregFunction function) {
@@ -121,7 +139,7 @@ record FunctionMethod(
             BeanInvoker invoker, CallsInFlight running, NodeTracker node, Receiver receiver) {
         receiver.maxRunTime(node.application().settings().maxRunTime());
         FunctionSpec spec = spec(node.application().settings().dev());
-        FunctionCalls calls = new FunctionCalls(this, invoker, running, node, receiver);
+        FunctionHandler calls = new FunctionCalls(this, invoker, running, node, receiver).handler();
         return new TrackedRegistration<>(
                 "function "
                         + annotation.value()

@@ -5,6 +5,7 @@ import io.mpreg.api.cdi.bean.BeanMethod;
 import io.mpreg.api.cdi.bean.StartGate;
 import io.mpreg.api.cdi.definition.DefinitionErrors;
 import io.mpreg.api.cdi.lock.LeaderMethods;
+import io.mpreg.api.cdi.lock.LockedCalls;
 import io.mpreg.api.cdi.node.NodeTracker;
 import io.mpreg.api.cdi.node.TrackedRegistration;
 import io.mpreg.api.cdi.security.MethodGuard;
@@ -42,6 +43,7 @@ public final class ServedMethods {
 
     private final ApplicationTransactions transactions;
     private final ObservedCalls observed;
+    private final LockedCalls locked;
     private final List<ServedMethod> found = new ArrayList<>();
     private final List<TopicObserver> observers = new ArrayList<>();
     private final DefinitionErrors problems = new DefinitionErrors();
@@ -52,7 +54,9 @@ public final class ServedMethods {
     private final RunningMethods untilStop = new RunningMethods();
     private final List<TrackedRegistration<?>> bound = new ArrayList<>();
 
-    public ServedMethods(ApplicationTransactions transactions, ObservedCalls observed) {
+    public ServedMethods(
+            ApplicationTransactions transactions, ObservedCalls observed, LockedCalls locked) {
+        this.locked = locked;
         this.observed = observed;
         this.transactions = transactions;
         this.schedules = new ScheduledMethods(queues, transactions, observed);
@@ -69,7 +73,7 @@ public final class ServedMethods {
                         .toList();
         leaders.inspect(methods, problems);
         for (BeanMethod one : methods) {
-            FunctionMethod.of(one, transactions, problems).ifPresent(found::add);
+            FunctionMethod.of(one, transactions, locked, problems).ifPresent(found::add);
             DeclaredSelector.check(one, problems);
             SubscriberMethod.of(one, transactions, observed, problems).ifPresent(found::add);
             ConsumerMethod.of(one, queues, transactions, observed, problems).ifPresent(found::add);

@@ -123,21 +123,25 @@ public final class ConsumerTransaction {
      * Waits until the consumers' share of the connection pool has room for a call with an inbox.
      */
     public InboxShare.Place awaitPlace(int concurrency, BooleanSupplier stopping) {
+        return awaitPlace(calls, concurrency, stopping);
+    }
+
+    InboxShare.Place awaitPlace(InboxShare.Calls of, int concurrency, BooleanSupplier stopping) {
         ConnectionPool pool = isJoining() && apart.isEmpty() ? pool().orElse(null) : null;
         if (pool == null) {
             return InboxShare.Place.NONE;
         }
-        int limit = InboxShare.limit(pool.size());
+        int limit = of.limit(pool.size());
         if (concurrency > limit && !limitIsKnown.getAndSet(true)) {
             LOG.log(
                     System.Logger.Level.WARNING,
-                    "{0} has a concurrency of {1}, but runs at most {2} calls at once: each holds a connection for the inbox, and consumers get half of the pool of {3}. Enlarge the pool, or use @MpregTransactions(IGNORE) if the method needs no database",
+                    "{0} has a concurrency of {1}, but runs at most {2} calls at once: each holds a connection for the inbox, and consumers get half of the pool of {3}, and steps a quarter. Enlarge the pool, or use @MpregTransactions(IGNORE) if the method needs no database",
                     name,
                     concurrency,
                     limit,
                     pool.size());
         }
-        return InboxShare.of(pool.identity()).await(calls, pool.size(), stopping);
+        return InboxShare.of(pool.identity()).await(of, pool.size(), stopping);
     }
 
     private Optional<ConnectionPool> pool() {
@@ -227,8 +231,27 @@ public final class ConsumerTransaction {
         return possible;
     }
 
-    /** Returns whether it has called the work, which says whether to commit. */
+    /** Returns the transactions of the method's calls as a step. */
+    public StepTransaction ofSteps() {
+        return new StepTransaction(this, transactions, member);
+    }
+
     private boolean transact(InboxKey key, Duration timeout, Callable<Boolean> work)
+            throws Exception {
+        return transact(timeout, () -> claim(key), work, () -> hasClaim(key));
+    }
+
+    /**
+     * Returns whether it has called the work, which says whether to commit.
+     *
+     * @param begins says within the transaction whether the work is still to be done
+     * @param intact has the last word before the commit
+     */
+    boolean transact(
+            Duration timeout,
+            BooleanSupplier begins,
+            Callable<Boolean> work,
+            BooleanSupplier intact)
             throws Exception {
         AtomicBoolean called = new AtomicBoolean();
         try {
@@ -236,10 +259,10 @@ public final class ConsumerTransaction {
                     .transact(
                             timeout,
                             () -> {
-                                called.set(claim(key));
+                                called.set(begins.getAsBoolean());
                                 return called.get() && work.call();
                             },
-                            () -> hasClaim(key));
+                            intact);
             return called.get();
         } catch (Exception e) {
             if (called.get()) {

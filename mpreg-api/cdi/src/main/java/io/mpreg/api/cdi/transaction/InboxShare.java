@@ -15,6 +15,9 @@ import java.util.function.BooleanSupplier;
  * connection from its start, even if it runs no SQL. Together they get half of the pool. A method
  * without a running call may go up to three quarters, so that a busy one does not hold it up.
  *
+ * <p>Steps often wait for other systems, so they get a quarter, and first calls up to half. They
+ * count against the consumers' half, but leave the consumers at least a quarter.
+ *
  * <p><b>Threads.</b> Thread-safe. Applications that share the API classes and a pool share its
  * part.
  */
@@ -37,6 +40,20 @@ public final class InboxShare {
     /** The calls of one method. */
     static final class Calls {
         private final AtomicInteger running = new AtomicInteger();
+        private final boolean ofSteps;
+
+        Calls() {
+            this(false);
+        }
+
+        Calls(boolean ofSteps) {
+            this.ofSteps = ofSteps;
+        }
+
+        /** Returns the number of calls that the method can make at once. */
+        int limit(int poolSize) {
+            return Math.max(1, poolSize / (ofSteps ? 4 : 2));
+        }
     }
 
     private static final class Waiter {
@@ -52,6 +69,7 @@ public final class InboxShare {
     private final Deque<Waiter> waiting = new ArrayDeque<>();
     private int poolSize;
     private int taken;
+    private int takenBySteps;
 
     InboxShare() {}
 
@@ -60,11 +78,6 @@ public final class InboxShare {
         synchronized (BY_POOL) {
             return BY_POOL.computeIfAbsent(pool, any -> new InboxShare());
         }
-    }
-
-    /** Returns the number of calls that one method can make at once. */
-    static int limit(int poolSize) {
-        return Math.max(1, poolSize / 2);
     }
 
     /**
@@ -100,17 +113,26 @@ public final class InboxShare {
 
     private synchronized void leave(Calls method) {
         taken--;
+        takenBySteps -= method.ofSteps ? 1 : 0;
         method.running.decrementAndGet();
         admit();
+    }
+
+    private boolean hasRoom(Calls method) {
+        boolean first = method.running.get() == 0;
+        return method.ofSteps
+                ? takenBySteps < method.limit(poolSize) || (first && takenBySteps < poolSize / 2)
+                : first || taken < method.limit(poolSize) || taken - takenBySteps < poolSize / 4;
     }
 
     private void admit() {
         int forFirstCalls = Math.max(1, poolSize * 3 / 4);
         for (Iterator<Waiter> all = waiting.iterator(); all.hasNext() && taken < forFirstCalls; ) {
             Waiter next = all.next();
-            if (taken < limit(poolSize) || next.method.running.get() == 0) {
+            if (hasRoom(next.method)) {
                 all.remove();
                 taken++;
+                takenBySteps += next.method.ofSteps ? 1 : 0;
                 next.method.running.incrementAndGet();
                 next.admitted.countDown();
             }

@@ -65,6 +65,25 @@ class InboxShareTest {
     }
 
     @Test
+    void slowStepsLeaveAQuarterToConsumers() {
+        assertThat(
+                        Stream.generate(() -> new InboxShare.Calls(true))
+                                .limit(4)
+                                .map(method -> takeAll(method).size()))
+                .containsExactly(2, 1, 1, 0);
+        assertThat(takeAll(new InboxShare.Calls())).hasSize(2);
+    }
+
+    @Test
+    void aBusyConsumerLeavesAQuarterToSteps() {
+        takeAll(new InboxShare.Calls());
+        InboxShare.Calls step = new InboxShare.Calls(true);
+        takeAll(step).forEach(InboxShare.Place::close);
+
+        assertThat(takeAll(step)).hasSize(2);
+    }
+
+    @Test
     void aPoolOfOneStillServesACall() {
         assertThat(share.await(new InboxShare.Calls(), 1, () -> true))
                 .isNotEqualTo(InboxShare.Place.NONE);

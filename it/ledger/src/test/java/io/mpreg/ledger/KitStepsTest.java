@@ -1,0 +1,391 @@
+package io.mpreg.ledger;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.agroal.api.AgroalDataSource;
+import io.mpreg.api.MpregClient;
+import io.mpreg.api.MpregRefusalException;
+import io.mpreg.api.codec.Codecs;
+import io.mpreg.api.lock.FencedLock;
+import io.mpreg.api.lock.MpregLocked;
+import io.mpreg.api.queue.MpregAbortOn;
+import io.mpreg.api.rpc.Command;
+import io.mpreg.api.rpc.CommandOutcome;
+import io.mpreg.api.rpc.MpregFunction;
+import io.mpreg.api.rpc.MpregTouches;
+import io.mpreg.api.rpc.RpcClient;
+import io.mpreg.api.rpc.RpcRequest;
+import io.mpreg.api.rpc.RpcResult;
+import io.mpreg.api.transaction.DeferredOperation;
+import io.mpreg.api.transaction.DeferredOperations;
+import io.mpreg.api.workflow.Retry;
+import io.mpreg.api.workflow.WorkflowState;
+import io.mpreg.api.workflow.WorkflowStatus;
+import io.mpreg.bench.server.DatabaseServer;
+import io.mpreg.test.TestCluster;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.enterprise.inject.Produces;
+import jakarta.inject.Inject;
+import jakarta.inject.Named;
+import jakarta.inject.Singleton;
+import jakarta.transaction.Transactional;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
+import javax.sql.DataSource;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Steps with an outbox in PostgreSQL. None of them is idempotent or has {@code @Transactional}. */
+@Tag("external")
+class KitStepsTest {
+
+    private static final Duration SOON = Duration.ofSeconds(20);
+    private static final Command PAY = Command.of("pay", "pay", "c1");
+
+    private static DatabaseServer database;
+    private static Tables tables;
+    private static AgroalDataSource pool;
+    private static final AtomicReference<KitStepsTest> CURRENT = new AtomicReference<>();
+
+    private final AtomicInteger tries = new AtomicInteger();
+    private final CompletableFuture<String> thaw = new CompletableFuture<>();
+    private volatile Ending ending = number -> "receipt " + number;
+    private TestCluster cluster;
+
+    /** The rest of a try, after its insert and its send. */
+    private interface Ending {
+        String of(int number) throws Exception;
+    }
+
+    @ApplicationScoped
+    static class Claims {
+        @Inject MpregClient mpreg;
+
+        @Produces
+        @Singleton
+        @Named("jdbc/claims")
+        static DataSource database() {
+            return pool;
+        }
+
+        @MpregFunction("pay")
+        @MpregAbortOn({IllegalArgumentException.class, SQLException.class})
+        public String pay(String claim) throws Exception {
+            KitStepsTest test = CURRENT.get();
+            int number = test.tries.incrementAndGet();
+            execute("INSERT INTO payments VALUES (" + number + ")");
+            mpreg.queues().send("letters", claim);
+            return test.ending.of(number);
+        }
+
+        @MpregFunction("book")
+        @MpregTouches(MpregTouches.Scope.DATABASE)
+        public String book(String claim) throws Exception {
+            return pay(claim);
+        }
+
+        @MpregFunction("reserve")
+        @MpregLocked("reserves")
+        public String reserve(String claim) throws Exception {
+            return pay(claim);
+        }
+
+        @Transactional
+        void remind() {
+            mpreg.queues().send("reminders", 1);
+        }
+
+        @MpregFunction("decline")
+        public void decline() {
+            throw new MpregRefusalException("declined", "no cover");
+        }
+    }
+
+    private static void execute(String sql) throws SQLException {
+        try (Connection connection = pool.getConnection();
+                Statement statement = connection.createStatement()) {
+            statement.execute(sql);
+        }
+    }
+
+    @BeforeAll
+    static void startDatabase() throws Exception {
+        database =
+                DatabaseServer.start(
+                        "postgresql", Path.of("../..").toAbsolutePath(), KitLedgerTest.freePort());
+        tables = new Tables(database.database());
+        pool = KitSite.pool(database.database());
+    }
+
+    @AfterAll
+    static void stopDatabase() throws Exception {
+        pool.close();
+        tables.close();
+        database.close();
+    }
+
+    @BeforeEach
+    void clear() throws SQLException {
+        CURRENT.set(this);
+        tables.execute("DROP TABLE IF EXISTS payments, MPREG_STEP");
+        tables.execute("CREATE TABLE payments (try INT UNIQUE DEFERRABLE INITIALLY DEFERRED)");
+    }
+
+    @AfterEach
+    void stop() {
+        thaw.complete("");
+        cluster.close();
+    }
+
+    private void start(int nodes, String edition) {
+        Map<String, String> keys = new HashMap<>(Site.applicationKeys(edition, "jdbc/claims"));
+        keys.put("mpreg.transport.max-payload", "1MiB");
+        cluster = TestCluster.start(nodes, keys, Claims.class);
+    }
+
+    private RpcClient rpc() {
+        return cluster.client().rpc();
+    }
+
+    private void submit(Command... steps) {
+        rpc().submit(RpcRequest.inOrder(steps).requestId("claim"));
+        cluster.advance(SOON);
+    }
+
+    private RpcResult result() {
+        return rpc().result("claim").orElseThrow(() -> new AssertionError(rpc().status("claim")));
+    }
+
+    private WorkflowStatus.Call call() {
+        return rpc().status("claim").orElseThrow().step("pay").call();
+    }
+
+    private void assertPaid(int times) throws SQLException {
+        assertThat(tables.count("payments")).isEqualTo(times);
+        assertThat(
+                        cluster.client()
+                                .queues()
+                                .info("letters")
+                                .map(queue -> queue.stats().sent())
+                                .orElse(0L))
+                .isEqualTo(times);
+    }
+
+    private static String fail(Exception failure) throws Exception {
+        throw failure;
+    }
+
+    private static Command retried(Command step) {
+        return step.retry(Retry.attempts(5));
+    }
+
+    /** Returns the start of the workflow as an outbox row has it. */
+    private DeferredOperation row(Command step) {
+        return new DeferredOperations(
+                        Codecs.plain(), InstantSource.fixed(cluster.now()).withZone(ZoneOffset.UTC))
+                .call(RpcRequest.of(step).requestId("claim"));
+    }
+
+    private void relay(DeferredOperation row) {
+        assertThat(cluster.client().transactions().deliver(List.of(row))).isEmpty();
+        cluster.advance(SOON);
+    }
+
+    private void loseTheNode() {
+        cluster.close();
+        start(1, "0.5");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0.5, 1", "0.4, 3"})
+    void aCheckedExceptionRollsBackRowsAndSendsByEdition(String edition, int payments)
+            throws SQLException {
+        ending = number -> number < 3 ? fail(new IOException()) : "receipt";
+        start(1, edition);
+        submit(retried(PAY));
+
+        assertThat(result().state()).isEqualTo(WorkflowState.SUCCEEDED);
+        assertPaid(payments);
+    }
+
+    @Test
+    void aCompensationIsRepeatedAfterARefusalAndNeedsNoValue() throws SQLException {
+        ending = number -> number == 1 ? fail(new IllegalArgumentException()) : "x".repeat(2 << 20);
+        start(1, "0.5");
+        submit(
+                Command.of("first", "mpreg.echo", 1).compensate("pay", "c1"),
+                Command.of("last", "decline"));
+
+        assertThat(result().state()).isEqualTo(WorkflowState.COMPENSATED);
+        assertPaid(1);
+    }
+
+    @Test
+    void aSecondCopyOfARunReportsItsRowsButANewRunPays() throws SQLException {
+        start(1, "0.5");
+        DeferredOperation row = row(PAY);
+        relay(row);
+        loseTheNode();
+        cluster.advance(SOON);
+        relay(row);
+
+        assertThat(result().result("pay").as(String.class)).isEqualTo("receipt 1");
+        assertThat(tries).hasValue(1);
+
+        loseTheNode();
+        relay(row(PAY));
+        assertThat(tables.count("payments")).isEqualTo(2);
+    }
+
+    @Test
+    void onlyTheFinalRefusalIsStored() throws SQLException {
+        ending = number -> fail(new NumberFormatException("refusal " + number));
+        start(1, "0.5");
+        DeferredOperation row =
+                row(PAY.retry(Retry.attempts(3).on(IllegalArgumentException.class)));
+        relay(row);
+        loseTheNode();
+        relay(row);
+
+        assertThat(result().outcomes().get("pay").error().orElseThrow())
+                .returns(true, CommandOutcome.Error::refusal)
+                .returns("refusal 3", CommandOutcome.Error::message);
+        assertThat(tries).hasValue(3);
+        assertPaid(0);
+    }
+
+    @Test
+    void aFailedCommitIsNoRefusal() throws SQLException {
+        tables.execute("INSERT INTO payments VALUES (1)");
+        start(1, "0.5");
+        submit(retried(PAY));
+
+        assertThat(result().result("pay").as(String.class)).isEqualTo("receipt 2");
+    }
+
+    @Test
+    void aValueThatTheNodeCannotTakeIsRolledBack() throws SQLException {
+        ending = number -> "x".repeat(2 << 20);
+        start(1, "0.5");
+        submit(PAY);
+
+        assertThat(call().error().orElseThrow()).contains("was rolled back", "return less");
+        assertPaid(0);
+    }
+
+    @Test
+    void aValueThatItsRowCannotTakeIsRolledBack() throws SQLException {
+        ending = number -> "x".repeat(2000);
+        start(1, "0.5");
+        rpc().submit(RpcRequest.of(Command.of("other", "decline")));
+        cluster.advance(SOON);
+        tables.execute(
+                "ALTER TABLE MPREG_STEP ADD CONSTRAINT narrow CHECK (LENGTH(OUTCOME) < 1000)");
+        submit(PAY);
+
+        assertThat(call().error().orElseThrow()).contains("narrow");
+        assertPaid(0);
+    }
+
+    /** Leaves the first try frozen on the last of three nodes, and cuts that node off. */
+    private void freezeAFirstTry(Command step) {
+        start(3, "0.5");
+        cluster.nodes().get(0).restartWith();
+        cluster.nodes().get(1).restartWith();
+        cluster.advance(SOON);
+        submit(step);
+        assertThat(tries).hasValue(1);
+        cluster.nodes().get(1).restartWith(Claims.class);
+        cluster.nodes().get(2).isolate();
+        cluster.advance(Duration.ofMinutes(2));
+    }
+
+    private void thaw() {
+        thaw.complete("late");
+        cluster.heal();
+        cluster.advance(SOON);
+    }
+
+    @Test
+    void aLateTryLosesAgainstTheRow() throws SQLException {
+        ending = number -> number == 1 ? thaw.join() : "receipt";
+        freezeAFirstTry(retried(PAY));
+        assertThat(result().state()).isEqualTo(WorkflowState.SUCCEEDED);
+        thaw();
+
+        assertPaid(1);
+    }
+
+    @Test
+    void waitingForTheLockCostsNoTryAndNoConnection() throws SQLException {
+        start(1, "0.5");
+        FencedLock lock = cluster.client().locks().acquire("reserves", Duration.ZERO);
+        submit(Command.of("pay", "reserve", "c1").timeout(Duration.ofSeconds(5)));
+        assertThat(tables.count("pg_stat_activity WHERE state = 'idle in transaction'")).isZero();
+        cluster.advance(Duration.ofMinutes(1));
+        lock.close();
+        cluster.advance(Duration.ofMinutes(1));
+
+        assertThat(result().state()).isEqualTo(WorkflowState.SUCCEEDED);
+        assertThat(call().failures()).isZero();
+        assertPaid(1);
+    }
+
+    @Test
+    void stepsWaitForATableThatCannotBeCreatedAndOtherWorkGoesOn() throws SQLException {
+        // The tests' user may do anything, so a type of that name stands for the missing right.
+        tables.execute("CREATE TYPE MPREG_STEP AS ENUM ()");
+        try {
+            start(1, "0.5");
+            submit(PAY);
+            cluster.advance(Duration.ofMinutes(6));
+
+            assertThat(cluster.client().monitor().alerts().toString()).contains("workflow_stuck");
+            assertThat(call().error().orElseThrow())
+                    .contains(
+                            "create the table MPREG_STEP as in META-INF/mpreg/ddl/postgresql.sql");
+            cluster.nodes().get(0).bean(Claims.class).remind();
+            cluster.advance(SOON);
+            assertThat(cluster.client().queues().browse("reminders", 9)).hasSize(1);
+        } finally {
+            tables.execute("DROP TYPE MPREG_STEP");
+        }
+        cluster.advance(Duration.ofMinutes(1));
+
+        assertThat(call().failures()).isZero();
+        assertPaid(1);
+    }
+
+    @Test
+    void rowsGoOnlyAfterTheirWorkflowHasEnded() throws SQLException {
+        start(1, "0.5");
+        submit(PAY, Command.of("later", "mpreg.echo", 1).delay(Duration.ofDays(20)));
+        List<Long> rows = new ArrayList<>();
+        for (int i = 0; i < 5; i++) {
+            cluster.skip(Duration.ofDays(8));
+            cluster.advance(Duration.ofSeconds(70));
+            rows.add(tables.count("MPREG_STEP"));
+        }
+
+        assertThat(rows).startsWith(1L, 1L, 1L).endsWith(0L);
+    }
+}

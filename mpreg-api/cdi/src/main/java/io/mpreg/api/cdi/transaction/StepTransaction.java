@@ -1,0 +1,169 @@
+package io.mpreg.api.cdi.transaction;
+
+import io.mpreg.api.Payload;
+import io.mpreg.api.cdi.outbox.StepKey;
+import io.mpreg.api.cdi.outbox.StepOutcome;
+import io.mpreg.api.cdi.outbox.StepRows;
+import io.mpreg.api.edition.EditionOption;
+import io.mpreg.wire.rpc.FunctionFailure;
+import io.mpreg.wire.rpc.StepTry;
+import io.mpreg.wire.rpc.ThrownFailures;
+import java.lang.reflect.Method;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+
+/**
+ * The transactions of one function's calls as a step or a compensation. With an outbox, the first
+ * outcome of a step is its row, and every other try reports that row and changes nothing.
+ *
+ * <p><b>Threads.</b> Thread-safe.
+ */
+public final class StepTransaction {
+
+    /** The timeout of a transaction that only reads or writes the row. */
+    private static final Duration BRIEF = Duration.ofMinutes(1);
+
+    private final ConsumerTransaction around;
+    private final ApplicationTransactions transactions;
+    private final Method member;
+    private final InboxShare.Calls calls = new InboxShare.Calls(true);
+
+    StepTransaction(
+            ConsumerTransaction around, ApplicationTransactions transactions, Method member) {
+        this.around = around;
+        this.transactions = transactions;
+        this.member = member;
+    }
+
+    /** Returns whether the method is to be called through {@link #run}. */
+    public boolean applies() {
+        return transactions
+                        .application()
+                        .settings()
+                        .edition()
+                        .has(EditionOption.DURABLE_TRANSACTIONS)
+                && around.applies();
+    }
+
+    public boolean keepsRows() {
+        return applies() && transactions.outbox().isPresent();
+    }
+
+    /** Waits until the steps' share of the connection pool has room. */
+    public InboxShare.Place awaitPlace(int concurrency, BooleanSupplier givesUp) {
+        return applies() ? around.awaitPlace(calls, concurrency, givesUp) : InboxShare.Place.NONE;
+    }
+
+    /**
+     * Calls the method in a new transaction, unless its step has an outcome.
+     *
+     * @throws MethodNotCalledException if the database fails first
+     * @throws Exception if this try fails, and the step still has no outcome
+     */
+    public StepOutcome run(StepKey key, StepTry terms, Duration timeout, Callable<Payload> body)
+            throws Exception {
+        if (transactions.outbox().isEmpty()) {
+            return commit(timeout, () -> outcome -> true, body);
+        }
+        Optional<StepOutcome> earlier = inquire(key, false);
+        if (earlier.isPresent()) {
+            return earlier.get();
+        }
+        try {
+            return commit(timeout, () -> rows().begin(key), body);
+        } catch (MethodNotCalledException e) {
+            throw e;
+        } catch (Exception e) {
+            FunctionFailure failure = ThrownFailures.of(e);
+            // A refusal that cannot be stored is none, because another try may have committed.
+            return terms.endsWith(failure)
+                    ? settle(key, StepOutcome.of(failure))
+                    : findAfter(e, key);
+        }
+    }
+
+    private StepOutcome commit(
+            Duration timeout, Supplier<Predicate<StepOutcome>> row, Callable<Payload> body)
+            throws Exception {
+        var attempt =
+                new Object() {
+                    Predicate<StepOutcome> store = outcome -> false;
+                    StepOutcome outcome = StepOutcome.VOID;
+                };
+        around.transact(
+                timeout,
+                () -> {
+                    attempt.store = row.get();
+                    return true;
+                },
+                () -> {
+                    attempt.outcome = StepOutcome.of(body.call());
+                    return true;
+                },
+                () -> attempt.store.test(attempt.outcome));
+        return attempt.outcome;
+    }
+
+    /* The try may have lost against another, or its commit may have passed although it has failed. */
+    private StepOutcome findAfter(Exception failure, StepKey key) throws Exception {
+        Optional<StepOutcome> found = Optional.empty();
+        try {
+            found = find(key);
+        } catch (Exception second) {
+            failure.addSuppressed(second);
+        }
+        return found.orElseThrow(() -> failure);
+    }
+
+    /**
+     * Returns the outcome in a step's row.
+     *
+     * @param voids whether a step without a row gets a void one, against which all its tries lose
+     */
+    public Optional<StepOutcome> inquire(StepKey key, boolean voids)
+            throws MethodNotCalledException {
+        try {
+            Optional<StepOutcome> found = find(key);
+            return found.isEmpty() && voids ? Optional.of(settle(key, StepOutcome.VOID)) : found;
+        } catch (Exception e) {
+            throw new MethodNotCalledException(e, member);
+        }
+    }
+
+    /** Stores an outcome that has no effects, and returns it or the one that came first. */
+    private StepOutcome settle(StepKey key, StepOutcome outcome) throws Exception {
+        jta().transact(BRIEF, () -> rows().insert(key, outcome), () -> true);
+        return find(key).orElseThrow();
+    }
+
+    /*
+     * In the step's own transaction, this query would fix the snapshot that the method reads, and at
+     * a high isolation level lock the key. Outside JTA, Liberty would keep the connection.
+     */
+    private Optional<StepOutcome> find(StepKey key) throws Exception {
+        List<StepOutcome> found = new ArrayList<>(1);
+        jta().transact(
+                        BRIEF,
+                        () -> {
+                            rows().find(key).ifPresent(found::add);
+                            return true;
+                        },
+                        () -> true);
+        return found.stream().findFirst();
+    }
+
+    private Jta jta() {
+        return Objects.requireNonNull(transactions.findJta());
+    }
+
+    private StepRows rows() {
+        return transactions.outbox().orElseThrow().steps();
+    }
+}
