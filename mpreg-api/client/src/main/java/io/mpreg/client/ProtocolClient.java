@@ -264,6 +264,7 @@ final class ProtocolClient implements RemoteMpregClient {
         connection.close();
         topics.closed();
         queues.closed();
+        rpc.closed();
         connection.threads().close();
         codec.close();
     }

@@ -3,6 +3,7 @@ package io.mpreg.api;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.logging.Handler;
+import java.util.logging.Level;
 import java.util.logging.LogRecord;
 import java.util.logging.Logger;
 import java.util.logging.SimpleFormatter;
@@ -12,6 +13,7 @@ public final class LogLines extends Handler implements AutoCloseable {
 
     private final Logger logger;
     private final List<String> lines = new CopyOnWriteArrayList<>();
+    private final List<Level> levels = new CopyOnWriteArrayList<>();
 
     public LogLines() {
         this("io.mpreg.api.cdi");
@@ -28,8 +30,13 @@ public final class LogLines extends Handler implements AutoCloseable {
         return lines.stream().filter(line -> line.contains(text)).toList();
     }
 
+    public List<Level> levels() {
+        return List.copyOf(levels);
+    }
+
     @Override
     public void publish(LogRecord record) {
+        levels.add(record.getLevel());
         lines.add(new SimpleFormatter().formatMessage(record));
     }
 

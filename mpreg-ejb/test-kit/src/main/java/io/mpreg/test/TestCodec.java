@@ -6,8 +6,11 @@ import io.mpreg.api.cdi.payload.SuppliedCodec;
 import io.mpreg.api.codec.ApplicationCodec;
 import io.mpreg.api.codec.Codecs;
 import io.mpreg.api.codec.Compatibility;
+import io.mpreg.api.codec.WrittenField;
 import io.mpreg.api.edition.Edition;
 import java.lang.reflect.Type;
+import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** The codec of a test's own client, which follows the codec that the test's beans supply. */
@@ -26,6 +29,11 @@ final class TestCodec implements ApplicationCodec {
     @Override
     public Edition edition() {
         return codec.edition();
+    }
+
+    @Override
+    public Optional<List<WrittenField>> fields(Class<?> type) {
+        return codec.fields(type);
     }
 
     synchronized void follow(BeanContainer beans) {

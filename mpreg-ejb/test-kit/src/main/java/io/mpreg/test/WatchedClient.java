@@ -6,6 +6,7 @@ import io.mpreg.api.queue.DeadLetter;
 import io.mpreg.api.queue.DeliveryListener;
 import io.mpreg.api.spi.ApplicationDeclarer;
 import io.mpreg.api.spi.EarlyDeclarer;
+import io.mpreg.api.spi.FlowHost;
 import io.mpreg.api.spi.MpregNode;
 import io.mpreg.api.topic.MessageListener;
 import io.mpreg.api.workflow.WorkflowClient;
@@ -30,7 +31,11 @@ record WatchedClient(Object target, HandlerWatch watch) implements InvocationHan
 
     static <T> T proxy(Class<T> type, Object target, HandlerWatch watch) {
         Class<?>[] types =
-                Stream.<Class<?>>of(type, ApplicationDeclarer.class, EarlyDeclarer.class)
+                Stream.<Class<?>>of(
+                                type,
+                                ApplicationDeclarer.class,
+                                EarlyDeclarer.class,
+                                FlowHost.class)
                         .filter(one -> one.isInstance(target))
                         .toArray(Class<?>[]::new);
         return type.cast(

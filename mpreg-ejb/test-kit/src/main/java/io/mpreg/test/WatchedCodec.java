@@ -3,8 +3,11 @@ package io.mpreg.test;
 import io.mpreg.api.Payload;
 import io.mpreg.api.codec.Compatibility;
 import io.mpreg.api.codec.ValueCodec;
+import io.mpreg.api.codec.WrittenField;
 import io.mpreg.api.edition.Edition;
 import java.lang.reflect.Type;
+import java.util.List;
+import java.util.Optional;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
@@ -47,5 +50,10 @@ record WatchedCodec(ValueCodec codec) implements ValueCodec {
     @Override
     public Edition edition() {
         return codec.edition();
+    }
+
+    @Override
+    public Optional<List<WrittenField>> fields(Class<?> type) {
+        return codec.fields(type);
     }
 }

@@ -14,7 +14,9 @@ import io.mpreg.api.rpc.RpcClient;
 import io.mpreg.api.rpc.RpcPlan;
 import io.mpreg.api.rpc.RpcRequest;
 import io.mpreg.api.rpc.RpcResult;
+import io.mpreg.api.spi.FlowHost;
 import io.mpreg.api.spi.Literal;
+import io.mpreg.api.spi.UnstartedFlows;
 import io.mpreg.api.workflow.WorkflowPage;
 import io.mpreg.api.workflow.WorkflowQuery;
 import io.mpreg.api.workflow.WorkflowStatus;
@@ -41,7 +43,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** RPC over a connection. */
-public final class RemoteRpc implements RpcClient {
+public final class RemoteRpc implements RpcClient, FlowHost {
 
     private static final String CALL = "rpc.call";
     private static final Duration DEFAULT = Duration.ofSeconds(30);
@@ -49,6 +51,7 @@ public final class RemoteRpc implements RpcClient {
 
     private final Connection connection;
     private final ValueCodec codec;
+    private final UnstartedFlows flows;
     private final CallWriter requests;
     private final ResultForm results;
     private final RemoteProviders providers;
@@ -56,9 +59,25 @@ public final class RemoteRpc implements RpcClient {
     public RemoteRpc(Connection connection, ValueCodec codec, RemoteProviders providers) {
         this.connection = connection;
         this.codec = codec;
+        this.flows = new UnstartedFlows(connection.threads()::after);
         this.requests = new CallWriter(codec);
         this.results = new ResultForm(codec);
         this.providers = providers;
+    }
+
+    /** Notes the end of the client. */
+    public void closed() {
+        flows.reportAll();
+    }
+
+    @Override
+    public ValueCodec codec() {
+        return codec;
+    }
+
+    @Override
+    public Runnable watchFlow(UnstartedFlows.Defined flow) {
+        return flows.watch(flow);
     }
 
     @Override

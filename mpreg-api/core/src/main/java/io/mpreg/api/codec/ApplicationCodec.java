@@ -3,6 +3,8 @@ package io.mpreg.api.codec;
 import io.mpreg.api.Payload;
 import io.mpreg.api.edition.Edition;
 import java.lang.reflect.Type;
+import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -44,6 +46,11 @@ public interface ApplicationCodec extends ValueCodec, AutoCloseable {
         @Override
         public Edition edition() {
             return codec.edition();
+        }
+
+        @Override
+        public Optional<List<WrittenField>> fields(Class<?> type) {
+            return codec.fields(type);
         }
 
         @Override

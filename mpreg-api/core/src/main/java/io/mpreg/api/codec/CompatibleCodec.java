@@ -6,7 +6,9 @@ import io.mpreg.api.edition.Edition;
 import io.mpreg.api.edition.EditionOption;
 import java.lang.reflect.Type;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** A codec that carries an edition. It writes the JSON of that edition, and reads that of all. */
@@ -48,6 +50,17 @@ final class CompatibleCodec implements ApplicationCodec {
     @Override
     public Payload encode(@Nullable Object value) {
         return writer.encode(value);
+    }
+
+    @Override
+    public Optional<List<WrittenField>> fields(Class<?> type) {
+        return current.fields(type).map(all -> all.stream().map(this::inEdition).toList());
+    }
+
+    private WrittenField inEdition(WrittenField field) {
+        return edition.has(EditionOption.TYPED_PAYLOADS) || field.converted()
+                ? field
+                : new WrittenField(field.accessor(), field.name(), false, this::encode);
     }
 
     /** The detail of a failure tells a listener's caller that the message is not to wait. */

@@ -7,8 +7,10 @@ import io.mpreg.api.Value;
 import io.mpreg.api.rpc.RpcResult;
 import io.mpreg.wire.json.RawJson;
 import java.lang.reflect.Type;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -52,6 +54,11 @@ record GuardedCodec(ValueCodec own) implements ValueCodec {
         } catch (RuntimeException e) {
             throw failure("decode", type, e);
         }
+    }
+
+    @Override
+    public Optional<List<WrittenField>> fields(Class<?> type) {
+        return own.fields(type);
     }
 
     private MpregException failure(String action, Type type, RuntimeException cause) {

@@ -7,8 +7,11 @@ import io.mpreg.api.codec.mapping.PlainRules;
 import io.mpreg.api.codec.mapping.Subtypes;
 import io.mpreg.api.codec.mapping.TreeReader;
 import io.mpreg.api.codec.mapping.TreeWriter;
+import io.mpreg.api.codec.mapping.WrittenFields;
 import io.mpreg.wire.json.Json;
 import java.lang.reflect.Type;
+import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** The codec that needs only the JDK. */
@@ -33,6 +36,11 @@ final class PlainCodec extends JsonCodec {
         this.rules = rules;
         this.reader = new TreeReader(rules);
         this.foreign = new ForeignObjects(rules);
+    }
+
+    @Override
+    public Optional<List<WrittenField>> fields(Class<?> type) {
+        return WrittenFields.of(type, rules);
     }
 
     @Override

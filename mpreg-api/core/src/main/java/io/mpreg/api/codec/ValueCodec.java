@@ -3,6 +3,8 @@ package io.mpreg.api.codec;
 import io.mpreg.api.Payload;
 import io.mpreg.api.edition.Edition;
 import java.lang.reflect.Type;
+import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -43,5 +45,16 @@ public interface ValueCodec {
      */
     default Edition edition() {
         return Edition.of(compatibility());
+    }
+
+    /**
+     * Returns the fields that it writes for every value of a class, unless they are null. Workflows
+     * find the parts of a result by them. A codec that wraps another passes them on.
+     *
+     * @return empty if it cannot tell
+     * @since 0.5
+     */
+    default Optional<List<WrittenField>> fields(Class<?> type) {
+        return Optional.empty();
     }
 }

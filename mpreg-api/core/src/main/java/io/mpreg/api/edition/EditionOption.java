@@ -95,6 +95,13 @@ public enum EditionOption {
     SIGNAL_IDS(false, false, false, true),
 
     /**
+     * A flow refuses a {@code field} whose name the codec cannot tell, and {@code GREATER} or
+     * {@code LESS} for a field with a text format of its own. A flow that is never started is
+     * logged as an error. If false, each of these is a warning.
+     */
+    STRICT_FLOWS(false, false, false, true),
+
+    /**
      * A persistent name that has had no subscriber for a day becomes an orphan. If false, it
      * refuses guaranteed publications for as long as it is full.
      */

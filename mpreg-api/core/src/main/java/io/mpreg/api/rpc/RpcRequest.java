@@ -5,6 +5,7 @@ import io.mpreg.api.Headers;
 import io.mpreg.api.Priority;
 import io.mpreg.api.jta.TransactionMode;
 import io.mpreg.api.workflow.EndTarget;
+import io.mpreg.wire.rpc.FlowFields;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -399,7 +400,8 @@ public record RpcRequest(
 
     /** Returns a copy with the headers that functions find in {@link RpcContext#headers}. */
     public RpcRequest headers(Headers context) {
-        return withContent(commands, requestId, correlationId, context, onEnd);
+        return withContent(
+                commands, requestId, correlationId, FlowFields.kept(headers, context), onEnd);
     }
 
     // No draft as in other records: this one is copied for each call, and the JIT compiler does

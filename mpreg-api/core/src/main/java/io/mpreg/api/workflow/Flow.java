@@ -1,12 +1,20 @@
 package io.mpreg.api.workflow;
 
+import io.mpreg.api.Headers;
+import io.mpreg.api.MpregException;
 import io.mpreg.api.MpregRequestException;
+import io.mpreg.api.codec.ValueCodec;
+import io.mpreg.api.edition.EditionOption;
 import io.mpreg.api.rpc.Command;
 import io.mpreg.api.rpc.EventDependency;
 import io.mpreg.api.rpc.Ref;
 import io.mpreg.api.rpc.RpcClient;
 import io.mpreg.api.rpc.RpcRequest;
+import io.mpreg.api.spi.FlowHost;
+import io.mpreg.api.spi.UnstartedFlows;
 import io.mpreg.api.spi.WorkflowFunctions;
+import io.mpreg.wire.rpc.CallWriter;
+import io.mpreg.wire.rpc.FlowFields;
 import java.io.Serializable;
 import java.time.Duration;
 import java.time.Instant;
@@ -15,7 +23,9 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The definition of one workflow. Its steps name methods of {@linkplain
@@ -32,7 +42,10 @@ import java.util.function.UnaryOperator;
  * @since 0.4
  */
 public final class Flow {
+    final ResultFields fields;
     private final RpcClient rpc;
+    private final @Nullable ValueCodec codec;
+    private final Runnable used;
     private final String kind;
     private final String id;
     private final List<Step<?>> steps = new ArrayList<>();
@@ -44,6 +57,31 @@ public final class Flow {
         this.rpc = rpc;
         this.kind = kind;
         this.id = id;
+        if (rpc instanceof FlowHost host) {
+            codec = host.codec();
+            used =
+                    host.watchFlow(
+                            new UnstartedFlows.Defined(
+                                    kind,
+                                    id,
+                                    place(),
+                                    codec.edition().has(EditionOption.STRICT_FLOWS)));
+        } else {
+            codec = null;
+            used = () -> {};
+        }
+        fields = new ResultFields(codec);
+    }
+
+    private static String place() {
+        String own = Flow.class.getPackageName() + ".";
+        return StackWalker.getInstance()
+                .walk(
+                        frames ->
+                                frames.filter(frame -> !frame.getClassName().startsWith(own))
+                                        .findFirst())
+                .map(Object::toString)
+                .orElse("an unknown place");
     }
 
     /** Adds a call of a service. */
@@ -190,8 +228,30 @@ public final class Flow {
 
     /** Returns the request, for further options. */
     public RpcRequest request() {
+        used.run();
+        RpcRequest request = request(Step::command);
+        RpcRequest former = request(Step::formerCommand);
+        Headers headers =
+                fields.absentIsNull()
+                        ? FlowFields.withAbsentIsNull(Headers.NONE, true)
+                        : Headers.NONE;
+        if (codec != null && !former.commands().equals(request.commands())) {
+            try {
+                // A repeated start must find the workflow that release 0.4.0 has stored for this
+                // code.
+                headers =
+                        FlowFields.withDigest(
+                                headers, CallWriter.digest(new CallWriter(codec).of(former)));
+            } catch (MpregException unwritable) {
+                // That release could not start it, so the usual digest does.
+            }
+        }
+        return request.headers(headers);
+    }
+
+    private RpcRequest request(Function<Step<?>, Command> form) {
         RpcRequest request =
-                RpcRequest.of(steps.stream().map(Step::command).toList()).requestId(id).kind(kind);
+                RpcRequest.of(steps.stream().map(form).toList()).requestId(id).kind(kind);
         request = onEnd.map(request::onEnd).orElse(request);
         return deadline.map(request::deadline).orElse(request);
     }
@@ -203,16 +263,34 @@ public final class Flow {
         return rpc.submit(request());
     }
 
+    /**
+     * Gives up a flow that is not started. Without this, {@link #start} or {@link #request}, the
+     * log reports the flow as forgotten.
+     *
+     * @since 0.5
+     */
+    public void discard() {
+        used.run();
+    }
+
     private <R> Step<R> add(Serializable method, Input<?>... inputs) {
         MethodReference reference = new MethodReference(method);
-        return append(reference.command(unique(reference.name()), own(inputs)));
+        String name = unique(reference.name());
+        return append(
+                reference.command(name, input -> input.argument, own(inputs)),
+                reference.command(name, input -> input.former, inputs));
     }
 
     private <R> Step<R> append(Command command) {
+        return append(command, command);
+    }
+
+    private <R> Step<R> append(Command command, Command former) {
         Step<R> step =
                 new Step<>(
                         this,
                         command,
+                        former,
                         steps.isEmpty() ? List.of() : List.of(steps.get(steps.size() - 1)));
         steps.add(step);
         return step;

@@ -6,6 +6,7 @@ import io.mpreg.api.rpc.Ref;
 import java.io.Serializable;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.UnaryOperator;
 
 /**
  * A step of a {@link Flow}, which stands for its result in later steps. Its methods change it. Not
@@ -17,12 +18,17 @@ import java.util.List;
 public final class Step<T> extends Input<T> {
     private final Flow owner;
     private Command command;
+
+    /** The command as release 0.4.0 has written it, for the digest. */
+    private Command formerCommand;
+
     private List<Step<?>> predecessors;
 
-    Step(Flow flow, Command command, List<Step<?>> predecessors) {
+    Step(Flow flow, Command command, Command formerCommand, List<Step<?>> predecessors) {
         super(Ref.to(command.name()), flow);
         this.owner = flow;
         this.command = command;
+        this.formerCommand = formerCommand;
         this.predecessors = predecessors;
     }
 
@@ -55,24 +61,31 @@ public final class Step<T> extends Input<T> {
     }
 
     private Step<T> compensate(Serializable method, Input<?>... inputs) {
-        Command call = new MethodReference(method).command(name(), owner.own(inputs));
-        return changed(
-                command.compensate(new Compensation(call.function(), call.args(), call.kwargs())));
+        MethodReference undo = new MethodReference(method);
+        command =
+                undoneBy(command, undo.command(name(), input -> input.argument, owner.own(inputs)));
+        formerCommand =
+                undoneBy(formerCommand, undo.command(name(), input -> input.former, inputs));
+        return this;
+    }
+
+    private static Command undoneBy(Command step, Command call) {
+        return step.compensate(new Compensation(call.function(), call.args(), call.kwargs()));
     }
 
     /** Tries it again after failures. */
     public Step<T> retry(Retry rule) {
-        return changed(command.retry(rule));
+        return changed(step -> step.retry(rule));
     }
 
     /** Limits the time of each try. */
     public Step<T> timeout(Duration time) {
-        return changed(command.timeout(time));
+        return changed(step -> step.timeout(time));
     }
 
     /** Lets it start some time after its predecessors. */
     public Step<T> delay(Duration time) {
-        return changed(command.delay(time));
+        return changed(step -> step.delay(time));
     }
 
     /** Lets it follow these steps and its arguments, instead of the step before it. */
@@ -88,16 +101,30 @@ public final class Step<T> extends Input<T> {
 
     /** Skips it unless an earlier result compares with a value in this way. */
     public <V> Step<T> when(Input<V> result, EventDependency.Operator operator, V value) {
-        return changed(command.when(owner.own(new Input<?>[] {result})[0].ref(), operator, value));
+        Ref tested = owner.own(new Input<?>[] {result})[0].ref();
+        command =
+                command.when(
+                        tested, operator, owner.fields.operand(result.written, operator, value));
+        formerCommand = formerCommand.when((Ref) result.former, operator, value);
+        return this;
     }
 
-    private Step<T> changed(Command next) {
-        command = next;
+    private Step<T> changed(UnaryOperator<Command> change) {
+        command = change.apply(command);
+        formerCommand = change.apply(formerCommand);
         return this;
     }
 
     Command command() {
-        Command whole = command;
+        return linked(command);
+    }
+
+    Command formerCommand() {
+        return linked(formerCommand);
+    }
+
+    private Command linked(Command alone) {
+        Command whole = alone;
         for (Step<?> predecessor : predecessors) {
             whole = whole.follows(predecessor.name());
         }

@@ -13,11 +13,13 @@ import io.mpreg.api.workflow.EndTarget;
 import io.mpreg.api.workflow.Retry;
 import io.mpreg.wire.Millis;
 import io.mpreg.wire.Payloads;
+import io.mpreg.wire.Sha256;
 import io.mpreg.wire.bin.CallCodec;
 import io.mpreg.wire.json.Json;
 import io.mpreg.wire.json.RawJson;
 import io.mpreg.wire.json.RawPaths;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -73,6 +75,13 @@ public final class CallWriter {
         request.kind().ifPresent(kind -> object.put("kind", kind));
         request.onEnd().ifPresent(target -> object.put("onEnd", target(target)));
         return object;
+    }
+
+    /** Returns the SHA-256 of a written request's commands, and of the target of its result. */
+    public static String digest(Map<String, @Nullable Object> request) {
+        Object commands = request.get("commands");
+        Object target = request.get("onEnd");
+        return Sha256.hex(Json.write(target == null ? commands : Arrays.asList(commands, target)));
     }
 
     /**

@@ -61,7 +61,7 @@ public final class WorkflowOptions {
 
     /** Returns the headers of a request without its options. */
     public static Headers removedFrom(Headers headers) {
-        Headers own = headers.without(header(EditionOption.STEP_TIMEOUTS));
+        Headers own = FlowFields.removedFrom(headers).without(header(EditionOption.STEP_TIMEOUTS));
         for (Field field : FIELDS) {
             own = own.without(header(field.option));
         }
@@ -70,7 +70,7 @@ public final class WorkflowOptions {
 
     /** Returns the headers of a request, with its options. */
     static Headers read(Fields request) {
-        Headers headers = request.headers();
+        Headers headers = FlowFields.read(request);
         for (Field field : FIELDS) {
             boolean value = request.flag(field.name, preset(field.option));
             if (value != preset(field.option)) {
@@ -95,6 +95,7 @@ public final class WorkflowOptions {
         if (!headers.values().isEmpty()) {
             object.put("headers", headers.values());
         }
+        FlowFields.write(request.headers(), object);
         for (Field field : FIELDS) {
             if (isChanged.test(field.option)) {
                 object.put(field.name, !preset(field.option));

@@ -7,6 +7,7 @@ import io.mpreg.api.MpregRequestException;
 import io.mpreg.api.Registration;
 import io.mpreg.api.Ulid;
 import io.mpreg.api.Value;
+import io.mpreg.api.codec.ValueCodec;
 import io.mpreg.api.rpc.Command;
 import io.mpreg.api.rpc.CommandProgress;
 import io.mpreg.api.rpc.FunctionHandler;
@@ -16,6 +17,9 @@ import io.mpreg.api.rpc.FunctionSpec;
 import io.mpreg.api.rpc.RpcPlan;
 import io.mpreg.api.rpc.RpcRequest;
 import io.mpreg.api.rpc.RpcResult;
+import io.mpreg.api.spi.FlowHost;
+import io.mpreg.api.spi.UnstartedFlows;
+import io.mpreg.api.spi.WorkflowFunctions;
 import io.mpreg.api.workflow.WorkflowPage;
 import io.mpreg.api.workflow.WorkflowQuery;
 import io.mpreg.api.workflow.WorkflowStatus;
@@ -51,7 +55,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The RPC operations of one client of the node. */
-final class NodeRpcClient implements SessionRpc {
+final class NodeRpcClient implements SessionRpc, FlowHost {
 
     private static final String SINGLE = "call";
 
@@ -62,10 +66,12 @@ final class NodeRpcClient implements SessionRpc {
     private final Optional<KeptCalls> durable;
     private final ClientContext context;
     private final Router router;
+    private final UnstartedFlows flows;
     private final @Nullable ClusterRpc cluster;
 
     NodeRpcClient(
             Router router,
+            UnstartedFlows flows,
             OpenRequests requests,
             ClientFunctions registry,
             Providers providers,
@@ -73,6 +79,7 @@ final class NodeRpcClient implements SessionRpc {
             ClientContext context,
             @Nullable ClusterRpc cluster) {
         this.router = router;
+        this.flows = flows;
         this.cluster = cluster;
         this.requests = requests;
         this.registry = registry;
@@ -80,6 +87,16 @@ final class NodeRpcClient implements SessionRpc {
 
         this.durable = durable;
         this.context = context;
+    }
+
+    @Override
+    public ValueCodec codec() {
+        return context.codec();
+    }
+
+    @Override
+    public Runnable watchFlow(UnstartedFlows.Defined flow) {
+        return flows.watch(flow);
     }
 
     @Override

@@ -3,6 +3,7 @@ package io.mpreg.engine.rpc;
 import io.mpreg.api.NodeInfo;
 import io.mpreg.api.rpc.FunctionReport;
 import io.mpreg.api.rpc.RpcRequest;
+import io.mpreg.api.spi.UnstartedFlows;
 import io.mpreg.engine.event.SeriesSender;
 import io.mpreg.engine.gate.CallRights;
 import io.mpreg.engine.gate.Caller;
@@ -74,6 +75,7 @@ public final class RpcEngine implements AutoCloseable {
 
     private final RpcHost host;
     private final Providers providers;
+    private final UnstartedFlows flows;
     private final EventWaitRegistry waits;
 
     private final OpenRequests requests;
@@ -123,6 +125,9 @@ public final class RpcEngine implements AutoCloseable {
             RpcNeighbours neighbours) {
         Random random = new Random(ulids.next().low());
         providers = new Providers(router);
+        flows =
+                new UnstartedFlows(
+                        (delay, report) -> platform.timers().schedule(delay, report)::cancel);
         host =
                 new RpcHost(
                         settings,
@@ -234,6 +239,7 @@ public final class RpcEngine implements AutoCloseable {
     public SessionRpc client(ClientContext context) {
         return new NodeRpcClient(
                 host.router(),
+                flows,
                 requests,
                 new ClientFunctions(
                         host,
@@ -339,6 +345,7 @@ public final class RpcEngine implements AutoCloseable {
     @Override
     public void close() {
         announceStop();
+        flows.reportAll();
         topics.close();
         Optional.ofNullable(cluster).ifPresent(ClusterRpc::close);
         durable.ifPresent(KeptCalls::close);

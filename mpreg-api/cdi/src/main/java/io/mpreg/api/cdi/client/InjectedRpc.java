@@ -1,11 +1,13 @@
 package io.mpreg.api.cdi.client;
 
+import io.mpreg.api.MpregException;
 import io.mpreg.api.MpregRequestException;
 import io.mpreg.api.MpregUnavailableException;
 import io.mpreg.api.Registration;
 import io.mpreg.api.Value;
 import io.mpreg.api.cdi.node.NodeTracker;
 import io.mpreg.api.cdi.receiver.Listeners;
+import io.mpreg.api.codec.ValueCodec;
 import io.mpreg.api.rpc.CommandProgress;
 import io.mpreg.api.rpc.FunctionHandler;
 import io.mpreg.api.rpc.FunctionInfo;
@@ -16,7 +18,9 @@ import io.mpreg.api.rpc.RpcPlan;
 import io.mpreg.api.rpc.RpcRequest;
 import io.mpreg.api.rpc.RpcResult;
 import io.mpreg.api.spi.EarlyDeclarer;
+import io.mpreg.api.spi.FlowHost;
 import io.mpreg.api.spi.StartupHold;
+import io.mpreg.api.spi.UnstartedFlows;
 import io.mpreg.api.spi.WorkflowFunctions;
 import io.mpreg.api.transaction.DeferredOperation;
 import io.mpreg.api.workflow.Compensation;
@@ -34,7 +38,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The RPC system of the current node. Functions survive its replacement. */
-final class InjectedRpc implements RpcClient {
+final class InjectedRpc implements RpcClient, FlowHost {
 
     private static final System.Logger LOG = System.getLogger(InjectedRpc.class.getName());
 
@@ -72,6 +76,22 @@ final class InjectedRpc implements RpcClient {
                 .map(StartupHold::function)
                 .distinct()
                 .toList();
+    }
+
+    @Override
+    public ValueCodec codec() {
+        return node.application().codec();
+    }
+
+    @Override
+    public Runnable watchFlow(UnstartedFlows.Defined flow) {
+        Runnable end = node.flows().watch(flow);
+        try {
+            joining.transactions().afterRollback(end);
+        } catch (MpregException cannotCommit) {
+            end.run();
+        }
+        return end;
     }
 
     @Override

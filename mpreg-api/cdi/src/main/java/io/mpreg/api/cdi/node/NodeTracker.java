@@ -12,6 +12,7 @@ import io.mpreg.api.spi.Bridge;
 import io.mpreg.api.spi.Identity;
 import io.mpreg.api.spi.NodeRegistry;
 import io.mpreg.api.spi.ServerRuntime;
+import io.mpreg.api.spi.UnstartedFlows;
 import io.mpreg.client.ConnectionState;
 import io.mpreg.client.MonitorLoop;
 import io.mpreg.client.Receivers;
@@ -52,6 +53,8 @@ public final class NodeTracker implements AutoCloseable {
     private final TrackedRegions regions = new TrackedRegions(this);
     private final Prerequisites prerequisites = new Prerequisites(this);
     private final Receivers receivers = new Receivers();
+    private final UnstartedFlows flows =
+            new UnstartedFlows((delay, report) -> application().threads().after(delay, report));
     private final EarlyStart early = new EarlyStart(this);
     private final StartupCode startup = new StartupCode(Clock.systemUTC());
     private volatile boolean closed;
@@ -176,6 +179,10 @@ public final class NodeTracker implements AutoCloseable {
     /** Returns the operations that wait until the node has joined its cluster. */
     public EarlyStart early() {
         return early;
+    }
+
+    public UnstartedFlows flows() {
+        return flows;
     }
 
     public StartupCode startup() {
@@ -420,6 +427,7 @@ public final class NodeTracker implements AutoCloseable {
         }
         observers.forEach(NodeTracker::end);
         observers.clear();
+        flows.reportAll();
         registrations.close(!isDirect());
         AttachedNode last = attached.getAndSet(null);
         if (open != null) {

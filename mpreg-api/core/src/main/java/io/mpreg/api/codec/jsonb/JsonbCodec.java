@@ -2,11 +2,13 @@ package io.mpreg.api.codec.jsonb;
 
 import io.mpreg.api.codec.ApplicationCodec;
 import io.mpreg.api.codec.JsonCodec;
+import io.mpreg.api.codec.WrittenField;
 import io.mpreg.api.codec.mapping.ForeignObjects;
 import io.mpreg.api.codec.mapping.GenericTypes;
 import io.mpreg.api.codec.mapping.Subtypes;
 import io.mpreg.api.codec.mapping.TreeReader;
 import io.mpreg.api.codec.mapping.TreeWriter;
+import io.mpreg.api.codec.mapping.WrittenFields;
 import io.mpreg.wire.json.Json;
 import io.mpreg.wire.json.JsonException;
 import io.mpreg.wire.json.JsonShape;
@@ -15,6 +17,7 @@ import io.mpreg.wire.json.Utf8;
 import jakarta.json.bind.Jsonb;
 import jakarta.json.bind.JsonbConfig;
 import java.lang.reflect.Type;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -72,6 +75,11 @@ public final class JsonbCodec extends JsonCodec implements ApplicationCodec {
         this.provider = new ProviderReader(jsonb);
         this.reader = new TreeReader(rules);
         this.foreign = new ForeignObjects(rules);
+    }
+
+    @Override
+    public Optional<List<WrittenField>> fields(Class<?> type) {
+        return WrittenFields.of(type, rules);
     }
 
     @Override

@@ -44,6 +44,12 @@ public final class TreeWriter {
         return new TreeWriter(rules).value(value, Object.class, Converter.Lookup.NONE);
     }
 
+    /** Converts a value as that of a property. */
+    static @Nullable Object write(Object value, Property property, MappingRules rules) {
+        return new TreeWriter(rules)
+                .field(property.name(), value, property.type(), property.style().converters());
+    }
+
     private @Nullable Object value(@Nullable Object value, Type declared, Converter.Lookup member) {
         if (value == null) {
             return null;

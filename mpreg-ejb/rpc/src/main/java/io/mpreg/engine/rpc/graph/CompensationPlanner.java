@@ -21,11 +21,13 @@ final class CompensationPlanner {
 
     private final Graph graph;
     private final ClientContext caller;
+    private final boolean absentIsNull;
 
     /** For each command, itself and all commands that it follows, directly or not. */
     private final BitSet[] lineage;
 
-    CompensationPlanner(Graph graph, ClientContext caller) {
+    CompensationPlanner(Graph graph, ClientContext caller, boolean absentIsNull) {
+        this.absentIsNull = absentIsNull;
         this.graph = graph;
         this.caller = caller;
         this.lineage = new BitSet[graph.commands().size()];
@@ -59,6 +61,7 @@ final class CompensationPlanner {
         TemplateParser templates =
                 new TemplateParser(
                         caller,
+                        absentIsNull,
                         (place, event) -> {
                             throw GraphBuilder.badGraph(
                                     name, place, "a compensation cannot wait for an event");

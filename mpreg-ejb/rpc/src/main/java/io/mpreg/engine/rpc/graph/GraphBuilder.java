@@ -6,11 +6,13 @@ import io.mpreg.api.MpregRequestException;
 import io.mpreg.api.rpc.Command;
 import io.mpreg.api.rpc.EventDependency;
 import io.mpreg.api.rpc.Ref;
+import io.mpreg.api.rpc.RpcRequest;
 import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.rpc.spi.RpcSettings;
 import io.mpreg.engine.topic.TopicName;
 import io.mpreg.wire.name.NameCharacters;
 import io.mpreg.wire.name.VersionConstraint;
+import io.mpreg.wire.rpc.FlowFields;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -30,6 +32,7 @@ public final class GraphBuilder {
 
     private final List<Command> commands;
     private final ClientContext caller;
+    private final boolean absentIsNull;
     private final EventPlanner eventPlans;
     private final Map<String, Integer> indexes = new HashMap<>();
     private final List<EventPlan> events = new ArrayList<>();
@@ -39,15 +42,16 @@ public final class GraphBuilder {
     private final List<TreeSet<Integer>> waits = new ArrayList<>();
     private final List<List<Integer>> dependants = new ArrayList<>();
 
-    private GraphBuilder(RpcSettings settings, List<Command> commands, ClientContext caller) {
-
-        this.commands = commands;
+    private GraphBuilder(RpcSettings settings, RpcRequest request, ClientContext caller) {
+        this.commands = request.commands();
+        this.absentIsNull = FlowFields.absentIsNull(request.headers());
         this.caller = caller;
         this.eventPlans = new EventPlanner(settings, caller);
     }
 
     /** Builds the graph of the commands, or refuses them. */
-    public static Graph of(RpcSettings settings, List<Command> commands, ClientContext caller) {
+    public static Graph of(RpcSettings settings, RpcRequest request, ClientContext caller) {
+        List<Command> commands = request.commands();
         if (commands.size() > settings.maxCommands()) {
             throw MpregException.of(
                     ErrorCode.BAD_GRAPH,
@@ -58,7 +62,7 @@ public final class GraphBuilder {
                             + " are allowed (mpreg.rpc.max-commands)",
                     Map.of("command", "", "path", "commands", "limit", settings.maxCommands()));
         }
-        Graph graph = ofStored(settings, commands, caller);
+        Graph graph = ofStored(settings, request, caller);
         graph.events().stream()
                 .filter(event -> !event.isSignal())
                 .forEach(event -> caller.permissions().authorizeSubscription(event.pattern()));
@@ -69,9 +73,8 @@ public final class GraphBuilder {
      * Builds the graph of a stored request, which a lowered limit of commands does not end. Nor
      * does a lost right, which is checked for each event.
      */
-    public static Graph ofStored(
-            RpcSettings settings, List<Command> commands, ClientContext caller) {
-        return new GraphBuilder(settings, commands, caller).build();
+    public static Graph ofStored(RpcSettings settings, RpcRequest request, ClientContext caller) {
+        return new GraphBuilder(settings, request, caller).build();
     }
 
     static MpregException badGraph(String command, String path, String reason) {
@@ -104,7 +107,7 @@ public final class GraphBuilder {
         Graph graph = new Graph(plans, indexes, events, byLevel, Map.of());
         for (int i = 0; i < commands.size(); i++) {
             if (commands.get(i).compensation().isPresent()) {
-                return new CompensationPlanner(graph, caller).plan();
+                return new CompensationPlanner(graph, caller, absentIsNull).plan();
             }
         }
         return graph;
@@ -195,7 +198,7 @@ public final class GraphBuilder {
         int index = args.size();
         EventReferences referred =
                 new EventReferences(command.name(), (place, event) -> event(index, place, event));
-        TemplateParser templates = new TemplateParser(caller, referred);
+        TemplateParser templates = new TemplateParser(caller, absentIsNull, referred);
         List<Template> positional = new ArrayList<>(command.args().size());
         for (int i = 0; i < command.args().size(); i++) {
             positional.add(templates.of(command.name(), "args[" + i + "]", command.args().get(i)));
@@ -353,7 +356,7 @@ public final class GraphBuilder {
         return command.conditions().isEmpty()
                 ? List.of()
                 : command.conditions().stream()
-                        .map(one -> StepCondition.of(command, one, indexes, caller))
+                        .map(one -> StepCondition.of(command, one, indexes, caller, absentIsNull))
                         .toList();
     }
 

@@ -16,7 +16,8 @@ public record StepCondition(int on, ValueCondition test) {
             Command command,
             EventDependency.Condition condition,
             Map<String, Integer> indexes,
-            ClientContext caller) {
+            ClientContext caller,
+            boolean absentIsNull) {
         String path = condition.field();
         int end = ValuePath.endOfField(path, 0);
         Integer on = indexes.get(path.substring(0, end));
@@ -31,7 +32,11 @@ public record StepCondition(int on, ValueCondition test) {
                     on,
                     ValueCondition.of(
                             "commands[" + command.name() + "].when",
-                            ValuePath.parse(path.substring(end)),
+                            ValuePath.parse(path.substring(end))
+                                    .absentIsNull(
+                                            absentIsNull
+                                                    && condition.operator()
+                                                            != EventDependency.Operator.EXISTS),
                             condition,
                             caller));
         } catch (ValuePath.Malformed e) {

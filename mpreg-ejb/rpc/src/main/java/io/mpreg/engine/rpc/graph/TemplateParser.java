@@ -35,6 +35,7 @@ final class TemplateParser {
 
     private final ClientContext caller;
     private final Events events;
+    private final boolean absentIsNull;
 
     /** The number of {@code $lit} quotes that were removed so far. */
     private int unquoted;
@@ -52,6 +53,11 @@ final class TemplateParser {
     }
 
     TemplateParser(ClientContext caller, Events events) {
+        this(caller, false, events);
+    }
+
+    TemplateParser(ClientContext caller, boolean absentIsNull, Events events) {
+        this.absentIsNull = absentIsNull;
         this.caller = caller;
         this.events = events;
     }
@@ -238,7 +244,7 @@ final class TemplateParser {
         return new Template.Reference(events.name(place, event), path, place);
     }
 
-    private static Template reference(String command, String place, String text) {
+    private Template reference(String command, String place, String text) {
         int end = ValuePath.endOfField(text, 0);
         if (end == 0) {
             throw GraphBuilder.badGraph(
@@ -246,7 +252,9 @@ final class TemplateParser {
         }
         try {
             return new Template.Reference(
-                    text.substring(0, end), ValuePath.parse(text.substring(end)), place);
+                    text.substring(0, end),
+                    ValuePath.parse(text.substring(end)).absentIsNull(absentIsNull),
+                    place);
         } catch (ValuePath.Malformed e) {
             throw GraphBuilder.badGraph(
                     command, place, "the reference '" + text + "' is malformed: " + e.getMessage());

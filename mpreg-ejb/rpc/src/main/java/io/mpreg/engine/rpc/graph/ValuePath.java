@@ -10,14 +10,23 @@ import org.jspecify.annotations.Nullable;
  * A path into a JSON value: a sequence of fields and indexes.
  *
  * @param steps a {@code String} for each field and an {@code Integer} for each index
+ * @param absentIsNull whether an absent field, and any field of null, is null and no error
  */
-public record ValuePath(List<Object> steps) {
+public record ValuePath(List<Object> steps, boolean absentIsNull) {
 
     /** The whole value. */
     static final ValuePath WHOLE = new ValuePath(List.of());
 
     public ValuePath {
         steps = List.copyOf(steps);
+    }
+
+    ValuePath(List<Object> steps) {
+        this(steps, false);
+    }
+
+    ValuePath absentIsNull(boolean value) {
+        return value == absentIsNull ? this : new ValuePath(steps, value);
     }
 
     /** A syntax error in a path. */
@@ -137,11 +146,14 @@ public record ValuePath(List<Object> steps) {
     }
 
     private @Nullable Object field(@Nullable Object value, Object name, int at) throws Missing {
+        if (value == null && absentIsNull) {
+            return null;
+        }
         if (!(value instanceof Map<?, ?> map)) {
             throw new Missing(
                     where(at) + " is " + kind(value) + ", it has no field '" + name + "'");
         }
-        if (!map.containsKey(name)) {
+        if (!map.containsKey(name) && !absentIsNull) {
             throw new Missing(
                     where(at)
                             + " has no field '"

@@ -14,12 +14,12 @@ import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.pubsub.spi.Moment;
 import io.mpreg.engine.rpc.run.RequestIdentity;
 import io.mpreg.wire.Fields;
-import io.mpreg.wire.Sha256;
 import io.mpreg.wire.form.Form;
 import io.mpreg.wire.json.Json;
 import io.mpreg.wire.json.JsonException;
 import io.mpreg.wire.rpc.CallReader;
 import io.mpreg.wire.rpc.CallWriter;
+import io.mpreg.wire.rpc.FlowFields;
 import io.mpreg.wire.rpc.WorkflowOptions;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -82,14 +82,9 @@ public record StoredCall(
                                 request.requestId(identity.requestId())
                                         .correlationId(identity.correlationId())
                                         .delivery(Guarantee.FIRE_AND_FORGET));
-        Object commands = object.get("commands");
         object.put(
                 "digest",
-                Sha256.hex(
-                        Json.write(
-                                request.onEnd().isEmpty()
-                                        ? commands
-                                        : Arrays.asList(commands, object.get("onEnd")))));
+                FlowFields.digest(request.headers()).orElseGet(() -> CallWriter.digest(object)));
         object.put("since", now);
         moment.ifPresent(
                 at -> {

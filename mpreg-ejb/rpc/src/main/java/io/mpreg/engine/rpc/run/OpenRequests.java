@@ -194,7 +194,7 @@ public final class OpenRequests {
                     "calls are FIRE_AND_FORGET or AT_LEAST_ONCE, not " + request.delivery());
         }
         checkTerms(request, caller);
-        Graph graph = GraphBuilder.of(services.settings(), request.commands(), caller);
+        Graph graph = GraphBuilder.of(services.settings(), request, caller);
         ProgressTerms.of(request, caller).authorize(graph, caller);
         caller.traffic().payloadIn(graph.weight());
         return graph;
@@ -272,7 +272,7 @@ public final class OpenRequests {
     }
 
     public RpcPlan explain(RpcRequest request, ClientContext caller) {
-        Graph graph = GraphBuilder.of(services.settings(), request.commands(), caller);
+        Graph graph = GraphBuilder.of(services.settings(), request, caller);
         List<List<String>> levels =
                 graph.levels().stream()
                         .map(

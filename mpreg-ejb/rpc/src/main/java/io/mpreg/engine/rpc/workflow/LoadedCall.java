@@ -2,7 +2,6 @@ package io.mpreg.engine.rpc.workflow;
 
 import io.mpreg.api.MpregAccessException;
 import io.mpreg.api.MpregException;
-import io.mpreg.api.rpc.Command;
 import io.mpreg.api.rpc.RpcRequest;
 import io.mpreg.engine.gate.Action;
 import io.mpreg.engine.gate.ClientContext;
@@ -17,7 +16,6 @@ import io.mpreg.engine.rpc.history.StoredCall;
 import io.mpreg.engine.rpc.provider.ProviderSelector;
 import io.mpreg.engine.rpc.spi.RpcSettings;
 import io.mpreg.wire.rpc.TriggeredCalls;
-import java.util.List;
 import java.util.Optional;
 
 /**
@@ -34,9 +32,10 @@ record LoadedCall(StoredCall stored, Graph graph, ClientContext caller) {
      */
     static LoadedCall of(StoredCall stored, WorkflowServices services) {
         RpcSettings settings = services.host().settings();
-        List<Command> commands = stored.request().commands();
+
         ClientContext caller = services.own().forCaller(stored.caller());
-        return new LoadedCall(stored, GraphBuilder.ofStored(settings, commands, caller), caller);
+        return new LoadedCall(
+                stored, GraphBuilder.ofStored(settings, stored.request(), caller), caller);
     }
 
     RpcRequest request() {
