@@ -10,18 +10,22 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Virtual timers whose upkeep slows down while nothing else happens: its pause grows to a hundredth
- * of the idle time. Three idle days then have some thousand rounds instead of 400,000.
+ * of the idle time. Three idle days then have some thousand rounds instead of 400,000. Once the
+ * test itself has done nothing for an hour, the pause doubles after each other timer, up to a
+ * hundredth of that time.
  *
  * <p><b>Threads.</b> Thread-safe. No task runs under its lock.
  */
 final class IdleTimers implements Timers {
     private static final int IDLE_PART = 100;
+    private static final long LONG_ADVANCE_NANOS = Duration.ofHours(1).toNanos();
 
     private final VirtualTime time;
 
     // Guarded by this.
     private final Set<Round> postponed = new LinkedHashSet<>();
     private long idleSince;
+    private long unattendedSince;
 
     IdleTimers(VirtualTime time) {
         this.time = time;
@@ -32,14 +36,19 @@ final class IdleTimers implements Timers {
         return time.schedule(
                 delay,
                 () -> {
-                    wake();
+                    endIdleTime();
                     task.run();
                 });
     }
 
     @Override
     public synchronized Timer upkeep(Duration delay, Runnable task) {
-        long pause = (time.nanos() - idleSince) / IDLE_PART;
+        long idle = time.nanos() - idleSince;
+        long unattended = time.nanos() - unattendedSince;
+        long pause =
+                unattended < LONG_ADVANCE_NANOS
+                        ? idle / IDLE_PART
+                        : Math.min(idle, unattended / IDLE_PART);
         if (pause <= delay.toNanos()) {
             return time.schedule(delay, task);
         }
@@ -49,8 +58,14 @@ final class IdleTimers implements Timers {
         return round;
     }
 
-    /** Ends the idle time, and gives each round its own due time back. */
+    /** Notes that the test acts. */
     synchronized void wake() {
+        unattendedSince = time.nanos();
+        endIdleTime();
+    }
+
+    /** Ends the idle time, and gives each round its own due time back. */
+    private synchronized void endIdleTime() {
         idleSince = time.nanos();
         for (Round round : List.copyOf(postponed)) {
             if (round.cancel()) {

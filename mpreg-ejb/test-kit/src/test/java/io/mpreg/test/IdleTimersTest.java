@@ -3,6 +3,9 @@ package io.mpreg.test;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.mpreg.api.MpregClient;
+import io.mpreg.api.codec.Codecs;
+import io.mpreg.api.schedule.ScheduleSpec;
 import io.mpreg.engine.node.LocalNode;
 import io.mpreg.engine.queue.MemoryStore;
 import io.mpreg.engine.system.NodeStores;
@@ -50,6 +53,27 @@ class IdleTimersTest {
         time.advance(Duration.ofDays(1).plusSeconds(2));
 
         assertEquals(List.of(86_400 * SECOND, 86_401 * SECOND, 86_402 * SECOND), rounds);
+    }
+
+    @Test
+    void anHourlyScheduleCostsFewRoundsAndIsNeverLate() {
+        try (VirtualPlatform platform = new VirtualPlatform();
+                LocalNode node =
+                        LocalNode.start(
+                                new GivenKeys(Map.of()).node(),
+                                platform.platform(),
+                                new NodeStores(new MemoryStore()))) {
+            MpregClient mpreg = node.client("test", Codecs.plain(), Runnable::run);
+            mpreg.schedules().put(ScheduleSpec.of("hourly").cron("0 * * * *").queue("ticks"));
+            upkeepEachSecond(platform.platform().timers());
+            platform.advance(Duration.ofDays(2));
+            assertEquals(
+                    48,
+                    mpreg.queues().browse("ticks", 100).stream()
+                            .filter(tick -> tick.timestamp().toEpochMilli() % 3_600_000 == 0)
+                            .count());
+            assertTrue(rounds.size() < 5_000, rounds.size() + " rounds");
+        }
     }
 
     @Test

@@ -31,6 +31,7 @@ final class ScheduleRunner {
     /** The longest sleep, because timers do not notice when the wall clock is set. */
     private static final long MAX_SLEEP = 1_000;
 
+    private static final long MAX_DELAY = Duration.ofDays(1).toMillis();
     private static final long INVALID_SLEEP = 50;
 
     /** The steps after which outcomes and commits get their turn. */
@@ -53,6 +54,7 @@ final class ScheduleRunner {
     private final NavigableSet<Wake> agenda =
             new TreeSet<>(Comparator.comparingLong(Wake::time).thenComparing(Wake::name));
     private Timers.@Nullable Timer timer;
+    private Timers.@Nullable Timer clockCheck;
     private boolean loaded;
     private long lastTime;
 
@@ -95,6 +97,7 @@ final class ScheduleRunner {
     private void close() {
         loop.close();
         Timers.cancel(timer);
+        Timers.cancel(clockCheck);
         firings.keySet().forEach(counts.failing::remove);
     }
 
@@ -104,10 +107,14 @@ final class ScheduleRunner {
             sleep = tenure.isValid() ? work(platform.clock().millis()) : INVALID_SLEEP;
         } finally {
             Timers.cancel(timer);
+            Timers.cancel(clockCheck);
             if (sleep <= 0) {
                 turn.wake();
             } else if (sleep != Deadlines.NEVER) {
                 timer = platform.timers().schedule(Duration.ofMillis(sleep), turn::wake);
+                if (sleep > MAX_SLEEP) {
+                    clockCheck = platform.timers().upkeep(Duration.ofMillis(MAX_SLEEP), turn::wake);
+                }
             }
         }
     }
@@ -141,7 +148,7 @@ final class ScheduleRunner {
         }
         return agenda.isEmpty()
                 ? Deadlines.NEVER
-                : Math.min(MAX_SLEEP, agenda.first().time - platform.clock().millis());
+                : Math.min(MAX_DELAY, agenda.first().time - platform.clock().millis());
     }
 
     private void follow(String name, long now) {
