@@ -19,7 +19,6 @@ import io.mpreg.api.rpc.RpcRequest;
 import io.mpreg.api.rpc.RpcResult;
 import io.mpreg.api.spi.FlowHost;
 import io.mpreg.api.spi.UnstartedFlows;
-import io.mpreg.api.spi.WorkflowFunctions;
 import io.mpreg.api.workflow.WorkflowPage;
 import io.mpreg.api.workflow.WorkflowQuery;
 import io.mpreg.api.workflow.WorkflowStatus;

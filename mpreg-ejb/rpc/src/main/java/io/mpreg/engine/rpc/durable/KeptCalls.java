@@ -14,6 +14,7 @@ import io.mpreg.engine.rpc.history.ResultPublication;
 import io.mpreg.engine.rpc.history.StoredCall;
 import io.mpreg.engine.rpc.run.OpenRequests;
 import io.mpreg.engine.rpc.workflow.EndSender;
+import io.mpreg.wire.rpc.FlowFields;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -85,7 +86,7 @@ public final class KeptCalls {
         CallDraft draft =
                 new CallDraft(
                         StoredCall.of(
-                                request,
+                                forAllNodes(request),
                                 requests.identify(request, caller),
                                 caller,
                                 clock.getAsLong(),
@@ -102,6 +103,14 @@ public final class KeptCalls {
                                     + ")");
         }
         return draft;
+    }
+
+    /* An older node that took the workflow over would skip or fail a step that has begun here. */
+    private RpcRequest forAllNodes(RpcRequest request) {
+        return FlowFields.absentIsNull(request.headers())
+                        && services.workflows().level().hasOlderNode()
+                ? request.headers(FlowFields.withAbsentIsNull(request.headers(), false))
+                : request;
     }
 
     /** Decodes the draft of another node. */

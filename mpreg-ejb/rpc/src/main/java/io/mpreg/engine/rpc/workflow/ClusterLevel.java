@@ -25,8 +25,12 @@ public record ClusterLevel(Optional<ReleaseGate> gate) {
      * its start, and its first workflows must not fail for that.
      */
     public void requireNoOlderNode(String feature) {
-        if (!isReached() && !gate.orElseThrow().nodesBelow(ReleaseLevel.V0_5).isEmpty()) {
+        if (hasOlderNode()) {
             require(feature);
         }
+    }
+
+    public boolean hasOlderNode() {
+        return !isReached() && !gate.orElseThrow().nodesBelow(ReleaseLevel.V0_5).isEmpty();
     }
 }
