@@ -181,6 +181,13 @@ public enum AlertType {
             10,
             300,
             "Schedule '{subject}' has been unable to send for {value}"),
+    /** The time that a node has been shut down without having handed over its workflows. */
+    WORKFLOWS_AWAY(
+            "node",
+            Unit.SECONDS,
+            300,
+            3600,
+            "The workflows of node '{subject}' have waited for {value}; start it, or run 'mpreg node forget' to give them up"),
     /** The time that a workflow has needed an operator, for at most 20 workflows. */
     WORKFLOW_STUCK(
             "workflow",

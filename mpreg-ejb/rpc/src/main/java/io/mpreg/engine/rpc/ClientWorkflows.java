@@ -113,6 +113,15 @@ record ClientWorkflows(KeptCalls durable, @Nullable ClusterRpc cluster, ClientCo
                                 delivered
                                         ? CompletableFuture.completedFuture(true)
                                         : durable.submit(carrier, caller, Optional.empty())
+                                                .thenCompose(
+                                                        stored ->
+                                                                cluster == null
+                                                                        ? CompletableFuture
+                                                                                .completedFuture(
+                                                                                        stored)
+                                                                        : cluster.submissions()
+                                                                                .announceSignal(
+                                                                                        stored))
                                                 .thenApply(stored -> false),
                         host.platform().workers());
     }

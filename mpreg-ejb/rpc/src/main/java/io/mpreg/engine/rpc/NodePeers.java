@@ -5,14 +5,18 @@ import io.mpreg.api.workflow.WorkflowState;
 import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.rpc.cluster.ClusterRpc;
 import io.mpreg.engine.rpc.cluster.LateTries;
+import io.mpreg.engine.rpc.cluster.SignalSearch;
 import io.mpreg.engine.rpc.durable.KeptCalls;
+import io.mpreg.engine.rpc.history.StoredCall;
 import io.mpreg.engine.rpc.provider.LateValues;
 import io.mpreg.engine.rpc.provider.StepQuery;
 import io.mpreg.engine.rpc.workflow.SentSignal;
+import io.mpreg.engine.rpc.workflow.SignalAddress;
 import io.mpreg.engine.rpc.workflow.WorkflowPeers;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** The peers of the workflows of a node, which may be alone. */
@@ -31,6 +35,23 @@ record NodePeers(KeptCalls durable, LateTries tries, @Nullable ClusterRpc cluste
     @Override
     public CompletableFuture<Boolean> deliver(SentSignal signal, ClientContext by) {
         return new ClientWorkflows(durable, cluster, by).deliver(signal);
+    }
+
+    @Override
+    public CompletableFuture<Optional<String>> keptSignal(SignalAddress address, boolean strict) {
+        if (durable.own().hurrySignals(address)) {
+            return CompletableFuture.completedFuture(Optional.of(SignalSearch.ON_ITS_WAY));
+        }
+        return cluster == null
+                ? CompletableFuture.completedFuture(Optional.empty())
+                : cluster.signals().find(address, strict);
+    }
+
+    @Override
+    public CompletableFuture<Optional<String>> laterRun(String id, Supplier<StoredCall> stored) {
+        return cluster == null
+                ? CompletableFuture.completedFuture(Optional.empty())
+                : cluster.submissions().laterRun(id, stored);
     }
 
     @Override

@@ -306,6 +306,11 @@ public final class RpcEngine implements AutoCloseable {
         workflows.announceStop();
     }
 
+    /** Returns the nodes that have stopped in order, but have kept open workflows. */
+    public List<String> stoppedWithWork() {
+        return cluster == null ? List.of() : cluster.stoppedWithWork();
+    }
+
     public RequestBackups backups() {
         return new RequestBackups(
                 host,

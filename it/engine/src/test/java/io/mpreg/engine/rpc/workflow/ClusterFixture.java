@@ -1,6 +1,7 @@
 package io.mpreg.engine.rpc.workflow;
 
 import io.mpreg.api.codec.Codecs;
+import io.mpreg.api.edition.Edition;
 import io.mpreg.api.rpc.Command;
 import io.mpreg.api.rpc.RpcRequest;
 import io.mpreg.api.workflow.WorkflowStatus;
@@ -15,6 +16,9 @@ import org.junit.jupiter.api.AfterEach;
 /** Three simulated nodes, and the shorthands of the tests of workflows on them. */
 abstract class ClusterFixture {
     RegistrySteps lab;
+
+    /** The edition of the clients that are created from now on. */
+    String edition = "0.4";
 
     void start(String... keys) {
         lab = new RegistrySteps(1, keys).form("a", "b", "c");
@@ -31,7 +35,11 @@ abstract class ClusterFixture {
                 .client(
                         new ClientContext(
                                 new Caller("test", "", Set.of(), Caller.Origin.LOCAL),
-                                Codecs.plain(),
+                                edition.equals("0.4")
+                                        ? Codecs.plain()
+                                        : Codecs.inEdition(
+                                                Codecs.standard(getClass().getClassLoader()),
+                                                Edition.of(edition)),
                                 lab.node(node).gate(),
                                 lab.platform(node).workers()));
     }

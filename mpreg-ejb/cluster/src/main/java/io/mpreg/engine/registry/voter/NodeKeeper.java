@@ -5,6 +5,7 @@ import io.mpreg.engine.cluster.spi.Member;
 import io.mpreg.engine.cluster.spi.ReleaseLevel;
 import io.mpreg.engine.consensus.spi.ElasticMachine;
 import io.mpreg.engine.registry.spi.Definition;
+import io.mpreg.engine.registry.spi.StoredWork;
 import io.mpreg.engine.registry.state.DefinitionKey;
 import io.mpreg.engine.registry.state.Definitions;
 import io.mpreg.engine.registry.state.LevelRecord;
@@ -33,7 +34,7 @@ final class NodeKeeper {
     /** The time for which the cluster remembers a node that has not stopped in order. */
     private static final long AWAY_MS = Duration.ofHours(24).toMillis();
 
-    /** The limit of absent nodes; those that left first go first. */
+    /** The limit of absent nodes without stored work; those that left first go first. */
     private static final int MAX_ABSENT = 16;
 
     private final Cluster cluster;
@@ -202,6 +203,7 @@ final class NodeKeeper {
                         // Of three voters, any two must be able to serve.
                         .filter(node -> voters.size() > 3 || !voters.contains(node))
                         .filter(node -> state.node(node).lease() == NodeRecord.Lease.NONE)
+                        .filter(node -> !holdsWork(node))
                         .sorted(
                                 Comparator.<String>comparingLong(node -> definition(node).version())
                                         .reversed()
@@ -216,6 +218,11 @@ final class NodeKeeper {
                                                         ? Departures.RECENT_MS
                                                         : AWAY_MS))
                 .toList();
+    }
+
+    private boolean holdsWork(String node) {
+        Definition mark = state.find(new DefinitionKey(StoredWork.KIND.name(), node));
+        return mark != null && departures.absence(node) < StoredWork.of(mark).millis();
     }
 
     private Definition definition(String node) {

@@ -18,6 +18,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -50,6 +51,7 @@ final class CallMoves implements RequestMoves {
     private final Cluster cluster;
     private volatile Supplier<CompletableFuture<?>> lastStep =
             () -> CompletableFuture.completedFuture(true);
+    private volatile Consumer<Boolean> roundEnds = leaves -> {};
     private final OtherStores stores;
     private final QueuedCalls own;
     private final Clock clock;
@@ -191,6 +193,11 @@ final class CallMoves implements RequestMoves {
         lastStep = step;
     }
 
+    /** Sets an action for the end of each round, which gets whether this node leaves. */
+    void afterRound(Consumer<Boolean> action) {
+        roundEnds = action;
+    }
+
     private synchronized void tick() {
         if (rounds.isDone() && own.outgoing().isPresent()) {
             var unused = addRound();
@@ -200,6 +207,8 @@ final class CallMoves implements RequestMoves {
     private synchronized CompletableFuture<?> addRound() {
         rounds =
                 rounds.thenComposeAsync(any -> round(), cluster.workers())
+                        .whenCompleteAsync(
+                                (done, failure) -> roundEnds.accept(leaving), cluster.workers())
                         .handle((done, failure) -> true)
                         .thenRun(this::announceOpen);
         return rounds;

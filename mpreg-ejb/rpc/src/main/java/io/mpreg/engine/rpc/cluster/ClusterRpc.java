@@ -12,6 +12,7 @@ import io.mpreg.engine.rpc.provider.Providers;
 import io.mpreg.engine.rpc.run.OpenRequests;
 import io.mpreg.engine.rpc.spi.RequestMoves;
 import io.mpreg.engine.rpc.spi.RpcHost;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
@@ -64,6 +65,7 @@ public final class ClusterRpc {
         requests = new RemoteRequests(cluster, replicated, moves);
         submissions = new Submissions(cluster, durable, requests);
         moves.afterHandOver(submissions.ids()::handedOver);
+        moves.afterRound(submissions.ids()::review);
         members =
                 new WorkflowMembers(
                         cluster,
@@ -99,6 +101,15 @@ public final class ClusterRpc {
         return functions;
     }
 
+    public SignalSearch signals() {
+        return new SignalSearch(cluster, requests, replicated, submissions.ids());
+    }
+
+    /** Returns the nodes that have stopped in order, but have kept open workflows. */
+    public List<String> stoppedWithWork() {
+        return submissions.ids().mark.stoppedWithWork();
+    }
+
     public Submissions submissions() {
         return submissions;
     }
@@ -109,7 +120,7 @@ public final class ClusterRpc {
 
     /** Sets the registry that marks the nodes with workflows. */
     public void markIn(Registry registry) {
-        submissions.ids().markIn(registry);
+        submissions.ids().mark.storeIn(registry);
     }
 
     public ClusterListing listing() {

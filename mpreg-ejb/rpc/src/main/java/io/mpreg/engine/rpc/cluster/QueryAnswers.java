@@ -8,6 +8,7 @@ import io.mpreg.engine.rpc.durable.QueuedCalls;
 import io.mpreg.engine.rpc.run.OpenRequests;
 import io.mpreg.engine.rpc.spi.KnownRequest;
 import io.mpreg.engine.rpc.workflow.SentSignal;
+import io.mpreg.engine.rpc.workflow.SignalAddress;
 import io.mpreg.wire.Fields;
 import io.mpreg.wire.rpc.ResultForm;
 import io.mpreg.wire.rpc.RpcForms;
@@ -95,6 +96,8 @@ final class QueryAnswers implements Questions.Handler<RequestQuery, Fields> {
                                     .orElse(NO));
             case EARLIER_SIGNAL ->
                     now(durable.keepsEarlier(SentSignal.of(query.detail()), by) ? YES : NO);
+            case KEPT_SIGNAL ->
+                    now(durable.hurrySignals(new SignalAddress(id, query.detail())) ? YES : NO);
             case TAKE_OVER -> now(durable.has(id) ? YES : NO);
             case STORED ->
                     durable.repeat(id, query.detail(), caller)

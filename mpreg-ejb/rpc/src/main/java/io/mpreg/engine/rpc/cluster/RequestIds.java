@@ -8,9 +8,10 @@ import io.mpreg.engine.cluster.spi.Lane;
 import io.mpreg.engine.cluster.spi.Member;
 import io.mpreg.engine.cluster.spi.MemberAnswers;
 import io.mpreg.engine.cluster.spi.MemberQuestion;
-import io.mpreg.engine.registry.spi.DefinitionKind;
-import io.mpreg.engine.registry.spi.Registry;
+import io.mpreg.engine.registry.spi.StoredWork;
+import io.mpreg.engine.rpc.durable.QueuedCalls;
 import io.mpreg.engine.rpc.run.RequestIdentity;
+import io.mpreg.engine.rpc.workflow.OutgoingMoves;
 import io.mpreg.wire.form.FieldTypes;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -41,7 +42,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class RequestIds {
     private static final String KIND = "workflow ids";
-    private static final DefinitionKind MARK = DefinitionKind.of(KIND);
 
     /** The key that says that the others are complete. */
     private static final String COMPLETE = "";
@@ -67,35 +67,37 @@ final class RequestIds {
     }
 
     private final Cluster cluster;
-    private final Consumer<Consumer<String>> ownIds;
+    private final QueuedCalls own;
+    private final Consumer<Consumer<String>> claimed;
     private final Map<String, Copy> copies = new ConcurrentHashMap<>();
 
     /** The copies of the nodes that were lost in a minority. They may lack newer ids. */
     private final Map<String, Copy> outdated = new ConcurrentHashMap<>();
 
-    private volatile @Nullable Registry registry;
+    final WorkMark mark;
 
     // Guarded by this.
     private final Map<String, byte[]> published = new HashMap<>();
-    private CompletableFuture<?> marking = CompletableFuture.completedFuture(true);
+    private boolean leaving;
+
+    /** The count of the store's moves at the last review. */
+    private long moved;
 
     /**
      * Publishes the ids of this node.
      *
-     * @param ownIds passes on those that are being submitted, and then the stored ones
+     * @param claimed passes on those that are being submitted
      */
-    RequestIds(Cluster cluster, Consumer<Consumer<String>> ownIds) {
+    RequestIds(Cluster cluster, QueuedCalls own, Consumer<Consumer<String>> claimed) {
         this.cluster = cluster;
-        this.ownIds = ownIds;
+        this.own = own;
+        this.claimed = claimed;
+        this.mark = new WorkMark(cluster);
         cluster.catalog().watch(KIND, this::changed);
         cluster.onLost(member -> forgetIfCutOff());
-        cluster.questions().answer(HOLDERS, this::holders);
+        cluster.questions().answer(HOLDERS, id -> holders(copies, id));
         refresh();
         cluster.workers().repeat(REFRESH, this::refresh);
-    }
-
-    void markIn(Registry marks) {
-        registry = marks;
     }
 
     private static String bucket(String id) {
@@ -129,16 +131,12 @@ final class RequestIds {
                             .putInt(hash(id))
                             .array());
         }
-        mark(true);
+        mark.set(Optional.of(StoredWork.OPEN));
     }
 
     /** Completes when the members know the ids that were added. */
     CompletableFuture<?> known() {
-        CompletableFuture<?> marked;
-        synchronized (this) {
-            marked = marking;
-        }
-        return CompletableFuture.allOf(marked, cluster.catalog().propagated());
+        return CompletableFuture.allOf(mark.written(), cluster.catalog().propagated());
     }
 
     private void publish(String key, byte[] hashes) {
@@ -147,29 +145,39 @@ final class RequestIds {
         }
     }
 
-    /* Without a majority there is no mark, and the copies have to do. */
-    private void mark(boolean has) {
-        Registry marks = registry;
-        String self = cluster.self().node();
-        if (marks != null && marking.isDone() && marks.find(MARK, self).isPresent() != has) {
-            marking =
-                    marks.maintain(MARK, self, present -> Optional.of(NONE).filter(any -> has))
-                            .handle((done, failure) -> true);
+    /** Follows a round of moves. It also marks a node whose workflows have generated ids. */
+    synchronized void review(boolean leaves) {
+        long count = own.outgoing().map(OutgoingMoves::moved).orElse(0L);
+        if (count != moved || leaves != leaving) {
+            moved = count;
+            leaving = leaves;
+            refresh();
+        } else if (hasOpen()) {
+            mark.set(Optional.of(StoredWork.OPEN));
         }
     }
 
-    /** Drops the ids whose results have gone, and returns whether any are left. */
-    private synchronized boolean refresh() {
+    private boolean hasOpen() {
+        return own.outgoing().filter(OutgoingMoves::hasOpen).isPresent();
+    }
+
+    /** Drops the ids whose results have gone, and the mark with the last of them. */
+    private synchronized void refresh() {
         Map<String, IntStream.Builder> buckets = new HashMap<>();
+        Consumer<String> sink =
+                id -> buckets.computeIfAbsent(bucket(id), any -> IntStream.builder()).add(hash(id));
+        StoredWork work;
         try {
-            ownIds.accept(
-                    id ->
-                            buckets.computeIfAbsent(bucket(id), any -> IntStream.builder())
-                                    .add(hash(id)));
+            claimed.accept(sink);
+            work =
+                    leaving && buckets.isEmpty() && !hasOpen()
+                            ? new StoredWork(own.keepsResultsFor())
+                            : StoredWork.OPEN;
+            own.forEachId(sink);
         } catch (MpregException unreadable) {
-            return true;
+            return;
         }
-        boolean any = !buckets.isEmpty();
+        mark.set(buckets.isEmpty() ? Optional.empty() : Optional.of(work));
         published.keySet().forEach(key -> buckets.putIfAbsent(key, IntStream.builder()));
         buckets.forEach(
                 (key, hashes) -> {
@@ -179,17 +187,11 @@ final class RequestIds {
                     publish(key, bytes.array());
                 });
         publish(COMPLETE, NONE);
-        if (any) {
-            mark(true);
-        }
-        return any;
     }
 
     /** Removes the mark of a node that has handed everything over. */
     CompletableFuture<?> handedOver() {
-        synchronized (this) {
-            mark(refresh());
-        }
+        refresh();
         return known();
     }
 
@@ -228,7 +230,24 @@ final class RequestIds {
         return lead < 0 || (lead == 0 && !voters.isEmpty() && !nodes.test(Collections.min(voters)));
     }
 
-    private Holders holders(String id) {
+    /** Yields what the members last heard of the nodes with an id, however outdated that is. */
+    CompletableFuture<Holders> lastKnown(String id) {
+        return cluster.questions()
+                .askAll(HOLDERS, id)
+                .thenApply(
+                        answers -> {
+                            Holders known = holders(outdated, id);
+                            answers.stream()
+                                    .forEach(
+                                            one -> {
+                                                known.possible.addAll(one.possible);
+                                                known.excluded.addAll(one.excluded);
+                                            });
+                            return known;
+                        });
+    }
+
+    private static Holders holders(Map<String, Copy> copies, String id) {
         Holders known = new Holders(new ArrayList<>(), new ArrayList<>());
         copies.forEach(
                 (node, copy) -> {
@@ -244,7 +263,7 @@ final class RequestIds {
         return nodes.stream().filter(node -> isKnownToHave(node, id)).toList();
     }
 
-    private boolean isKnownToHave(String node, String id) {
+    boolean isKnownToHave(String node, String id) {
         Copy copy = copies.getOrDefault(node, outdated.get(node));
         return (copy != null && copy.has(id))
                 || RequestIdentity.nodeOf(id).equals(Optional.of(node));
@@ -272,9 +291,6 @@ final class RequestIds {
                 || answers.stream().anyMatch(one -> one.possible.contains(node))) {
             return true;
         }
-        Registry marks = registry;
-        return answers.stream().noneMatch(one -> one.excluded.contains(node))
-                && marks != null
-                && marks.find(MARK, node).isPresent();
+        return answers.stream().noneMatch(one -> one.excluded.contains(node)) && mark.isOn(node);
     }
 }

@@ -51,6 +51,11 @@ record RequestQuery(Kind kind, String id, Caller caller, String detail) {
         WATCH,
         /** Whether a signal has to follow one that the node keeps. */
         EARLIER_SIGNAL,
+        /**
+         * Whether the node keeps a signal for the workflow, with the name in the detail. It needs
+         * the level 0.5.
+         */
+        KEPT_SIGNAL,
         /** Stores the request in the detail, if the node has its listener. */
         TAKE_OVER
     }

@@ -2,13 +2,17 @@ package io.mpreg.engine.rpc.cluster;
 
 import io.mpreg.api.edition.EditionOption;
 import io.mpreg.api.rpc.RpcResult;
+import io.mpreg.api.spi.WorkflowFunctions;
 import io.mpreg.engine.cluster.Cluster;
 import io.mpreg.engine.cluster.spi.Member;
 import io.mpreg.engine.rpc.cluster.RequestQuery.Kind;
 import io.mpreg.engine.rpc.durable.CallDraft;
 import io.mpreg.engine.rpc.durable.CallStore;
 import io.mpreg.engine.rpc.durable.KeptCalls;
+import io.mpreg.engine.rpc.history.StoredCall;
+import io.mpreg.engine.rpc.workflow.SignalAddress;
 import io.mpreg.wire.Fields;
+import io.mpreg.wire.rpc.WorkflowForms;
 import io.mpreg.wire.rpc.WorkflowOptions;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
@@ -18,7 +22,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.Executor;
+import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /**
  * Stores a workflow with a chosen id once in the cluster. A node claims the id, and asks all
@@ -32,6 +38,9 @@ public final class Submissions {
     private static final class Claim {
         final CompletableFuture<Boolean> over = new CompletableFuture<>();
         boolean storing;
+
+        /** Whether the workflow is meant for this node's own store. */
+        volatile boolean own;
 
         /** Whether another node was told to go first since the others were asked. */
         boolean yielded;
@@ -52,11 +61,23 @@ public final class Submissions {
         this.ids =
                 new RequestIds(
                         cluster,
-                        sink -> {
-                            claims.keySet().forEach(sink);
-                            durable.own().forEachId(sink);
+                        durable.own(),
+                        sink ->
+                                claims.forEach(
+                                        (id, claim) -> {
+                                            if (claim.own) {
+                                                sink.accept(id);
+                                            }
+                                        }));
+        durable.own()
+                .onArrival(
+                        id -> {
+                            ids.add(id);
+                            durable.own()
+                                    .carriedBy(id)
+                                    .map(SignalAddress::asId)
+                                    .ifPresent(ids::add);
                         });
-        durable.own().onArrival(ids::add);
     }
 
     RequestIds ids() {
@@ -85,7 +106,22 @@ public final class Submissions {
     }
 
     private CompletableFuture<String> submitHere(CallDraft draft) {
-        return storeOnce(draft, store -> store.submit(draft)).thenApply(holder -> draft.id());
+        return storeOnce(draft, store -> store.submit(draft))
+                .thenCompose(holder -> announceSignal(draft.id()));
+    }
+
+    /**
+     * Yields the id of a stored workflow once the members know of the signal that it carries, if
+     * this node keeps one.
+     */
+    public CompletableFuture<String> announceSignal(String id) {
+        Optional<SignalAddress> address = durable.own().carriedBy(id);
+        if (address.isEmpty()) {
+            return CompletableFuture.completedFuture(id);
+        }
+        return CompletableFuture.runAsync(() -> ids.add(address.get().asId()), workers)
+                .thenCompose(added -> cluster.catalog().propagated())
+                .thenApply(known -> id);
     }
 
     /** Executes a workflow, or waits for it at the node that has it. */
@@ -132,7 +168,8 @@ public final class Submissions {
             return CompletableFuture.completedFuture(Optional.empty());
         }
         CompletableFuture<?> known = CompletableFuture.completedFuture(true);
-        if (durable.storeOf(draft) == durable.own()) {
+        if (durable.storeOf(draft) == durable.own() && !isSignal(draft)) {
+            claim.own = true;
             ids.add(draft.id());
             if (isStrict(draft) || cluster.standing().isCurrent()) {
                 known = cluster.standing().whenCurrent().thenCompose(current -> ids.known());
@@ -156,8 +193,14 @@ public final class Submissions {
                         });
     }
 
+    /* A workflow takes a signal once, however many nodes keep it. So an absent node need not be ruled out. */
+    private static boolean isSignal(CallDraft draft) {
+        return draft.call().request().kind().equals(Optional.of(WorkflowFunctions.CARRIER));
+    }
+
     private static boolean isStrict(CallDraft draft) {
-        return WorkflowOptions.has(draft.call().request(), EditionOption.STRICT_IDS);
+        return !isSignal(draft)
+                && WorkflowOptions.has(draft.call().request(), EditionOption.STRICT_IDS);
     }
 
     /** Yields the other node that has an id. It fails if one that may have it does not answer. */
@@ -174,7 +217,7 @@ public final class Submissions {
                         })
                 .thenCompose(
                         found ->
-                                found.isPresent()
+                                found.isPresent() || isSignal(draft)
                                         ? CompletableFuture.completedFuture(found)
                                         : exclude(unheard, draft, query).thenApply(none -> found));
     }
@@ -186,6 +229,59 @@ public final class Submissions {
         }
         return ids.mayHave(unheard, query.id())
                 .thenCompose(nodes -> others.requireNoneUnlessReplicated(query, nodes));
+    }
+
+    /** Answers {@link WorkflowPeers#laterRun}. */
+    public CompletableFuture<Optional<String>> laterRun(String id, Supplier<StoredCall> stored) {
+        CompletableFuture<Optional<String>> found =
+                CompletableFuture.completedFuture(Optional.empty());
+        for (Member member : cluster.members()) {
+            if (!member.equals(cluster.self()) && ids.isKnownToHave(member.node(), id)) {
+                found =
+                        found.thenComposeAsync(
+                                        earlier ->
+                                                earlier.isPresent()
+                                                        ? CompletableFuture.completedFuture(earlier)
+                                                        : hasLater(member, stored.get())
+                                                                .thenApply(
+                                                                        has ->
+                                                                                Optional.of(
+                                                                                                member
+                                                                                                        .node())
+                                                                                        .filter(
+                                                                                                any ->
+                                                                                                        has)),
+                                        workers)
+                                .exceptionally(unknown -> Optional.empty());
+            }
+        }
+        return found;
+    }
+
+    /* A workflow that has moved keeps its time, and one with other steps fails the first question. */
+    private CompletableFuture<Boolean> hasLater(Member member, StoredCall own) {
+        if (!WorkflowOptions.has(own.request(), EditionOption.STRICT_IDS)
+                || WorkflowFunctions.serves(own.origin().kind())) {
+            return CompletableFuture.completedFuture(false);
+        }
+        BiFunction<Kind, String, CompletableFuture<Fields>> ask =
+                (kind, detail) ->
+                        cluster.questions()
+                                .ask(
+                                        member,
+                                        RequestQuery.OWN,
+                                        new RequestQuery(
+                                                kind, own.requestId(), own.caller(), detail));
+        return ask.apply(Kind.STORED, own.digest())
+                .thenCompose(same -> ask.apply(Kind.STATUS, ""))
+                .thenApply(
+                        status ->
+                                !status.fields().isEmpty()
+                                        && WorkflowForms.INFO
+                                                        .read(status)
+                                                        .submittedAt()
+                                                        .toEpochMilli()
+                                                > own.since());
     }
 
     /** Answers a question of another node, which may concern a submission. */

@@ -21,6 +21,7 @@ import io.mpreg.engine.rpc.spi.SavedRequest;
 import io.mpreg.engine.rpc.workflow.MoveStep;
 import io.mpreg.engine.rpc.workflow.OutgoingMoves;
 import io.mpreg.engine.rpc.workflow.SentSignal;
+import io.mpreg.engine.rpc.workflow.SignalAddress;
 import io.mpreg.engine.rpc.workflow.Workflows;
 import io.mpreg.engine.time.Scheduler;
 import io.mpreg.engine.time.Timers;
@@ -351,6 +352,19 @@ public final class QueuedCalls implements CallStore {
         return askIfOpen(open -> open.signal(signal, by), false);
     }
 
+    /**
+     * Ends the pauses of the signals that wait here for an address, and returns whether there are
+     * any.
+     */
+    public boolean hurrySignals(SignalAddress address) {
+        return ifOpen(open -> open.hurrySignals(address), false);
+    }
+
+    /** Returns the address of the signal that an open workflow carries. */
+    public Optional<SignalAddress> carriedBy(String id) {
+        return ifOpen(open -> open.carriedBy(id), Optional.empty());
+    }
+
     /** Returns whether a signal has to follow one that waits here. */
     public boolean keepsEarlier(SentSignal signal, Permissions by) {
         return ifOpen(open -> open.keepsEarlier(signal, by), false);
@@ -365,6 +379,11 @@ public final class QueuedCalls implements CallStore {
     public void forEachId(Consumer<String> sink) {
         this.<Optional<Workflows>>ifOpen(Optional::of, Optional.empty())
                 .ifPresent(open -> open.queries().forEachId(sink));
+    }
+
+    /** Returns the milliseconds until the last result expires; 0 without any. */
+    public long keepsResultsFor() {
+        return ifOpen(Workflows::keepsResultsFor, 0L);
     }
 
     /** Sets the listener for the ids of the requests that move here. */

@@ -125,7 +125,7 @@ final class Activation implements SerialExecutor.Handler<Runnable>, WorkflowHost
             }
             workflow =
                     new Workflow(
-                            new Workflow.Shared(store, all.watches, all.endings),
+                            new Workflow.Shared(store, all.watches, all.endings, all::rouse),
                             this,
                             resident,
                             call,

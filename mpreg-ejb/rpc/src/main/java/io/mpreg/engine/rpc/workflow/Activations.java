@@ -43,7 +43,7 @@ final class Activations {
         this.store = store;
         this.watches = watches;
         this.endings = endings;
-        this.alarms = new Alarms(store, this::wake);
+        this.alarms = new Alarms(store, this::rouse);
         this.calls =
                 new FunctionTurns(
                         store.services.settings().parallel(),
@@ -218,15 +218,6 @@ final class Activations {
                 .toList();
     }
 
-    /* The offers need turns themselves, so no request waits for them while it has one. */
-    private void wake(WorkflowHandle resident) {
-        if (resident.watches.length == 0) {
-            rouse(resident);
-        } else {
-            var unused = watches.catchUp().thenRun(() -> rouse(resident));
-        }
-    }
-
     /** Ends the pause of a request that waits for another. */
     void hurry(WorkflowHandle resident) {
         resident.hurried = true;
@@ -235,7 +226,8 @@ final class Activations {
         }
     }
 
-    private void rouse(WorkflowHandle resident) {
+    /** Lets a workflow look at what is due. */
+    void rouse(WorkflowHandle resident) {
         if (resident.isActive()) {
             post(resident, null, activation -> {});
         } else {

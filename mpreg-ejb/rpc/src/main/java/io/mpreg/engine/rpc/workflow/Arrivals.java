@@ -13,8 +13,10 @@ import io.mpreg.engine.rpc.history.SignalShape;
 import io.mpreg.engine.rpc.history.Waits;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -31,8 +33,9 @@ final class Arrivals {
     private final History history;
     private final Waits waits;
     private final FactWriter writer;
-    private final Watches watches;
-    private final long shift;
+    private final WorkflowHandle resident;
+    private final OverdueWait.CatchUp catchUp;
+    private final Runnable wake;
     private final boolean oneEventEach;
     private final List<Pending> pending = new ArrayList<>(0);
 
@@ -40,15 +43,17 @@ final class Arrivals {
             History history,
             Waits waits,
             FactWriter writer,
-            Watches watches,
-            long shift,
+            WorkflowHandle resident,
+            OverdueWait.CatchUp catchUp,
+            Runnable wake,
             boolean oneEventEach) {
         this.oneEventEach = oneEventEach;
-        this.shift = shift;
+        this.resident = resident;
         this.history = history;
         this.waits = waits;
         this.writer = writer;
-        this.watches = watches;
+        this.catchUp = catchUp;
+        this.wake = wake;
     }
 
     private List<Pending> pending(int event) {
@@ -144,7 +149,7 @@ final class Arrivals {
         EventPlan plan = history.graph.events().get(event);
         EventMatcher matcher = new EventMatcher(plan);
         String id = message.id().toString();
-        long at = Math.min(now, Math.max(history.since, message.timestamp() - shift));
+        long at = Math.min(now, Math.max(history.since, message.timestamp() - resident.shift));
         if (!takesFacts(event)
                 || at > waits.expiry(event)
                 || history.hasArrived(event, id)
@@ -169,18 +174,57 @@ final class Arrivals {
         for (int event = 0; event < history.graph.events().size(); event++) {
             if (takesFacts(event) && pending(event).isEmpty()) {
                 long expiry = waits.expiry(event);
-                if (expiry <= now
-                        && (history.graph.events().get(event).isSignal()
-                                || watches.haveOfferedAll(expiry + shift))) {
+                OptionalLong look =
+                        expiry > now
+                                ? OptionalLong.of(expiry)
+                                : overdue(event, expiry, now)
+                                        .nextLook(
+                                                history.graph.events().get(event),
+                                                now,
+                                                catchUp,
+                                                wake);
+                if (look.isEmpty()) {
                     var unused =
                             writer.write(
                                     new Fact.WaitEnd(event, expiry, Optional.empty()),
                                     Payload.NULL);
                 } else {
-                    next = Math.min(next, expiry);
+                    next = Math.min(next, look.getAsLong());
                 }
             }
         }
         return next;
+    }
+
+    private OverdueWait overdue(int event, long expiry, long now) {
+        if (resident.overdue.isEmpty()) {
+            resident.overdue = new HashMap<>(2);
+        }
+        return resident.overdue.compute(
+                event,
+                (same, known) ->
+                        known != null && known.expiry == expiry
+                                ? known
+                                : new OverdueWait(expiry, now));
+    }
+
+    /** Returns the reason why a wait has long been unable to end. */
+    Optional<String> trouble(long now) {
+        return resident.overdue.isEmpty()
+                ? Optional.empty()
+                : resident.overdue.entrySet().stream()
+                        .filter(
+                                one ->
+                                        takesFacts(one.getKey())
+                                                && waits.expiry(one.getKey()) <= now)
+                        .flatMap(
+                                one ->
+                                        one
+                                                .getValue()
+                                                .trouble(
+                                                        history.graph.events().get(one.getKey()),
+                                                        now)
+                                                .stream())
+                        .findFirst();
     }
 }

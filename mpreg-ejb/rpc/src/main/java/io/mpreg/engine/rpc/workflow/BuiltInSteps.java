@@ -94,21 +94,10 @@ record BuiltInSteps(Activations all, WorkflowHandle resident, ClientContext auth
 
     private CompletableFuture<CommandEnd> deliver(WorkflowPeers peers, SentSignal signal) {
         expect(signal.requestId());
-        Duration kept = all.store.services.settings().lifetime();
+
         return CompletableFuture.completedFuture(signal)
                 .thenCompose(one -> peers.deliver(one, author))
-                .thenCompose(
-                        delivered -> {
-                            if (!delivered
-                                    && all.store.now(resident) - resident.since
-                                            >= kept.toMillis()) {
-                                throw signal.conflict(
-                                        "it has not asked for it within "
-                                                + kept
-                                                + " (mpreg.rpc.durable-time)");
-                            }
-                            return delivered ? done(Payload.NULL) : waiting();
-                        })
+                .thenCompose(delivered -> delivered ? done(Payload.NULL) : keep(peers, signal))
                 .exceptionallyCompose(
                         failure -> {
                             MpregException known = OpenRequest.failure(failure);
@@ -116,6 +105,25 @@ record BuiltInSteps(Activations all, WorkflowHandle resident, ClientContext auth
                                     ? peers.bury(signal, String.valueOf(known.getMessage()))
                                             .thenCompose(stored -> done(Payload.NULL))
                                     : CompletableFuture.failedFuture(known);
+                        });
+    }
+
+    /* Only a signal for nobody expires. The question fails while its workflow may be on a node that is away. */
+    private CompletableFuture<CommandEnd> keep(WorkflowPeers peers, SentSignal signal) {
+        Duration kept = all.store.services.settings().lifetime();
+        if (all.store.now(resident) - resident.since < kept.toMillis()) {
+            return waiting();
+        }
+        return peers.watch(signal.requestId(), all.store.services.own())
+                .thenCompose(
+                        state -> {
+                            if (state.isEmpty()) {
+                                throw signal.conflict(
+                                        "it has not asked for it within "
+                                                + kept
+                                                + " (mpreg.rpc.durable-time)");
+                            }
+                            return waiting();
                         });
     }
 

@@ -4,12 +4,19 @@ import io.mpreg.api.rpc.Command;
 import io.mpreg.api.spi.WorkflowFunctions;
 import io.mpreg.engine.gate.Permissions;
 import io.mpreg.engine.rpc.history.StoredCall;
+import io.mpreg.wire.Fields;
 import io.mpreg.wire.json.Json;
 import io.mpreg.wire.json.RawJson;
+import io.mpreg.wire.rpc.CallWriter;
+import io.mpreg.wire.rpc.NewerFields;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -28,7 +35,7 @@ final class KeptSignals {
                     .thenComparing(Comparator.naturalOrder());
 
     /** The signals of one sender and name for one workflow. */
-    record Line(String sender, String workflow, String name) {}
+    record Line(String sender, SignalAddress to) {}
 
     /** The signal that a workflow carries, without its payload. */
     record Carried(Line line, @Nullable String chosenId) {
@@ -40,15 +47,16 @@ final class KeptSignals {
             Command step = call.request().commands().get(0);
             String workflow = text(step, 0);
             String name = text(step, 1);
-            return workflow == null || name == null
+            return workflow == null || name == null || mayLinger(call, step)
                     ? null
                     : new Carried(
-                            new Line(call.caller().owner(), workflow, name),
+                            new Line(call.caller().owner(), new SignalAddress(workflow, name)),
                             text(step, WorkflowFunctions.SIGNAL_ID));
         }
     }
 
     private final Map<Line, TreeMap<String, WorkflowHandle>> lines = new HashMap<>();
+    private final Map<SignalAddress, Set<Line>> byAddress = new HashMap<>();
     private int count;
 
     synchronized int count() {
@@ -59,6 +67,7 @@ final class KeptSignals {
         if (lines.computeIfAbsent(line, any -> new TreeMap<>(AS_SENT)).put(carrier.id, carrier)
                 == null) {
             count++;
+            byAddress.computeIfAbsent(line.to, any -> new HashSet<>(2)).add(line);
         }
     }
 
@@ -66,7 +75,10 @@ final class KeptSignals {
         TreeMap<String, WorkflowHandle> kept = lines.get(line);
         if (kept != null && kept.remove(carrier.id, carrier)) {
             count--;
-            lines.remove(line, Map.of());
+            if (lines.remove(line, Map.of())) {
+                Objects.requireNonNull(byAddress.get(line.to)).remove(line);
+                byAddress.remove(line.to, Set.of());
+            }
         }
     }
 
@@ -74,8 +86,17 @@ final class KeptSignals {
         return Optional.ofNullable(lines.get(line)).map(kept -> kept.firstEntry().getValue());
     }
 
+    synchronized List<WorkflowHandle> firstOfEachSender(SignalAddress address) {
+        return byAddress.getOrDefault(address, Set.of()).stream()
+                .flatMap(line -> first(line).stream())
+                .toList();
+    }
+
     boolean hasEarlier(SentSignal signal, Permissions sender) {
-        return first(new Line(sender.caller().owner(), signal.requestId(), signal.name()))
+        return first(
+                        new Line(
+                                sender.caller().owner(),
+                                new SignalAddress(signal.requestId(), signal.name())))
                 .filter(first -> AS_SENT.compare(first.id, signal.id()) < 0)
                 .isPresent();
     }
@@ -88,6 +109,22 @@ final class KeptSignals {
                         .flatMap(kept -> kept.values().stream())
                         .filter(carrier -> signal.equals(carrier.signal) && !carrier.offered)
                         .findFirst();
+    }
+
+    /* Anybody can name this kind. A workflow that waits for anything but its delivery must not hold up the time-outs of others. */
+    private static boolean mayLinger(StoredCall call, Command step) {
+        List<Fields> steps =
+                Fields.of(Json.message(call.payload().bytes(), CallWriter.ARGUMENTS))
+                        .objects("commands");
+        return steps.size() > 1
+                || !step.function().equals(WorkflowFunctions.SIGNAL)
+                || call.request().onEnd().isPresent()
+                || call.moment().isPresent()
+                || NewerFields.waits(steps.get(0), true)
+                || !step.delay().isZero()
+                || step.notBefore().isPresent()
+                || step.retry().isPresent()
+                || step.compensation().isPresent();
     }
 
     private static @Nullable String text(Command step, int argument) {

@@ -79,7 +79,7 @@ public final class OutgoingMoves {
             Collections.synchronizedMap(RecentMap.lastAdded(REMEMBERED));
 
     /** The number of requests and results that have left. */
-    final AtomicLong moved = new AtomicLong();
+    private final AtomicLong moved = new AtomicLong();
 
     private record Departure(long ref, String id, String to) {}
 
@@ -136,6 +136,10 @@ public final class OutgoingMoves {
                         .filter(one -> one.since + one.shift <= until || age.isZero())
                         .count()
                 + unreleased.size();
+    }
+
+    public long moved() {
+        return moved.get();
     }
 
     public boolean hasOpen() {
@@ -223,6 +227,61 @@ public final class OutgoingMoves {
                                                         .<CompletableFuture<?>>map(
                                                                 to -> move(result, stores, to))
                                                         .orElse(DONE)));
+    }
+
+    /**
+     * Removes those of some workflows that were submitted again at another node, as is possible
+     * after an operator has given this node up. That run repeats their steps with the same keys,
+     * and replaces them. The future never fails.
+     */
+    CompletableFuture<?> yieldToLaterRuns(List<WorkflowHandle> recovered) {
+        return each(
+                recovered,
+                resident ->
+                        store.services
+                                .peers()
+                                .thenCompose(
+                                        peers ->
+                                                peers.laterRun(
+                                                        resident.id,
+                                                        () -> store.request(resident.ref)))
+                                .thenCompose(
+                                        node ->
+                                                node.isEmpty() || resident.halt != null
+                                                        ? DONE
+                                                        : activations.ask(
+                                                                resident,
+                                                                workflow -> {
+                                                                    store.services
+                                                                            .counts()
+                                                                            .warn(
+                                                                                    resident.id,
+                                                                                    "is dropped here, because it was submitted again at node '"
+                                                                                            + node
+                                                                                                    .get()
+                                                                                            + "' while this node was forgotten");
+                                                                    return leave(
+                                                                                    resident,
+                                                                                    node.get())
+                                                                            .thenApply(
+                                                                                    removed ->
+                                                                                            true);
+                                                                },
+                                                                true)));
+    }
+
+    /** Removes a workflow that another store has; the future completes when that is durable. */
+    private CompletableFuture<?> leave(WorkflowHandle resident, String to) {
+        left.put(resident.id, new Fact.Departure(store.now(), to));
+        moved.incrementAndGet();
+        resident.moved = true;
+        CompletableFuture<?> removed = store.records.remove(resident.ref);
+        Arrays.stream(resident.facts()).forEach(store::discard);
+        activations.watches.retain(resident, event -> false);
+        gone.accept(resident, removed);
+        resident.takeAwaited()
+                .ifPresent(result -> result.completeExceptionally(OpenRequests.stopping()));
+        return removed;
     }
 
     /* Its source would offer it again if it did not find it here. */
@@ -447,16 +506,8 @@ public final class OutgoingMoves {
         }
 
         private CompletableFuture<Boolean> remove() {
-            left.put(resident.id, new Fact.Departure(store.now(), to));
-            moved.incrementAndGet();
-            resident.moved = true;
             Departure departure = inDoubt.remove(resident);
-            CompletableFuture<?> removed = store.records.remove(resident.ref);
-            Arrays.stream(resident.facts()).forEach(store::discard);
-            activations.watches.retain(resident, event -> false);
-            gone.accept(resident, removed);
-            resident.takeAwaited()
-                    .ifPresent(result -> result.completeExceptionally(OpenRequests.stopping()));
+            CompletableFuture<?> removed = leave(resident, to);
             return departure == null
                     ? DONE
                     : removed.thenComposeAsync(

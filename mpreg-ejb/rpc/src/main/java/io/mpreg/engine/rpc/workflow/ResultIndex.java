@@ -148,6 +148,10 @@ final class ResultIndex {
         return Waits.after(entry.endedAt, settings.resultTime());
     }
 
+    synchronized long lastExpiry() {
+        return entries.values().stream().mapToLong(this::expiry).max().orElse(0);
+    }
+
     private void trim() {
         long now = store.now();
         for (Iterator<Entry> oldest = entries.values().iterator(); oldest.hasNext(); ) {

@@ -1,29 +1,39 @@
 package io.mpreg.engine.rpc.workflow;
 
 import io.mpreg.concurrent.Futures;
+import io.mpreg.engine.rpc.run.OpenRequest;
 import io.mpreg.engine.rpc.spi.AwaitedTopics;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.IntPredicate;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 
 /**
- * The waits for events of one store's requests, with their heap.
+ * The waits for events of one store's workflows, with their heap, and the catch-up before any wait
+ * times out.
  *
  * <p><b>Threads.</b> Thread-safe.
  */
 final class Watches {
 
+    /** The number of questions for signals that are under way at a time. */
+    private static final int QUESTIONS = 64;
+
+    private final Turns questions = new Turns(QUESTIONS);
+    private final Executor workers;
     private final AwaitedTopics topics;
     private final WorkflowServices services;
     private final LongSupplier clock;
     private final AtomicLong offeredUntil = new AtomicLong();
 
-    Watches(AwaitedTopics topics, WorkflowServices services, LongSupplier clock) {
+    Watches(AwaitedTopics topics, WorkflowServices services, LongSupplier clock, Executor workers) {
+        this.workers = workers;
         this.topics = topics;
         this.services = services;
         this.clock = clock;
@@ -72,10 +82,31 @@ final class Watches {
     }
 
     /**
-     * Returns whether all messages until a time have been offered, so that a wait may end there.
+     * Returns the catch-up of a workflow's waits.
+     *
+     * @param strict as in {@link WorkflowPeers#keptSignal}
      */
-    boolean haveOfferedAll(long until) {
-        return until <= offeredUntil.get();
+    OverdueWait.CatchUp catchUpOf(WorkflowHandle resident, boolean strict) {
+        return (wait, time) -> {
+            if (wait.isSignal()) {
+                return keptSignal(new SignalAddress(resident.id, wait.spec().pattern()), strict);
+            }
+            return time + resident.shift <= offeredUntil.get()
+                    ? CompletableFuture.completedFuture(Optional.empty())
+                    : catchUp().thenApply(offered -> Optional.empty());
+        };
+    }
+
+    private CompletableFuture<Optional<String>> keptSignal(SignalAddress address, boolean strict) {
+        CompletableFuture<Boolean> turn = new CompletableFuture<>();
+        questions.take(() -> turn.complete(true));
+        return turn.thenCompose(any -> services.peers())
+                .thenComposeAsync(peers -> peers.keptSignal(address, strict), workers)
+                .exceptionally(
+                        failure ->
+                                Optional.of(
+                                        String.valueOf(OpenRequest.failure(failure).getMessage())))
+                .whenComplete((obstacle, none) -> questions.giveBack());
     }
 
     CompletableFuture<?> dropUnused() {
@@ -87,6 +118,7 @@ final class Watches {
     }
 
     void close() {
+        questions.clear();
         topics.close();
     }
 }

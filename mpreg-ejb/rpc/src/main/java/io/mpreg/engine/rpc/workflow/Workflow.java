@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -42,8 +43,16 @@ final class Workflow implements WorkflowView.Present {
     /** The time after which a node that may not start calls looks again. */
     private static final long HOLD_MS = 200;
 
-    /** The parts that the workflows of a store share. */
-    record Shared(WorkflowStore store, Watches watches, Endings endings) {}
+    /**
+     * The parts that the workflows of a store share.
+     *
+     * @param rouse wakes one of them, without keeping its activation on the heap until then
+     */
+    record Shared(
+            WorkflowStore store,
+            Watches watches,
+            Endings endings,
+            Consumer<WorkflowHandle> rouse) {}
 
     private final Shared all;
     private final WorkflowHost activation;
@@ -108,8 +117,9 @@ final class Workflow implements WorkflowView.Present {
                         history,
                         waits,
                         writer,
-                        all.watches,
-                        resident.shift,
+                        resident,
+                        all.watches.catchUpOf(resident, history.onPurpose),
+                        () -> all.rouse.accept(resident),
                         call.stored().oneEventEach());
         this.view = new WorkflowView(history, waits, this);
         this.starts =
@@ -154,7 +164,13 @@ final class Workflow implements WorkflowView.Present {
         }
         resident.state =
                 WorkflowView.state(history, finishing || calls.running() > 0 || !writer.isIdle());
-        store.services.counts().mark(resident, writer.trouble().or(() -> view.trouble(now)));
+        store.services
+                .counts()
+                .mark(
+                        resident,
+                        writer.trouble()
+                                .or(() -> view.trouble(now))
+                                .or(() -> arrivals.trouble(now)));
         return wakeAt;
     }
 
@@ -387,7 +403,9 @@ final class Workflow implements WorkflowView.Present {
         return new WorkflowStatus(
                 info,
                 call.stored().correlationId(),
-                writer.trouble().orElseGet(view::reason),
+                writer.trouble()
+                        .or(() -> arrivals.trouble(store.now(resident)))
+                        .orElseGet(view::reason),
                 Previews.withResults(view.steps(store.now(resident)), this::valueOf));
     }
 

@@ -10,6 +10,7 @@ import io.mpreg.engine.rpc.history.Waits;
 import io.mpreg.wire.rpc.TriggeredCalls;
 import java.util.Arrays;
 import java.util.HexFormat;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
@@ -52,6 +53,9 @@ final class WorkflowHandle {
     private int factCount;
 
     volatile Watch[] watches = NO_WATCHES;
+
+    /** Its waits whose time is over, by their indexes. */
+    Map<Integer, OverdueWait> overdue = Map.of();
 
     /** The milliseconds by which the store's clock is ahead of the times in its records. */
     volatile long shift;

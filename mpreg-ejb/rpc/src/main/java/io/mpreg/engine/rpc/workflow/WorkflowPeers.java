@@ -2,10 +2,12 @@ package io.mpreg.engine.rpc.workflow;
 
 import io.mpreg.api.workflow.WorkflowState;
 import io.mpreg.engine.gate.ClientContext;
+import io.mpreg.engine.rpc.history.StoredCall;
 import io.mpreg.engine.rpc.provider.LateValues;
 import io.mpreg.engine.rpc.provider.StepQuery;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 
 /**
  * The providers and workflows of the whole cluster, as a workflow needs them.
@@ -24,6 +26,21 @@ public interface WorkflowPeers {
 
     /** Yields true once a wait has the signal, and false if it comes too early. */
     CompletableFuture<Boolean> deliver(SentSignal signal, ClientContext by);
+
+    /**
+     * Hurries the kept signals of an address. Yields empty if there are none, or else where one may
+     * be.
+     *
+     * @param strict whether a missing node may have got one since the members last heard of it
+     */
+    CompletableFuture<Optional<String>> keptSignal(SignalAddress address, boolean strict);
+
+    /**
+     * Yields a member at which a workflow of this node was submitted again later. It never fails.
+     *
+     * @param stored reads the workflow, which is seldom needed
+     */
+    CompletableFuture<Optional<String>> laterRun(String id, Supplier<StoredCall> stored);
 
     /** Stores a signal as a dead letter. */
     CompletableFuture<?> bury(SentSignal signal, String reason);

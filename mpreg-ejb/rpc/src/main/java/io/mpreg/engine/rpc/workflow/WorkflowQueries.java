@@ -143,9 +143,19 @@ public final class WorkflowQueries {
         return info(id, reader).map(WorkflowInfo::state);
     }
 
-    /** Passes on the ids of the open requests, and then those of the results. */
+    /**
+     * Passes on the ids of the open workflows and the addresses of their signals, and then those of
+     * the results.
+     */
     public void forEachId(Consumer<String> sink) {
-        open.all().forEach(resident -> sink.accept(resident.id));
+        open.all()
+                .forEach(
+                        resident -> {
+                            sink.accept(resident.id);
+                            if (resident.signal != null) {
+                                sink.accept(resident.signal.line().to().asId());
+                            }
+                        });
         results.all().forEach(result -> sink.accept(result.id()));
         store.requireOpen();
     }

@@ -79,7 +79,7 @@ public final class Workflows {
         store = new WorkflowStore(services, records, clock);
         results = new ResultIndex(store);
         open = new Admission(store, results);
-        watches = new Watches(topics, services, clock);
+        watches = new Watches(topics, services, clock, store::onWorker);
         endings = new Endings(store, results, watches, this::gone);
         activations = new Activations(store, watches, endings);
         queries = new WorkflowQueries(open, results, activations);
@@ -107,7 +107,7 @@ public final class Workflows {
 
     /** Reads some requests for a backup. */
     public SavedRequest.Page saved(SavedRequest.Query query) {
-        return new SavedPages(store, open, results).read(query, outgoing.moved.get());
+        return new SavedPages(store, open, results).read(query, outgoing.moved());
     }
 
     public WorkflowQueries queries() {
@@ -137,6 +137,18 @@ public final class Workflows {
         reading.receipts.forEach(incoming::recover);
         List<WorkflowHandle> unfinished =
                 found.stream().filter(one -> !ended.containsKey(one)).toList();
+        store.records
+                .quarantine(Long.MIN_VALUE)
+                .filter(hold -> hold.reason().isEmpty())
+                .ifPresent(
+                        joining ->
+                                store.postponeUntil(
+                                        joining.end()
+                                                .toCompletableFuture()
+                                                .thenCompose(
+                                                        joined ->
+                                                                outgoing.yieldToLaterRuns(
+                                                                        unfinished))));
         CompletableFuture<Void> listening = Futures.forAll(unfinished, activations::recover);
         results.pinOnly(
                 ended.keySet().stream().map(resident -> resident.id).collect(Collectors.toSet()));
@@ -155,7 +167,8 @@ public final class Workflows {
             KeptSignals.Line line = ended.signal.line();
             open.signals
                     .first(line)
-                    .ifPresentOrElse(activations::hurry, () -> services.announce(line.workflow()));
+                    .ifPresentOrElse(
+                            activations::hurry, () -> services.announce(line.to().workflow()));
         }
         if (!doubles.isEmpty()) {
             var unused = removed.thenRun(() -> resumeDouble(ended.id));
@@ -358,6 +371,29 @@ public final class Workflows {
     /** Returns whether a signal has to follow one that waits in this store. */
     public boolean keepsEarlier(SentSignal signal, Permissions by) {
         return open.signals.hasEarlier(signal, by);
+    }
+
+    /**
+     * Ends the pauses of the signals that wait here for an address, and returns whether there are
+     * any.
+     */
+    public boolean hurrySignals(SignalAddress address) {
+        List<WorkflowHandle> carriers = open.signals.firstOfEachSender(address);
+        store.requireOpen();
+        carriers.forEach(activations::hurry);
+        return !carriers.isEmpty();
+    }
+
+    /** Returns the address of the signal that an open workflow carries. */
+    public Optional<SignalAddress> carriedBy(String id) {
+        return Optional.ofNullable(open.find(id))
+                .map(one -> one.signal)
+                .map(signal -> signal.line().to());
+    }
+
+    /** Returns the milliseconds until the last result expires; 0 without any. */
+    public long keepsResultsFor() {
+        return Math.max(0, results.lastExpiry() - store.now());
     }
 
     Collection<WorkflowHandle> residents() {

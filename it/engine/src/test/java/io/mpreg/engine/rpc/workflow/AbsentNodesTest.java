@@ -1,0 +1,215 @@
+package io.mpreg.engine.rpc.workflow;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.mpreg.api.rpc.Command;
+import io.mpreg.api.rpc.FunctionSpec;
+import io.mpreg.api.rpc.Ref;
+import io.mpreg.api.rpc.RpcRequest;
+import io.mpreg.api.spi.WorkflowFunctions;
+import io.mpreg.engine.registry.RegistrySteps;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The ids and signals of workflows with one copy, while nodes are away. */
+@Tag("slow")
+class AbsentNodesTest extends ClusterFixture {
+    private static final Command PAID =
+            echo("paid", Ref.signal("paid").within(Duration.ofSeconds(60)));
+
+    /** Starts some nodes; the last is c, which the fixture asks. */
+    private void form(String nodes, String... keys) {
+        lab = new RegistrySteps(1, keys).form(nodes.split(""));
+    }
+
+    private void pay(String node, int amount) {
+        assertThat(lab.blocking(() -> rpc(node).signal("w", "paid", amount))).isFalse();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"ac", "abc"})
+    void aSignalCountsThatCameWhileItsWorkflowWasAway(String nodes) {
+        form(nodes);
+        submit("a", "w", PAID);
+        lab.cutPower("a");
+        lab.pass(15_000);
+        pay("c", 1);
+        lab.pass(70_000);
+
+        lab.start("a").pass(10_000);
+
+        assertThat(steps("w")).containsExactly("1");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"bc", "abc"})
+    void aTimeOutWaitsForTheNodeThatKeepsItsSignal(String nodes) {
+        form(nodes);
+        submit("c", "w", PAID);
+        lab.cutPower("c");
+        lab.pass(15_000);
+        pay("b", 1);
+        lab.cutPower("b");
+        lab.launch("c");
+        lab.pass(200_000);
+        assertThat(status("w").info().stuck()).isTrue();
+        assertThat(status("w").reason()).contains("its wait for 'paid' is over, but cannot end");
+
+        lab.start("b").pass(70_000);
+
+        assertThat(steps("w")).containsExactly("1");
+    }
+
+    @Test
+    void aSignalCountsThatANodeConfirmedWhileItWasCutOff() {
+        edition = "0.5";
+        start();
+        submit("c", "w", PAID);
+        lab.isolate("b");
+        pay("b", 1);
+        lab.pass(150_000);
+        assertThat(status("w").reason()).contains("mpreg node forget b");
+
+        lab.heal();
+        lab.pass(70_000);
+
+        assertThat(steps("w")).containsExactly("1");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0.4, ac, 1", "0.4, abc, 1", "0.5, abc, 3"})
+    void aWaitTimesOutBesideACrashedNodeWithoutItsSignal(
+            String release, String nodes, String replicas) {
+        edition = release;
+        form(nodes, "mpreg.queue.replicas", replicas);
+        submit("c", "w", PAID);
+        lab.cutPower("a");
+
+        lab.pass(65_000);
+
+        assertThat(status("w").reason()).contains("did not arrive");
+    }
+
+    @Test
+    void aWorkflowThatOnlyHasTheKindOfASignalHoldsUpNoTimeOut() {
+        start();
+        submit("c", "w", PAID);
+        lab.await(
+                rpc("b").submitAsync(
+                                RpcRequest.of(
+                                                Command.of(
+                                                                "deliver",
+                                                                WorkflowFunctions.SIGNAL,
+                                                                "w",
+                                                                "paid")
+                                                        .delay(Duration.ofDays(1)))
+                                        .kind(WorkflowFunctions.CARRIER)));
+
+        lab.pass(65_000);
+
+        assertThat(status("w").reason()).contains("did not arrive");
+    }
+
+    @Test
+    void noSignalExpiresWhileItsWorkflowIsAway() {
+        start("mpreg.rpc.durable-time", "5s");
+        submit("a", "w", PAID, echo("rest", Ref.signal("paid")));
+        lab.cutPower("a");
+        lab.pass(5_000);
+        pay("b", 1);
+        pay("b", 2);
+        lab.pass(20_000);
+
+        lab.start("a").pass(40_000);
+
+        assertThat(steps("w")).containsExactly("1", "2");
+    }
+
+    @Test
+    void theSurvivorOfAPairTakesTheSignalsOfTransactions() {
+        form("ac");
+        submit("c", "w", PAID);
+        lab.cutPower("a");
+        lab.pass(15_000);
+
+        lab.await(rpc("c").submitAsync(WorkflowFunctions.carrier("w", "paid", 1).requestId("row")));
+
+        assertThat(steps("w")).containsExactly("1");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"cd", "abcd"})
+    void aNodeThatStopsDuringAStepIsNotForgotten(String nodes) {
+        form(nodes);
+        lab.application("d")
+                .rpc()
+                .register(FunctionSpec.named("charge"), call -> new CompletableFuture<>());
+        Command charge = Command.of("charge", "charge");
+        submit("d", "w", charge);
+        lab.pass(500);
+        lab.leave("d");
+
+        lab.advance(Duration.ofMinutes(12));
+
+        assertThatThrownBy(() -> submit("c", "w", charge))
+                .hasMessageContaining("may be on node 'd'");
+        assertThatThrownBy(() -> status("w")).hasMessageContaining("may be on node 'd'");
+        assertThat(lab.node("c").monitor().alerts().active())
+                .anyMatch(alert -> alert.message().contains("The workflows of node 'd'"));
+        submit("c", "other", PAID);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"ac", "abc"})
+    void aForgottenNodeThatReturnsLeavesARepeatedIdToTheOthers(String nodes) {
+        form(nodes, "mpreg.rpc.key-time", "1s");
+        List<String> paid = new ArrayList<>();
+        Command pay = Command.of("pay", "pay");
+        List.of("repeated", "single").forEach(id -> submit("a", id, pay));
+        lab.cutPower("a");
+        lab.pass(15_000);
+        lab.node("c").repair().orElseThrow().forget("a");
+        lab.application("c")
+                .rpc()
+                .register(FunctionSpec.named("pay"), call -> paid.add(call.requestId()));
+        submit("c", "repeated", pay);
+        lab.pass(30_000);
+
+        lab.start("a").pass(70_000);
+
+        assertThat(paid).containsExactly("repeated", "single");
+    }
+
+    @Test
+    void aNodeThatHasHandedAllOverIsForgotten() {
+        form("cd");
+        submit("d", "w", echo("one", 1));
+        lab.leave("d");
+
+        lab.advance(Duration.ofMinutes(12));
+
+        assertThat(lab.await(rpc("c").statusAsync("unknown"))).isEmpty();
+        assertThat(steps("w")).containsExactly("1");
+    }
+
+    @Test
+    void aNodeWhoseWorkflowsHaveGotReplicasHoldsUpNoId() {
+        form("ab", "mpreg.queue.replicas", "auto");
+        submit("a", "w", echo("one", 1));
+        lab.start("c").pass(30_000);
+        lab.cutPower("a", "b", "c");
+        lab.start("b", "c").pass(20_000);
+
+        submit("c", "new", echo("one", 2));
+
+        assertThat(steps("new")).containsExactly("2");
+    }
+}

@@ -1,0 +1,101 @@
+package io.mpreg.engine.rpc.cluster;
+
+import io.mpreg.api.spi.WorkflowFunctions;
+import io.mpreg.engine.cluster.Cluster;
+import io.mpreg.engine.cluster.spi.ReleaseLevel;
+import io.mpreg.engine.gate.Caller;
+import io.mpreg.engine.rpc.workflow.SignalAddress;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentSkipListSet;
+
+/**
+ * The search for a signal that another store keeps, before its wait times out.
+ *
+ * <p><b>Threads.</b> Thread-safe; no method blocks.
+ */
+public final class SignalSearch {
+    /** The finding for a signal in a store that answers. */
+    public static final String ON_ITS_WAY =
+            "a signal for it is on its way; see 'mpreg workflow ls --kind "
+                    + WorkflowFunctions.CARRIER
+                    + "'";
+
+    private final Cluster cluster;
+    private final RemoteRequests others;
+    private final ReplicatedCalls replicated;
+    private final RequestIds ids;
+
+    SignalSearch(
+            Cluster cluster, RemoteRequests others, ReplicatedCalls replicated, RequestIds ids) {
+        this.cluster = cluster;
+        this.others = others;
+        this.replicated = replicated;
+        this.ids = ids;
+    }
+
+    /**
+     * Answers {@link WorkflowPeers#keptSignal} for the other stores. It fails on a node that is not
+     * current.
+     */
+    public CompletableFuture<Optional<String>> find(SignalAddress address, boolean strict) {
+        if (!cluster.releaseGate().hasReached(ReleaseLevel.V0_5)) {
+            return CompletableFuture.completedFuture(Optional.empty());
+        }
+        RequestQuery query =
+                new RequestQuery(
+                        RequestQuery.Kind.KEPT_SIGNAL,
+                        address.workflow(),
+                        Caller.NODE,
+                        address.name());
+        Set<String> unheard = new ConcurrentSkipListSet<>();
+        // The replicated store comes last, since signals move there.
+        return cluster.standing()
+                .whenCurrent()
+                .thenCompose(
+                        current -> {
+                            unheard.addAll(cluster.standing().away());
+                            return others.holderOf(query, unheard::add);
+                        })
+                .thenCompose(
+                        holder ->
+                                holder.isPresent()
+                                        ? CompletableFuture.completedFuture(true)
+                                        : replicated
+                                                .query(query)
+                                                .thenApply(answer -> !answer.fields().isEmpty()))
+                .thenCompose(
+                        kept ->
+                                kept
+                                        ? CompletableFuture.completedFuture(Optional.of(ON_ITS_WAY))
+                                        : among(unheard, address, strict));
+    }
+
+    private CompletableFuture<Optional<String>> among(
+            Set<String> unheard, SignalAddress address, boolean strict) {
+        unheard.addAll(cluster.standing().away());
+        if (unheard.isEmpty()) {
+            return CompletableFuture.completedFuture(Optional.empty());
+        }
+        return ids.lastKnown(address.asId())
+                .thenApply(
+                        known ->
+                                unheard.stream()
+                                        .filter(node -> mayKeep(node, known, strict))
+                                        .findFirst()
+                                        .map(
+                                                node ->
+                                                        "node '%s' is away, and may keep a signal for it. Start that node; if it is gone for good, run 'mpreg node forget %<s'"
+                                                                .formatted(node)));
+    }
+
+    /* Without replicas, a node that is only cut off goes on confirming signals. */
+    private boolean mayKeep(String node, RequestIds.Holders known, boolean strict) {
+        boolean mayConfirm = replicated.replicas() <= 1 && !cluster.standing().hasStopped(node);
+        return known.possible().contains(node)
+                || (known.excluded().contains(node)
+                        ? strict && mayConfirm
+                        : mayConfirm || ids.mark.isOn(node));
+    }
+}

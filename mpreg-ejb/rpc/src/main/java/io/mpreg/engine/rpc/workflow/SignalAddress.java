@@ -1,0 +1,12 @@
+package io.mpreg.engine.rpc.workflow;
+
+/** The workflow for which a signal is meant, and the signal's name. */
+public record SignalAddress(String workflow, String name) {
+    /**
+     * Returns the text under which a node tells the others, among its ids, that it keeps such a
+     * signal.
+     */
+    public String asId() {
+        return "signal " + name + " " + workflow;
+    }
+}
