@@ -7,7 +7,7 @@ import { href } from "../route.js";
 const TONES = {
   good: /^(HEALTHY|SUCCEEDED|CLOSED|UP|CURRENT)$/,
   warn: /^(DEGRADED|WARNING|HALF_OPEN|JOINING|RUNNING|RETRYING|COMPENSATING|BEHIND|STOPPING)$/,
-  bad: /^(CRITICAL|SILENT|FAILED|TIMED_OUT|OPEN|DOWN|AWAY|STUCK)$/,
+  bad: /^(CRITICAL|SILENT|FAILED|TIMED_OUT|OPEN|DOWN|AWAY|STUCK|BROKEN)$/,
 };
 
 export const tone = (constant) => Object.keys(TONES).find((name) => TONES[name].test(constant));

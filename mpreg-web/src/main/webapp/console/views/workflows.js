@@ -7,9 +7,11 @@ import { CommandGraph } from "../ui/command-graph.js";
 import { confirmed } from "../ui/dialog.js";
 import { button, code, link, Notice, onSubmit, Resource, state, tone } from "../ui/parts.js";
 import { actions, derived, List, numeric, prose, Table, text } from "../ui/table.js";
+import { edit, forAll, verdict } from "./workflow-decisions.js";
 import { OpenWaits, StepDetails, TimeAxis } from "./workflow-history.js";
 
 const STATES = ["WAITING", "RUNNING", "COMPENSATING", "SUCCEEDED", "FAILED", "COMPENSATED", "CANCELLED"];
+const CAUSES = ["DECLINED", "EXPIRED", "BROKEN"];
 const STEPS_PER_PAGE = 25;
 const NAMES_SHOWN = 3;
 const ERROR_LENGTH = 400;
@@ -17,7 +19,7 @@ const ERROR_LENGTH = 400;
 const some = (names) =>
   list(names.slice(0, NAMES_SHOWN)) + (names.length > NAMES_SHOWN ? ` and ${number(names.length - NAMES_SHOWN)} more` : "");
 const condition = (item) =>
-  html`${state(item.state)}${item.inDoubt && html` · <b class="warn">in doubt</b>`}${item.stuck && html` · <b class="bad">stuck</b>`}`;
+  html`${state(item.state)}${item.cause && item.cause !== item.state && html` · ${state(item.cause)}`}${item.inDoubt && html` · <b class="warn">in doubt</b>`}${item.stuck && html` · <b class="bad">stuck</b>`}`;
 const age = ({ submittedAt, endedAt }) => duration(Math.max(0, (endedAt ? Date.parse(endedAt) : Date.now()) - Date.parse(submittedAt)));
 
 const WORKFLOWS = [
@@ -31,15 +33,18 @@ const WORKFLOWS = [
   derived("Duration", age, "number"),
 ];
 
-function tabs({ counts, stuck }, query) {
-  const tab = (label, amount, wanted, style) =>
-    html`<button aria-pressed=${(query.state ?? "") === wanted.state && !!query.stuck === wanted.stuck} onClick=${() => setQuery(wanted)}>
+function tabs({ counts, stuck, byCause }, query) {
+  const tab = (label, amount, { state = "", stuck = false, cause = "" }, style) =>
+    html`<button aria-pressed=${(query.state ?? "") === state && !!query.stuck === stuck && (query.cause ?? "") === cause}
+      onClick=${() => setQuery({ state, stuck, cause })}>
       ${label} <b class=${amount ? style : "note"}>${number(amount)}</b>
     </button>`;
   const all = Object.values(counts).reduce((sum, amount) => sum + amount, 0);
   return html`<p class="bar" role="group" aria-label="States">
-    ${tab("all", all, { state: "", stuck: false })}${tab("stuck", stuck, { state: "", stuck: true }, "bad")}
-    ${STATES.map((name) => tab(words(name), counts[name] ?? 0, { state: name, stuck: false }))}
+    ${tab("all", all, {})}${tab("stuck", stuck, { stuck: true }, "bad")}
+    ${STATES.map((name) => tab(words(name), counts[name] ?? 0, { state: name }))}
+  </p><p class="bar" role="group" aria-label="Causes">
+    <span class="note">By cause</span>${CAUSES.map((cause) => tab(words(cause), byCause[cause], { cause }, tone(cause)))}
   </p>`;
 }
 
@@ -58,13 +63,19 @@ function search({ kinds = {} }, query) {
   </p>`;
 }
 
+const selection = ({ state, stuck, kind, from, until }) => ({ state, stuck: !!stuck, kind, from: instant(from), until: instant(until) });
+
+const mayDecideAll = (page, query) =>
+  query.kind && !query.cause && page.may.includes("cancel") && page.items.some((one) => !one.endedAt || one.stuck);
+
 export const Workflows = ({ query }) => html`<h1>Workflows</h1>
   <form class="bar" onSubmit=${onSubmit(({ id }) => go("workflows", id))}>
-    <input type="search" name="id" required aria-label="Request id" placeholder="Request id" /><button>Open</button>
+    <input type="search" name="id" required aria-label="Workflow id" placeholder="Workflow id" /><button>Open</button>
   </form>
   <${List} from="workflows" ordered columns=${WORKFLOWS}
-    query=${{ state: query.state, stuck: query.stuck, kind: query.kind, from: instant(query.from), until: instant(query.until) }}
-    notice=${(page) => [search(page, query), tabs(page, query)]} empty=${query.stuck ? "No workflow is stuck" : "No workflows"} />`;
+    query=${{ ...selection(query), cause: query.cause }}
+    notice=${(page) => [search(page, query), tabs(page, query), mayDecideAll(page, query) && forAll(selection(query))]}
+    empty=${query.stuck ? "No workflow is stuck" : "No workflows"} />`;
 
 /** The workflow with this id as a table, or nothing. */
 export function FoundWorkflow({ name }) {
@@ -95,6 +106,13 @@ function caption({ call, awaits }) {
   return call.dueAt ? `until ${time(call.dueAt)}` : progress(call);
 }
 
+/* Moves the names that a workflow lists into its steps. */
+const marked = ({ steps, staysDone = [], awaitsVerdict = [], ...workflow }) => ({
+  ...workflow,
+  steps: steps.map((step) => ({ ...step, staysDone: staysDone.includes(step.name), awaitsVerdict: awaitsVerdict.includes(step.name) })),
+});
+const standing = (step) => (step.awaitsVerdict ? "waits for a verdict" : step.staysDone && "stays done");
+
 function asCommand(step) {
   const undo = isUndoing(step) && step.compensation;
   const latest = undo || step.call;
@@ -106,7 +124,7 @@ function asCommand(step) {
     notable: calls(step).some((call) => URGENCY.slice(0, -1).some((test) => test(call))),
     status: latest.stuck ? "STUCK" : !isUndone && latest.state,
     faint: isUndone || /^(PENDING|SKIPPED|CANCELLED)$/.test(latest.state),
-    lines: [step.call.function, caption(step), undoing].filter(Boolean),
+    lines: [step.call.function, standing(step) || caption(step), undoing].filter(Boolean),
   };
 }
 
@@ -129,10 +147,18 @@ function stepColumns(workflow, focus, select) {
       ? html`<span class="note">↳ undo</span>`
       : html`<button class="name" title=${step.name} aria-pressed=${step.name === focus} onClick=${() => select(step.name)}>${step.name}</button>`;
   // A compensation that waits for its turn is not due yet.
-  const maySkip = (row) => workflow.may.includes("cancel") && (row.state === "RETRYING" || (row.state === "WAITING" && !row.isUndo));
+  const decisions = (row) => [
+    row.state === "RETRYING" && verdict(workflow, row),
+    (row.state === "RETRYING" || (row.step.name === focus && /^(PENDING|WAITING)$/.test(row.state))) &&
+      !row.function.startsWith("mpreg.workflow.") &&
+      !row.step.awaitsVerdict &&
+      edit(workflow, row),
+    (row.state === "RETRYING" || (row.state === "WAITING" && !row.isUndo)) && skip(workflow, row.step, row),
+  ];
+  const stateOf = (row) => (row.isUndo || !standing(row.step) ? condition(row) : html`<b class="warn">${standing(row.step)}</b>`);
   return [
     derived("Step", name),
-    derived("State", condition),
+    derived("State", stateOf),
     text("Function", "function", code),
     derived("After", ({ step, isUndo }) => !isUndo && some([...step.awaits, ...step.dependsOn]), "words"),
     numeric("Failures", "failures", (failures) => number(failures || undefined)),
@@ -143,7 +169,7 @@ function stepColumns(workflow, focus, select) {
       (error, row) =>
         error && html`<span class=${row.state === "SUCCEEDED" ? "note" : ""} title=${error}>${shortened(error, ERROR_LENGTH)}</span>`,
     ),
-    actions((row) => maySkip(row) && skip(workflow, row.step, row)),
+    actions((row) => workflow.may.includes("cancel") && !workflow.endedAt && decisions(row)),
   ];
 }
 
@@ -200,16 +226,18 @@ function controls({ requestId, state, steps, endedAt }) {
 
 export function Workflow({ name, query }) {
   const select = (step) => setQuery({ step });
-  const view = (workflow) => {
-    const { steps, stuck, reason, endedAt } = workflow;
+  const view = (report) => {
+    const workflow = marked(report);
+    const { steps, stuck, reason, trouble, remedy, endedAt } = workflow;
     const commands = steps.map(asCommand);
     const focus = commands.find((command) => command.name === query.step) ?? mostUrgent(commands);
     const held = steps.filter((step) => calls(step).some((call) => call.stuck));
     const heldUp = held.map((step) => (step.call.stuck ? step.name : `undoing ${step.name}`));
     return html`
       <div>
-        ${stuck && html`<${Notice}>Stuck${held.length > 0 && ` at ${some(heldUp)}`}. ${held.some((step) => step.call.inDoubt) && "It may have had its effect, and only a value or a refusal settles that. "}It keeps trying: mend the cause${held.length > 0 && ", or skip the step"}.<//>`}
-        ${reason && html`<${Notice} level=${tone(workflow.state) === "bad" ? "bad" : "warn"}>${shortened(reason, ERROR_LENGTH)}<//>`}
+        ${stuck && html`<${Notice}><b>Stuck${held.length > 0 && ` at ${some(heldUp)}`}</b>${trouble && `: ${trouble}`}<br />${remedy}<//>`}
+        ${reason && reason !== trouble && html`<${Notice} level=${tone(workflow.state) === "bad" ? "bad" : "warn"}>${shortened(reason, ERROR_LENGTH)}<//>`}
+        ${report.staysDone && html`<${Notice} level="warn">Stays done, and is not undone: <b>${some(report.staysDone)}</b><//>`}
       </div>
       <p class="bar">
         <span>${condition(workflow)}</span><a href=${href("events", workflow.correlationId)}>Timeline</a>
@@ -218,7 +246,7 @@ export function Workflow({ name, query }) {
         <span class="note">${workflow.kind && `${workflow.kind} · `}${workflow.owner && `${workflow.owner} `}on ${workflow.node} · ${time(workflow.submittedAt)} · ${age(workflow)}</span>
       </p>
       <${OpenWaits} workflow=${workflow} />
-      <${CommandGraph} commands=${commands} focus=${focus} onSelect=${select} />
+      <${CommandGraph} label="Steps" noun="step" commands=${commands} focus=${focus} onSelect=${select} />
       <${Steps} workflow=${workflow} focus=${focus?.name} chosen=${query.step} select=${select} />
       ${focus && html`<${StepDetails} step=${focus} />`}`;
   };

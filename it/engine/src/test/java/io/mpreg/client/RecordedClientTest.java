@@ -68,6 +68,7 @@ import io.mpreg.api.transaction.DeferredOperation;
 import io.mpreg.api.transaction.TransactionClient;
 import io.mpreg.api.transaction.TransactionWork;
 import io.mpreg.api.workflow.Compensation;
+import io.mpreg.api.workflow.Decision;
 import io.mpreg.api.workflow.EndTarget;
 import io.mpreg.api.workflow.Retry;
 import io.mpreg.api.workflow.WorkflowQuery;
@@ -557,6 +558,13 @@ class RecordedClientTest {
         log.call("skip", () -> rpc.skip("saga", "pay"));
         log.call("retry", () -> rpc.retry("saga"));
         log.call("result", () -> rpc.result("saga"));
+        log.call("decide", () -> rpc.decide("none", Decision.done("pay", 1).forCompensation()));
+        log.call(
+                "decideAll",
+                () ->
+                        rpc.decideAll(
+                                WorkflowQuery.all().kind("none"),
+                                Decision.argument("pay", 1, null)));
         recording.compare();
     }
 

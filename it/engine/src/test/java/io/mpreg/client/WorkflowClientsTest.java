@@ -20,9 +20,12 @@ import io.mpreg.api.rpc.RpcClient;
 import io.mpreg.api.rpc.RpcRequest;
 import io.mpreg.api.rpc.RpcResult;
 import io.mpreg.api.topic.SubscriptionSpec;
+import io.mpreg.api.workflow.Decision;
 import io.mpreg.api.workflow.EndTarget;
 import io.mpreg.api.workflow.Retry;
+import io.mpreg.api.workflow.StopCause;
 import io.mpreg.api.workflow.WorkflowQuery;
+import io.mpreg.api.workflow.WorkflowReport;
 import io.mpreg.api.workflow.WorkflowState;
 import io.mpreg.api.workflow.WorkflowStatus;
 import io.mpreg.client.connection.ClientSettings;
@@ -177,6 +180,42 @@ public class WorkflowClientsTest {
         assertThat(rpc.status("none")).isEmpty();
         assertThat(rpc.retry("none")).isFalse();
         assertThat(rpc.skip("none", "a")).isFalse();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"SHARED", "JSON", "BINARY"})
+    void decisionsCarryTheValuesOfTheApplication(String way) {
+        RpcClient rpc = client(way).rpc();
+        Retry daily = Retry.attempts(9).backoff(Duration.ofDays(1));
+        RpcRequest failing =
+                RpcRequest.of(Command.of("a", "mpreg.fail", "no").retry(daily)).kind("k");
+        String paid = rpc.submit(failing);
+        String lost = rpc.submit(failing);
+        Payment payment = new Payment(new BigDecimal("1.50"));
+        until(() -> hasPaused(rpc, paid, 1) && hasPaused(rpc, lost, 1));
+
+        assertThat(
+                        rpc.decideAll(
+                                        WorkflowQuery.all().kind("k"),
+                                        Decision.argument("a", 1, payment))
+                                .done())
+                .isEqualTo(2);
+        until(() -> hasPaused(rpc, paid, 2) && hasPaused(rpc, lost, 2));
+        assertThat(rpc.report(paid).orElseThrow().nextTries())
+                .containsExactly(new WorkflowReport.NextTry("a", false, "[\"no\",{\"sum\":1.50}]"));
+        assertThat(rpc.decide(paid, Decision.done("a", payment))).isTrue();
+        assertThat(rpc.decide(lost, Decision.notDone("a"))).isTrue();
+        until(() -> rpc.result(paid).isPresent() && rpc.result(lost).isPresent());
+
+        assertThat(rpc.result(paid).orElseThrow().result("a").as(Payment.class)).isEqualTo(payment);
+        assertThat(rpc.overview(WorkflowQuery.all(), StopCause.BROKEN).causes())
+                .containsOnlyKeys(lost);
+        assertThat(rpc.overview(WorkflowQuery.all(), StopCause.DECLINED).page().workflows())
+                .isEmpty();
+        assertThat(rpc.decide("none", Decision.arguments("a", 1, null).forCompensation()))
+                .isFalse();
+        assertThatThrownBy(() -> rpc.decideAll(WorkflowQuery.all(), Decision.tryNow()))
+                .hasMessageStartingWith("kind: it is missing");
     }
 
     private static boolean hasPaused(RpcClient rpc, String id, int failures) {

@@ -25,6 +25,14 @@ class WorkflowCommandsTest extends ScriptedNode {
                 "workflow ls --state done",
                 "workflow ls --limit 0",
                 "workflow skip order-17",
+                "workflow retry",
+                "workflow retry r --kind k",
+                "workflow retry r --stuck",
+                "workflow edit r --step a -y",
+                "workflow edit r --step a --set 0=oops -y",
+                "workflow verdict r --step a -y",
+                "workflow verdict r --step a --done",
+                "workflow verdict r --step a --not-done --value 1 -y",
                 "workflow submit",
                 "workflow submit [1]",
                 "workflow submit saga.json",
@@ -80,6 +88,55 @@ class WorkflowCommandsTest extends ScriptedNode {
                         "ship     timed out        parcels.ship          1  -         event paid.17, res…",
                         "",
                         "undo reserve: " + error + "\\u001b[2J");
+    }
+
+    @Test
+    void aStuckWorkflowShowsItsCauseAndItsRemedy() {
+        replies.add(
+                "{"
+                        + INFO
+                        + ",'cause':'DECLINED','staysDone':['mail'],'awaitsVerdict':['pay'],'trouble':'it fails','remedy':'mend it','nextTries':[{'step':'pay','args':'[1]'}]}");
+
+        assertThat(run("workflow", "info", "order-17", "--payload").out().lines())
+                .contains(
+                        "order-17: compensating, declined, stuck",
+                        "stays done: mail",
+                        "waits for a verdict: pay",
+                        "stuck: it fails",
+                        "remedy: mend it",
+                        "arguments of pay: [1]");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '`',
+            value = {
+                "verdict r --done --value 1.50 | 'DONE','step':'a','compensation':false,'payload':1.50}",
+                "verdict r --not-done --compensation | 'NOT_DONE','step':'a','compensation':true}",
+                "edit r --args [1.50] --set fee=null | 'EDIT','step':'a','compensation':false,'args':[1.50],'setArgs':{'fee':null}}"
+            })
+    void aDecisionIsSentAsItIsWritten(String line, String body) {
+        replies.add("{'decided':true}");
+
+        assertThat(run(("workflow " + line + " --step a -y").split(" ")).exit()).isZero();
+        assertThat(requests.get(0).replace('"', '\''))
+                .contains("/workflows/r/decide {'decision':" + body);
+    }
+
+    @Test
+    void aDecisionForAKindAddsUpItsPagesAndFailsIfOneIsRefused() {
+        replies.add(
+                "{'done':99,'refused':1,'refusals':[{'requestId':'r','code':'MPREG-1409','message':'it runs'}],'next':'c'}");
+        replies.add("{'done':5,'refused':0}");
+
+        Result all = run("workflow", "retry", "--kind", "claims", "--stuck");
+
+        assertThat(all.out().lines())
+                .containsExactly("104 done, 1 refused.", "r: MPREG-1409: it runs");
+        assertThat(all.exit()).isEqualTo(1);
+        assertThat(requests.get(1).replace('"', '\''))
+                .contains("'kind':'claims','stuck':true,'cursor':'c'");
     }
 
     @Test

@@ -53,6 +53,8 @@ class RouteRightsTest extends RestFixture {
             operator | administer on q | POST /queues/q/messages/move {'target':'spare'}
             operator | browse on q | POST /queues/q/messages/move {'target':'spare'}
             operator | send on spare | POST /queues/q/messages/move {'target':'spare'}
+            operator | cancel on f | POST /workflows/w/decide {'decision':'EDIT','step':'s','args':[1]}
+            operator | call on f | POST /workflows/w/decide {'decision':'EDIT','step':'s','args':[2]}
             viewer | monitor on session.list | GET /traffic/clients
             viewer | monitor on session.list | GET /traffic/applications
             viewer | monitor on session.list | GET /traffic/users
@@ -94,6 +96,9 @@ class RouteRightsTest extends RestFixture {
         caller = ADA;
         at = "b";
         send(201, "PUT /queues/spare");
+        send(
+                200,
+                "POST /workflows {'requestId':'w','commands':[{'name':'s','function':'f','delayMs':86400000}]}");
         message = send(200, "POST /queues/q/messages {'payload':'secret'}").text("messageId");
         at = "a";
         log.setLevel(Level.INFO);

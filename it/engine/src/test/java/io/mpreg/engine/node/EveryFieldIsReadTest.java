@@ -69,6 +69,8 @@ class EveryFieldIsReadTest {
                     Map.entry("reservation", "'none'"),
                     Map.entry("transaction", "'01ARZ3NDEKTSV4RRFFQ69G5FAV'"),
                     Map.entry("requestId", "'none'"),
+                    Map.entry("decision", "'TRY_NOW'"),
+                    Map.entry("signal", "'paid'"),
                     Map.entry("command", "'one'"),
                     Map.entry("reason", "'none'"),
                     Map.entry("durable", "'none'"),

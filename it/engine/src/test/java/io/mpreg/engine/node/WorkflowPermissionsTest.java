@@ -44,6 +44,7 @@ class WorkflowPermissionsTest {
                 %1$s rpc.status 'requestId':'w'
                 %1$s rpc.result 'requestId':'w'
                 %2$s rpc.retry 'requestId':'w'
+                %2$s rpc.decide 'requestId':'w','decision':'EDIT','step':'a','args':[2]
                 %2$s rpc.skip 'requestId':'w','command':'a'
                 """
                         .formatted(read, steer));
@@ -84,6 +85,7 @@ class WorkflowPermissionsTest {
         WirePeer page = node.connect("pat", "mpreg-public-page");
 
         expect(page, "1403 rpc.workflows");
+        expect(page, "1403 rpc.decideAll 'kind':'k','decision':'TRY_NOW'");
         steers(page, "1403", "1403");
     }
 

@@ -17,8 +17,13 @@ import io.mpreg.api.rpc.RpcResult;
 import io.mpreg.api.spi.FlowHost;
 import io.mpreg.api.spi.Literal;
 import io.mpreg.api.spi.UnstartedFlows;
+import io.mpreg.api.workflow.Decision;
+import io.mpreg.api.workflow.DecisionTally;
+import io.mpreg.api.workflow.StopCause;
+import io.mpreg.api.workflow.WorkflowOverview;
 import io.mpreg.api.workflow.WorkflowPage;
 import io.mpreg.api.workflow.WorkflowQuery;
+import io.mpreg.api.workflow.WorkflowReport;
 import io.mpreg.api.workflow.WorkflowStatus;
 import io.mpreg.client.connection.Connection;
 import io.mpreg.client.request.BinaryReplies;
@@ -30,6 +35,7 @@ import io.mpreg.wire.bin.CallCodec;
 import io.mpreg.wire.bin.Feature;
 import io.mpreg.wire.form.Nothing;
 import io.mpreg.wire.rpc.CallWriter;
+import io.mpreg.wire.rpc.EncodedDecision;
 import io.mpreg.wire.rpc.ResultForm;
 import io.mpreg.wire.rpc.RpcForms;
 import io.mpreg.wire.rpc.SignalIds;
@@ -154,17 +160,47 @@ public final class RemoteRpc implements RpcClient, FlowHost {
 
     @Override
     public Optional<WorkflowStatus> status(String requestId) {
-        return connection.call(WorkflowForms.STATUS, requestId);
+        return report(requestId).map(WorkflowReport::status);
     }
 
     @Override
     public WorkflowPage workflows(WorkflowQuery query) {
-        WorkflowPage page = connection.call(WorkflowForms.LIST, query);
+        return overview(query).page();
+    }
+
+    @Override
+    public Optional<WorkflowReport> report(String requestId) {
+        return connection.call(WorkflowForms.STATUS, requestId);
+    }
+
+    @Override
+    public WorkflowOverview overview(WorkflowQuery query, StopCause... only) {
+        WorkflowOverview found =
+                connection.call(
+                        WorkflowForms.LIST, new WorkflowForms.Search(query, List.of(only), false));
         if (query.isSearch() && !connection.supports(Feature.SIGNALS)) {
             throw MpregRequestException.field(
                     "kind", "the node is too old to select by kind or time; upgrade the node");
         }
-        return page;
+        if (only.length > 0 && found.causes().isEmpty() && !found.page().workflows().isEmpty()) {
+            throw MpregRequestException.field(
+                    "causes", "the node is too old to select by cause; upgrade the node");
+        }
+        return found;
+    }
+
+    @Override
+    public boolean decide(String requestId, Decision decision) {
+        return connection.call(
+                WorkflowForms.DECIDE,
+                new WorkflowForms.ForOne(requestId, EncodedDecision.of(decision, codec)));
+    }
+
+    @Override
+    public DecisionTally decideAll(WorkflowQuery query, Decision decision) {
+        return connection.call(
+                WorkflowForms.DECIDE_ALL,
+                new WorkflowForms.ForAll(query, EncodedDecision.of(decision, codec)));
     }
 
     @Override

@@ -4,8 +4,13 @@ import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.Registration;
 import io.mpreg.api.Value;
+import io.mpreg.api.workflow.Decision;
+import io.mpreg.api.workflow.DecisionTally;
+import io.mpreg.api.workflow.StopCause;
+import io.mpreg.api.workflow.WorkflowOverview;
 import io.mpreg.api.workflow.WorkflowPage;
 import io.mpreg.api.workflow.WorkflowQuery;
+import io.mpreg.api.workflow.WorkflowReport;
 import io.mpreg.api.workflow.WorkflowStatus;
 import java.util.List;
 import java.util.Optional;
@@ -124,6 +129,60 @@ public interface RpcClient {
      */
     default boolean skip(String requestId, String command) {
         throw withoutWorkflows();
+    }
+
+    /**
+     * Returns the {@linkplain #status status} of a workflow with its cause, the steps that stay
+     * done or wait for a verdict, and the reason why it is stuck.
+     *
+     * @since 0.5
+     */
+    default Optional<WorkflowReport> report(String requestId) {
+        throw withoutDecisions();
+    }
+
+    /**
+     * Lists {@linkplain #workflows workflows} with the causes of those that do not succeed.
+     *
+     * @param only the causes to list; none for all workflows
+     * @since 0.5
+     */
+    default WorkflowOverview overview(WorkflowQuery query, StopCause... only) {
+        throw withoutDecisions();
+    }
+
+    /**
+     * Gives a workflow an operator's decision, and returns when that is stored. A repetition is
+     * harmless. It needs the right to cancel the workflow. A value or an edit also needs the right
+     * to call each function that it can still reach.
+     *
+     * @return false if the workflow is not open, or has nothing to try now
+     * @throws io.mpreg.api.MpregRequestException {@link ErrorCode#CONFLICT} while a try of the step
+     *     runs, after it has ended otherwise, or if its row in the database cannot be read or
+     *     contradicts a verdict; {@link ErrorCode#BAD_REQUEST} for a value or arguments that do not
+     *     fit
+     * @throws io.mpreg.api.MpregUnavailableException if it may be on a node that is away
+     * @since 0.5
+     */
+    default boolean decide(String requestId, Decision decision) {
+        throw withoutDecisions();
+    }
+
+    /**
+     * Gives one {@linkplain #decide decision} to at most one page of the open workflows that a
+     * query selects, on all nodes. Repeat it with the tally's cursor for the rest.
+     *
+     * @param query it must name a kind
+     * @since 0.5
+     */
+    default DecisionTally decideAll(WorkflowQuery query, Decision decision) {
+        throw withoutDecisions();
+    }
+
+    private static MpregException withoutDecisions() {
+        return MpregException.of(
+                ErrorCode.BAD_REQUEST,
+                "this client's node has no reports and decisions for workflows; upgrade the node");
     }
 
     /**

@@ -1,8 +1,11 @@
 package io.mpreg.api.workflow;
 
+import io.mpreg.api.ErrorCode;
+import io.mpreg.api.MpregException;
 import io.mpreg.api.MpregRequestException;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 
@@ -58,7 +61,12 @@ public record WorkflowStatus(
         return steps.stream()
                 .filter(step -> step.name().equals(command))
                 .findFirst()
-                .orElseThrow(() -> MpregRequestException.notFound("command", command));
+                .orElseThrow(
+                        () ->
+                                MpregException.of(
+                                        ErrorCode.NOT_FOUND,
+                                        "step '" + command + "' does not exist",
+                                        Map.of("kind", "command", "name", command)));
     }
 
     /**

@@ -4,9 +4,13 @@ import static io.mpreg.wire.form.FieldTypes.FLAG;
 import static io.mpreg.wire.form.FieldTypes.TEXT;
 
 import io.mpreg.api.Payload;
+import io.mpreg.api.workflow.DecisionTally;
+import io.mpreg.api.workflow.StopCause;
 import io.mpreg.api.workflow.WorkflowInfo;
+import io.mpreg.api.workflow.WorkflowOverview;
 import io.mpreg.api.workflow.WorkflowPage;
 import io.mpreg.api.workflow.WorkflowQuery;
+import io.mpreg.api.workflow.WorkflowReport;
 import io.mpreg.api.workflow.WorkflowStatus;
 import io.mpreg.wire.Payloads;
 import io.mpreg.wire.form.Form;
@@ -35,26 +39,70 @@ public final class WorkflowForms {
 
     public static final Form<WorkflowPage> PAGE = Form.of(WorkflowPage.class);
 
-    public static final Operation<String, Optional<WorkflowStatus>> STATUS =
+    public static final Form<WorkflowReport> REPORT =
+            Form.builder(WorkflowReport.class)
+                    .inline("status", WORKFLOW)
+                    .omitPreset("staysDone", "awaitsVerdict", "nextTries")
+                    .build();
+
+    public static final Form<WorkflowOverview> OVERVIEW =
+            Form.builder(WorkflowOverview.class)
+                    .inline("page", PAGE)
+                    .omitPreset("causes", "byCause")
+                    .build();
+
+    /**
+     * The request of {@link #LIST}.
+     *
+     * @param causes the only ones to list; none for all workflows
+     * @param open whether those are left out that have ended and need nobody
+     */
+    public record Search(WorkflowQuery query, List<StopCause> causes, boolean open) {}
+
+    public static final Form<Search> SEARCH =
+            Form.builder(Search.class).inline("query", QUERY).omitPreset("causes", "open").build();
+
+    public static final Operation<String, Optional<WorkflowReport>> STATUS =
             Operation.of(
                     "rpc.status",
                     TEXT.in("requestId"),
                     Form.byHand(
                             List.of("found", "workflow"),
-                            in -> in.optionalObject("workflow").map(WORKFLOW::read),
+                            in -> in.optionalObject("workflow").map(REPORT::read),
                             (status, out) -> {
                                 out.put("found", status.isPresent());
-                                status.ifPresent(one -> out.put("workflow", WORKFLOW.json(one)));
+                                status.ifPresent(one -> out.put("workflow", REPORT.json(one)));
                             }));
 
-    public static final Operation<WorkflowQuery, WorkflowPage> LIST =
-            Operation.of("rpc.workflows", QUERY, PAGE);
+    public static final Operation<Search, WorkflowOverview> LIST =
+            Operation.of("rpc.workflows", SEARCH, OVERVIEW);
 
     public static final Operation<String, Boolean> RETRY =
             Operation.of("rpc.retry", TEXT.in("requestId"), FLAG.in("retried"));
 
     public static final Operation<Skip, Boolean> SKIP =
             Operation.of("rpc.skip", Form.of(Skip.class), FLAG.in("skipped"));
+
+    /** The request of {@link #DECIDE}. */
+    public record ForOne(String requestId, EncodedDecision decision) {}
+
+    public static final Operation<ForOne, Boolean> DECIDE =
+            Operation.of(
+                    "rpc.decide",
+                    Form.builder(ForOne.class).inline("decision", EncodedDecision.FORM).build(),
+                    FLAG.in("decided"));
+
+    /** The request of {@link #DECIDE_ALL}. */
+    public record ForAll(WorkflowQuery query, EncodedDecision decision) {}
+
+    public static final Operation<ForAll, DecisionTally> DECIDE_ALL =
+            Operation.of(
+                    "rpc.decideAll",
+                    Form.builder(ForAll.class)
+                            .inline("query", QUERY)
+                            .inline("decision", EncodedDecision.FORM)
+                            .build(),
+                    Form.of(DecisionTally.class));
 
     /** The request of {@link #SIGNAL}. */
     public record Signalled(

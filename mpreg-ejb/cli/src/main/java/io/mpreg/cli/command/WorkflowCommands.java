@@ -3,6 +3,7 @@ package io.mpreg.cli.command;
 import static io.mpreg.cli.connection.RestClient.path;
 
 import io.mpreg.api.edition.EditionOption;
+import io.mpreg.api.workflow.StopCause;
 import io.mpreg.api.workflow.WorkflowState;
 import io.mpreg.cli.connection.Connector;
 import io.mpreg.cli.terminal.CommandFailure;
@@ -24,7 +25,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** The verbs of {@code workflow}. */
-@Command(name = "workflow", description = "Submitted requests, which outlive their node.")
+@Command(name = "workflow", description = "Workflows: stored steps, which outlive their node.")
 public final class WorkflowCommands extends BaseCommand {
 
     public WorkflowCommands(Connector connector) {
@@ -35,6 +36,10 @@ public final class WorkflowCommands extends BaseCommand {
     void ls(
             @Option(names = "--state", description = "One of ${COMPLETION-CANDIDATES}.")
                     @Nullable WorkflowState state,
+            @Option(
+                            names = "--cause",
+                            description = "Why they do not succeed: ${COMPLETION-CANDIDATES}.")
+                    @Nullable StopCause cause,
             @Option(names = "--stuck", description = "Only those that need an operator.")
                     @Nullable Boolean stuck,
             @Option(names = "--kind", description = "Only those of this kind.")
@@ -62,6 +67,8 @@ public final class WorkflowCommands extends BaseCommand {
                                 Row.of(
                                         "state",
                                         state,
+                                        "cause",
+                                        cause,
                                         "stuck",
                                         stuck,
                                         "kind",
@@ -78,8 +85,13 @@ public final class WorkflowCommands extends BaseCommand {
     }
 
     @Command(aliases = "show", description = "Shows a workflow with its graph and its errors.")
-    void info(@Parameters(paramLabel = "ID") String id) {
-        Row workflow = rest().get(path("workflows", id));
+    void info(
+            @Parameters(paramLabel = "ID") String id,
+            @Option(
+                            names = "--payload",
+                            description = "Also shows the arguments of the next tries.")
+                    @Nullable Boolean payload) {
+        Row workflow = rest().get(path("workflows", id), Row.of("payload", payload));
         terminal.result(workflow, WorkflowText.status(workflow, terminal.width()));
     }
 
@@ -89,11 +101,11 @@ public final class WorkflowCommands extends BaseCommand {
         terminal.result(result, WorkflowText.result(result, terminal.width()));
     }
 
-    @Command(description = "Submits a request, and prints its id.")
+    @Command(description = "Submits a workflow, and prints its id.")
     void submit(
             @Parameters(
                             arity = "0..1",
-                            paramLabel = "REQUEST",
+                            paramLabel = "WORKFLOW",
                             description =
                                     "The fields of rpc.submit as JSON, or - for the standard input.")
                     @Nullable String request,
@@ -103,7 +115,7 @@ public final class WorkflowCommands extends BaseCommand {
         if (!(source.jsonIfGiven(terminal, request).orElse(null) instanceof RawJson json)
                 || json.utf8()[0] != '{') {
             throw CommandFailure.wrongUse(
-                    "give the request as a JSON object with \"commands\", as - or with --file");
+                    "give the workflow as a JSON object with \"commands\", as - or with --file");
         }
         Map<String, @Nullable Object> fields = new LinkedHashMap<>(Json.fields(json));
         if (terminal.edition().has(EditionOption.UNDO_ON_PURPOSE)) {
@@ -156,8 +168,115 @@ public final class WorkflowCommands extends BaseCommand {
     }
 
     @Command(description = "Runs pending retries now.")
-    void retry(@Parameters(paramLabel = "ID") String id) {
-        terminal.result(post(id, "retry", Row.of()), "Retrying " + id + ".");
+    void retry(@Mixin WorkflowChoice choice) {
+        String chosen = choice.text();
+        if (choice.kind == null) {
+            terminal.result(post(chosen, "retry", Row.of()), "Retrying " + chosen + ".");
+        } else {
+            choice.decide(rest(), terminal, Row.of("decision", "TRY_NOW"));
+        }
+    }
+
+    @Command(
+            description = "Changes the arguments of a step that has not ended, and ends its pause.")
+    void edit(
+            @Mixin WorkflowChoice choice,
+            @Option(names = "--step", required = true, description = "The name of the step.")
+                    String step,
+            @Option(
+                            names = "--compensation",
+                            description = "Concerns the call that undoes the step.")
+                    boolean compensation,
+            @Option(
+                            names = "--args",
+                            paramLabel = "JSON",
+                            description = "All positional arguments, as an array.")
+                    @Nullable String args,
+            @Option(
+                            names = "--set",
+                            paramLabel = "ARG=JSON",
+                            description =
+                                    "Replaces or adds one argument, by its name or its position from 0.")
+                    @Nullable Map<String, String> set,
+            @Mixin Confirmation confirmation) {
+        if (args == null && set == null) {
+            throw CommandFailure.wrongUse("give the new arguments with --args or --set");
+        }
+        Map<String, Object> single = new LinkedHashMap<>();
+        if (set != null) {
+            set.forEach((key, text) -> single.put(key, json("--set " + key, text)));
+        }
+        Row edit =
+                Row.of(
+                        "decision",
+                        "EDIT",
+                        "step",
+                        step,
+                        "compensation",
+                        compensation,
+                        "args",
+                        args == null ? null : json("--args", args),
+                        "setArgs",
+                        single);
+        confirmation.require(
+                terminal,
+                "This changes the arguments of "
+                        + call(step, compensation)
+                        + " in "
+                        + choice.text()
+                        + ".");
+        choice.decide(rest(), terminal, edit);
+    }
+
+    @Command(description = "Says whether a step that was tried has had its effect, and so ends it.")
+    void verdict(
+            @Mixin WorkflowChoice choice,
+            @Option(names = "--step", required = true, description = "The name of the step.")
+                    String step,
+            @Option(
+                            names = "--compensation",
+                            description = "Concerns the call that undoes the step.")
+                    boolean compensation,
+            @Option(names = "--done", description = "It has had its effect.") boolean done,
+            @Option(
+                            names = "--value",
+                            paramLabel = "JSON",
+                            description = "The value of a step that is done. Default: null.")
+                    @Nullable String value,
+            @Option(names = "--not-done", description = "It has had no effect.") boolean notDone,
+            @Mixin Confirmation confirmation) {
+        if (done == notDone || (notDone && value != null)) {
+            throw CommandFailure.wrongUse(
+                    "give either --done, perhaps with --value, or --not-done");
+        }
+        Row verdict =
+                Row.of(
+                        "decision",
+                        done ? "DONE" : "NOT_DONE",
+                        "step",
+                        step,
+                        "compensation",
+                        compensation,
+                        "payload",
+                        value == null ? null : json("--value", value));
+        String failure = compensation ? "the step stays done" : "the other steps are undone";
+        confirmation.requireName(
+                terminal,
+                "This ends "
+                        + call(step, compensation)
+                        + " in "
+                        + choice.text()
+                        + (done ? " as done." : " as not done: " + failure + "."),
+                step);
+        choice.decide(rest(), terminal, verdict);
+    }
+
+    private static Object json(String option, String text) {
+        return Payloads.json(Payloads.parseJson(option, text));
+    }
+
+    private static String call(String step, boolean compensation) {
+        return (compensation ? "the compensation of " : "") + step;
     }
 
     @Command(description = "Goes on without a step that waits, or gives up its compensation.")
@@ -181,7 +300,7 @@ public final class WorkflowCommands extends BaseCommand {
                 step);
         terminal.result(
                 post(id, "skip", Row.of("command", step, "compensating", compensating)),
-                "Skipped " + (compensating ? "the compensation of " : "") + step + ".");
+                "Skipped " + call(step, compensating) + ".");
     }
 
     @Command(description = "Starts no further step, and runs the compensations that are due.")

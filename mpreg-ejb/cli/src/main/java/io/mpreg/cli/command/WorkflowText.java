@@ -46,16 +46,22 @@ final class WorkflowText {
 
     /** Returns the numbers of all workflows by state, as one sentence. */
     static String counts(Row page) {
-        StringJoiner all = new StringJoiner(", ").setEmptyValue("none");
-        Row counts = page.row("counts");
-        for (Object state : counts.fields().keySet()) {
-            if (counts.number(state.toString()) > 0) {
-                all.add(counts.text(state.toString()) + " " + words(state.toString()));
+        String states = numbers(page.row("counts"));
+        String causes = numbers(page.row("byCause"));
+        return "In all: "
+                + (states.isEmpty() ? "none" : states)
+                + (page.number("stuck") > 0 ? "; " + page.text("stuck") + " stuck." : ".")
+                + (causes.isEmpty() ? "" : " By cause: " + causes + ".");
+    }
+
+    private static String numbers(Row counts) {
+        StringJoiner all = new StringJoiner(", ");
+        for (Object key : counts.fields().keySet()) {
+            if (counts.number(key.toString()) > 0) {
+                all.add(counts.text(key.toString()) + " " + words(key.toString()));
             }
         }
-        return "In all: "
-                + all
-                + (page.number("stuck") > 0 ? "; " + page.text("stuck") + " stuck." : ".");
+        return all.toString();
     }
 
     /** Returns the steps, each below those that it follows, and then their errors in full. */
@@ -95,16 +101,31 @@ final class WorkflowText {
                         + workflow.text("node")
                         + ", timeline "
                         + workflow.text("correlationId"));
-        if (!workflow.text("reason").isEmpty()) {
-            lines.add(workflow.text("reason"));
+        addIfAny(lines, "", workflow.text("reason"));
+        addIfAny(lines, "stays done: ", String.join(", ", workflow.texts("staysDone")));
+        addIfAny(
+                lines, "waits for a verdict: ", String.join(", ", workflow.texts("awaitsVerdict")));
+        addIfAny(lines, "stuck: ", workflow.text("trouble"));
+        addIfAny(lines, "remedy: ", workflow.text("remedy"));
+        for (Row next : workflow.rows("nextTries")) {
+            lines.add(
+                    "arguments of "
+                            + (next.text("compensation").equals("true") ? "undo " : "")
+                            + next.text("step")
+                            + ": "
+                            + next.text("args"));
         }
         return lines;
     }
 
-    private static void addError(List<String> errors, String name, Row call) {
-        if (!call.text("error").isEmpty()) {
-            errors.add(name + ": " + call.text("error"));
+    private static void addIfAny(List<String> lines, String label, String text) {
+        if (!text.isEmpty()) {
+            lines.add(label + text);
         }
+    }
+
+    private static void addError(List<String> errors, String name, Row call) {
+        addIfAny(errors, name + ": ", call.text("error"));
     }
 
     private static String awaited(Row step, String name) {
@@ -166,7 +187,9 @@ final class WorkflowText {
     }
 
     private static String state(Row row) {
+        String cause = row.text("cause");
         return words(row.text("state"))
+                + (cause.isEmpty() || cause.equals(row.text("state")) ? "" : ", " + words(cause))
                 + (row.text("inDoubt").equals("true") ? ", in doubt" : "")
                 + (row.text("stuck").equals("true") ? ", stuck" : "");
     }

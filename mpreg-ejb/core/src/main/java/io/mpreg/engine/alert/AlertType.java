@@ -194,7 +194,7 @@ public enum AlertType {
             Unit.SECONDS,
             1,
             600,
-            "Request '{subject}' has needed an operator for {value}"),
+            "Workflow '{subject}' has needed an operator for {value}; 'mpreg workflow info' says why, and what to do"),
     /**
      * The time since a saga has ended with a step that may have had its effect. The alert lasts an
      * hour, for at most 20 steps.

@@ -69,7 +69,7 @@ public final class CallRights {
             throw caller.deny(
                     Action.CALL,
                     requestId,
-                    "this request belongs to somebody else, or calls a forbidden function");
+                    "this workflow belongs to somebody else, or calls a forbidden function");
         }
     }
 

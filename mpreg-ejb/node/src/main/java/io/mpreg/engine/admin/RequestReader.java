@@ -40,6 +40,8 @@ final class RequestReader {
     private static final RawPaths VALUES =
             CallWriter.ARGUMENTS.and(
                     "payload",
+                    "args.*",
+                    "setArgs.*",
                     "commands.after.default",
                     "commands.after.condition",
                     "commands.when");

@@ -31,6 +31,8 @@ final class JsonRequests {
                     "expected",
                     "member",
                     "commands",
+                    "args.*",
+                    "setArgs.*",
                     "entries",
                     "operations.payload");
 

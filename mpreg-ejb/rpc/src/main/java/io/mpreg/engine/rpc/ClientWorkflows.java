@@ -6,11 +6,13 @@ import io.mpreg.api.Ulid;
 import io.mpreg.api.rpc.RpcRequest;
 import io.mpreg.api.spi.Literal;
 import io.mpreg.api.spi.WorkflowFunctions;
+import io.mpreg.api.workflow.Decision;
+import io.mpreg.api.workflow.DecisionTally;
 import io.mpreg.api.workflow.Signal;
-import io.mpreg.api.workflow.WorkflowPage;
+import io.mpreg.api.workflow.WorkflowOverview;
 import io.mpreg.api.workflow.WorkflowQuery;
+import io.mpreg.api.workflow.WorkflowReport;
 import io.mpreg.api.workflow.WorkflowState;
-import io.mpreg.api.workflow.WorkflowStatus;
 import io.mpreg.engine.gate.Action;
 import io.mpreg.engine.gate.CallRights;
 import io.mpreg.engine.gate.ClientContext;
@@ -27,8 +29,13 @@ import io.mpreg.engine.rpc.spi.KnownRequest;
 import io.mpreg.engine.rpc.spi.RpcHost;
 import io.mpreg.engine.rpc.workflow.SentSignal;
 import io.mpreg.wire.Fields;
+import io.mpreg.wire.json.Json;
+import io.mpreg.wire.json.JsonException;
+import io.mpreg.wire.rpc.EncodedDecision;
 import io.mpreg.wire.rpc.SignalIds;
+import io.mpreg.wire.rpc.WorkflowForms;
 import io.mpreg.wire.transaction.RefusalKind;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
@@ -50,7 +57,7 @@ record ClientWorkflows(KeptCalls durable, @Nullable ClusterRpc cluster, ClientCo
         return here.isPresent() || cluster == null ? here : cluster.requests().find(id, caller);
     }
 
-    CompletableFuture<Optional<WorkflowStatus>> status(String id) {
+    CompletableFuture<Optional<WorkflowReport>> status(String id) {
         return ask(
                 id,
                 Optional.empty(),
@@ -66,21 +73,54 @@ record ClientWorkflows(KeptCalls durable, @Nullable ClusterRpc cluster, ClientCo
                 others -> others.cancel(id, caller));
     }
 
-    CompletableFuture<Boolean> retry(String id) {
-        return ask(
+    CompletableFuture<Boolean> skip(String id, String command) {
+        return decide(
                 id,
-                false,
-                () -> own().retry(id, caller.permissions()),
-                others -> others.retry(id, caller));
+                EncodedDecision.of(
+                        Decision.skip(requireShort("command", command)), caller.codec()));
     }
 
-    CompletableFuture<Boolean> skip(String id, String command) {
-        requireShort("command", command);
+    CompletableFuture<Boolean> decide(String id, EncodedDecision decision) {
+        admit(decision);
+        return submitDecision(id, decision);
+    }
+
+    CompletableFuture<DecisionTally> decideAll(WorkflowQuery query, EncodedDecision decision) {
+        if (query.kind().isEmpty()) {
+            throw MpregRequestException.field(
+                    "kind", "it is missing; a decision is for all workflows of one kind");
+        }
+        admit(decision);
+        return list(new WorkflowForms.Search(query, List.of(), true))
+                .thenCompose(
+                        found ->
+                                new BulkDecision(
+                                                found.page(),
+                                                id -> submitDecision(id, decision),
+                                                durable.services().host().platform())
+                                        .run());
+    }
+
+    private void admit(EncodedDecision decision) {
+        if (!decision.isKnownToAll()) {
+            durable.services().workflows().level().require("a verdict or an edit of arguments");
+        }
+        decision.values().forEach(caller.gate()::admitPayload);
+        try {
+            decision.values().filter(Payload::isJson).forEach(value -> Json.check(value.bytes()));
+        } catch (JsonException e) {
+            throw MpregRequestException.field(
+                    decision.kind() == Decision.Kind.DONE ? "payload" : "args",
+                    String.valueOf(e.getMessage()));
+        }
+    }
+
+    private CompletableFuture<Boolean> submitDecision(String id, EncodedDecision decision) {
         return ask(
                 id,
                 false,
-                () -> own().skip(id, command, caller.permissions()),
-                others -> others.skip(id, command, caller));
+                () -> own().decide(id, decision, caller.permissions()),
+                others -> others.decide(id, decision, caller));
     }
 
     /** Yields true once a wait has a signal, and false once it is stored for later. */
@@ -211,18 +251,26 @@ record ClientWorkflows(KeptCalls durable, @Nullable ClusterRpc cluster, ClientCo
                 : elsewhere.apply(others);
     }
 
-    CompletableFuture<WorkflowPage> list(WorkflowQuery query) {
+    CompletableFuture<WorkflowOverview> list(WorkflowForms.Search search) {
         Permissions by = caller.permissions();
         if (by.isPage()) {
             throw by.deny(Action.CALL, "rpc.workflows", "a public page makes no durable calls");
         }
         // Another node's refusal of the cursor would count as silence.
         var unused =
-                query.after().map(cursor -> WorkflowCursor.parse(requireShort("cursor", cursor)));
-        WorkflowPage here = own().list(query, by);
+                search.query()
+                        .after()
+                        .map(cursor -> WorkflowCursor.parse(requireShort("cursor", cursor)));
+        if (search.open() || !search.causes().isEmpty()) {
+            durable.services()
+                    .workflows()
+                    .level()
+                    .require("a selection of the open workflows, or by cause,");
+        }
+        WorkflowOverview here = own().list(search, by);
         return cluster == null
                 ? CompletableFuture.completedFuture(here)
-                : cluster.listing().complete(here, query, caller);
+                : cluster.listing().complete(here, search, caller);
     }
 
     /* The text may be sent to every node. */

@@ -19,8 +19,13 @@ import io.mpreg.api.rpc.RpcRequest;
 import io.mpreg.api.rpc.RpcResult;
 import io.mpreg.api.spi.FlowHost;
 import io.mpreg.api.spi.UnstartedFlows;
+import io.mpreg.api.workflow.Decision;
+import io.mpreg.api.workflow.DecisionTally;
+import io.mpreg.api.workflow.StopCause;
+import io.mpreg.api.workflow.WorkflowOverview;
 import io.mpreg.api.workflow.WorkflowPage;
 import io.mpreg.api.workflow.WorkflowQuery;
+import io.mpreg.api.workflow.WorkflowReport;
 import io.mpreg.api.workflow.WorkflowStatus;
 import io.mpreg.engine.gate.Action;
 import io.mpreg.engine.gate.CallRights;
@@ -37,8 +42,10 @@ import io.mpreg.engine.topic.TopicName;
 import io.mpreg.engine.topic.TopicPattern;
 import io.mpreg.engine.traffic.TrafficMeter;
 import io.mpreg.wire.rpc.CallScope;
+import io.mpreg.wire.rpc.EncodedDecision;
 import io.mpreg.wire.rpc.SignalIds;
 import io.mpreg.wire.rpc.TriggeredCalls;
+import io.mpreg.wire.rpc.WorkflowForms;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -192,17 +199,56 @@ final class NodeRpcClient implements SessionRpc, FlowHost {
 
     @Override
     public Optional<WorkflowStatus> status(String requestId) {
-        return answer(statusAsync(requestId));
+        return report(requestId).map(WorkflowReport::status);
     }
 
     @Override
-    public CompletableFuture<Optional<WorkflowStatus>> statusAsync(String requestId) {
+    public CompletableFuture<Optional<WorkflowReport>> reportAsync(String requestId) {
         return submitted().status(requestId);
     }
 
     @Override
     public WorkflowPage workflows(WorkflowQuery query) {
-        return answer(submitted().list(query));
+        return overview(query).page();
+    }
+
+    @Override
+    public Optional<WorkflowReport> report(String requestId) {
+        return answer(reportAsync(requestId));
+    }
+
+    @Override
+    public WorkflowOverview overview(WorkflowQuery query, StopCause... only) {
+        return search(new WorkflowForms.Search(query, List.of(only), false));
+    }
+
+    @Override
+    public boolean decide(String requestId, Decision decision) {
+        return answer(submitted().decide(requestId, encoded(decision)));
+    }
+
+    @Override
+    public DecisionTally decideAll(WorkflowQuery query, Decision decision) {
+        return answer(submitted().decideAll(query, encoded(decision)));
+    }
+
+    private EncodedDecision encoded(Decision decision) {
+        return EncodedDecision.of(decision, context.codec());
+    }
+
+    @Override
+    public WorkflowOverview search(WorkflowForms.Search search) {
+        return answer(submitted().list(search));
+    }
+
+    @Override
+    public CompletableFuture<Boolean> decideAsync(WorkflowForms.ForOne request) {
+        return submitted().decide(request.requestId(), request.decision());
+    }
+
+    @Override
+    public CompletableFuture<DecisionTally> decideAllAsync(WorkflowForms.ForAll request) {
+        return submitted().decideAll(request.query(), request.decision());
     }
 
     @Override
@@ -212,7 +258,7 @@ final class NodeRpcClient implements SessionRpc, FlowHost {
 
     @Override
     public CompletableFuture<Boolean> retryAsync(String requestId) {
-        return submitted().retry(requestId);
+        return submitted().decide(requestId, encoded(Decision.tryNow()));
     }
 
     @Override

@@ -75,7 +75,7 @@ public final class RequestBackups {
                         saved.ended()
                                 ? FactRecord.decode(first).requestId()
                                 : StoredCall.read(first).requestId())) {
-            throw new IllegalArgumentException("a request has the id of another");
+            throw new IllegalArgumentException("a workflow has the id of another");
         }
         saved.records().stream()
                 .skip(1)

@@ -24,9 +24,14 @@ import io.mpreg.api.spi.UnstartedFlows;
 import io.mpreg.api.spi.WorkflowFunctions;
 import io.mpreg.api.transaction.DeferredOperation;
 import io.mpreg.api.workflow.Compensation;
+import io.mpreg.api.workflow.Decision;
+import io.mpreg.api.workflow.DecisionTally;
 import io.mpreg.api.workflow.Signal;
+import io.mpreg.api.workflow.StopCause;
+import io.mpreg.api.workflow.WorkflowOverview;
 import io.mpreg.api.workflow.WorkflowPage;
 import io.mpreg.api.workflow.WorkflowQuery;
+import io.mpreg.api.workflow.WorkflowReport;
 import io.mpreg.api.workflow.WorkflowStatus;
 import io.mpreg.wire.rpc.SignalIds;
 import io.mpreg.wire.text.LogText;
@@ -226,6 +231,26 @@ final class InjectedRpc implements RpcClient, FlowHost {
     @Override
     public boolean retry(String requestId) {
         return rpc().retry(requestId);
+    }
+
+    @Override
+    public Optional<WorkflowReport> report(String requestId) {
+        return rpc().report(requestId);
+    }
+
+    @Override
+    public WorkflowOverview overview(WorkflowQuery query, StopCause... only) {
+        return rpc().overview(query, only);
+    }
+
+    @Override
+    public boolean decide(String requestId, Decision decision) {
+        return rpc().decide(requestId, decision);
+    }
+
+    @Override
+    public DecisionTally decideAll(WorkflowQuery query, Decision decision) {
+        return rpc().decideAll(query, decision);
     }
 
     @Override

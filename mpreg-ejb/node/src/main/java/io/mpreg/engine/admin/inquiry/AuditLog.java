@@ -15,15 +15,22 @@ public final class AuditLog {
     private AuditLog() {}
 
     /**
-     * Writes one line. The payload and headers of a message, the commands of a request, a file and
-     * the secret of a lease, are left out.
+     * Writes one line. The payload and headers of a message, the steps and arguments of a workflow,
+     * a file and the secret of a lease, are left out.
      */
     public static void write(Caller caller, String action, Map<?, ?> fields, String outcome) {
         String arguments =
                 fields.entrySet().stream()
                         .filter(
                                 field ->
-                                        !Set.of("payload", "headers", "commands", "file", "base64")
+                                        !Set.of(
+                                                        "payload",
+                                                        "headers",
+                                                        "commands",
+                                                        "args",
+                                                        "setArgs",
+                                                        "file",
+                                                        "base64")
                                                 .contains(field.getKey()))
                         .map(
                                 field ->

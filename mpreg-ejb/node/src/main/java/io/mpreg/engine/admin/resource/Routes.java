@@ -161,6 +161,8 @@ public final class Routes {
         table.add("POST /workflows/{workflow}/retry", WorkflowResource::retry);
         table.add("POST /workflows/{workflow}/signal", WorkflowResource::signal);
         table.add("POST /workflows/{workflow}/skip", WorkflowResource::skip);
+        table.add("POST /workflows/{workflow}/decide", WorkflowResource::decide);
+        table.add("POST /workflow-decisions", WorkflowResource::decideAll);
         table.add("POST /workflows/{workflow}/cancel", WorkflowResource::cancel);
 
         RegionResource regions = new RegionResource(steps, history);

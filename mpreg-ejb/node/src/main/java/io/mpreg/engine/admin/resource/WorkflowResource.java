@@ -3,16 +3,20 @@ package io.mpreg.engine.admin.resource;
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.MpregRequestException;
-import io.mpreg.api.rpc.RpcClient;
 import io.mpreg.api.rpc.RpcRequest;
 import io.mpreg.api.spi.WorkflowFunctions;
+import io.mpreg.api.workflow.StopCause;
+import io.mpreg.api.workflow.WorkflowInfo;
+import io.mpreg.api.workflow.WorkflowOverview;
 import io.mpreg.api.workflow.WorkflowPage;
+import io.mpreg.api.workflow.WorkflowReport;
 import io.mpreg.api.workflow.WorkflowState;
 import io.mpreg.api.workflow.WorkflowStatus;
 import io.mpreg.engine.admin.inquiry.Inquiry;
 import io.mpreg.engine.admin.inquiry.Paging;
 import io.mpreg.engine.admin.inquiry.Row;
 import io.mpreg.engine.gate.Action;
+import io.mpreg.engine.rpc.spi.SessionRpc;
 import io.mpreg.wire.json.Json;
 import io.mpreg.wire.json.RawJson;
 import io.mpreg.wire.rpc.ResultForm;
@@ -34,22 +38,45 @@ final class WorkflowResource {
     static Row list(Inquiry in) {
         Row query = fields(in).with("limit", (long) Paging.limit(in, Paging.SIZE));
         query.computeIfPresent("state", (name, state) -> state.toString().toUpperCase(Locale.ROOT));
-        WorkflowPage page = in.about(query).perform(WorkflowForms.LIST, rpc(in)::workflows);
+        in.given()
+                .choice("cause", StopCause.class)
+                .ifPresent(cause -> query.with("causes", List.of(cause.name())));
+        WorkflowOverview found = in.about(query).perform(WorkflowForms.LIST, rpc(in)::search);
+        WorkflowPage page = found.page();
+        Row byCause = new Row();
+        for (StopCause cause : StopCause.values()) {
+            byCause.with(cause.name(), found.byCause().getOrDefault(cause, 0L));
+        }
         Row counts = new Row();
         for (WorkflowState state : WorkflowState.values()) {
             counts.with(state.name(), page.counts().getOrDefault(state, 0L));
         }
         return new Row()
-                .with("items", page.workflows().stream().map(WorkflowForms.INFO::json).toList())
+                .with("items", page.workflows().stream().map(one -> listed(one, found)).toList())
                 .with("cursor", page.next())
                 .with("counts", counts)
+                .with("byCause", byCause)
                 .with("kinds", page.kinds())
                 .with("stuck", page.stuck())
-                .with("unanswered", page.missing());
+                .with("unanswered", page.missing())
+                .with(
+                        "may",
+                        in.permissions().allowsAny(Action.CANCEL)
+                                ? List.of(Action.CANCEL.word())
+                                : List.of());
+    }
+
+    private static Row listed(WorkflowInfo one, WorkflowOverview found) {
+        return Row.of(WorkflowForms.INFO.json(one))
+                .with(
+                        "cause",
+                        Optional.ofNullable(found.causes().get(one.requestId()))
+                                .map(StopCause::name));
     }
 
     static Row get(Inquiry in) {
-        WorkflowStatus status = status(in);
+        WorkflowReport report = report(in);
+        WorkflowStatus status = report.status();
         // A status has the user's name, and permissions compare the stored name of an owner.
         String user = status.info().owner();
         String owner = user.equals(in.caller().principal()) ? in.caller().owner() : user;
@@ -64,14 +91,11 @@ final class WorkflowResource {
                                 .distinct()
                                 .allMatch(function -> CallResource.mayCancel(in, owner, function));
         return Row.of(
-                        WorkflowForms.WORKFLOW.json(
-                                in.given().flag("payload") ? status : withoutPayloads(status)))
+                        WorkflowForms.REPORT.json(
+                                in.given().flag("payload")
+                                        ? report
+                                        : report.withoutArguments(false)))
                 .with("may", steerable ? List.of(Action.CANCEL.word()) : List.of());
-    }
-
-    private static WorkflowStatus withoutPayloads(WorkflowStatus status) {
-        return status.withCalls(
-                call -> call.withDetails(call.tries(), Optional.empty(), Optional.empty()));
     }
 
     static Row result(Inquiry in) {
@@ -133,6 +157,17 @@ final class WorkflowResource {
         return new Row().with("skipped", true);
     }
 
+    static Row decide(Inquiry in) {
+        if (!byId(in).perform(WorkflowForms.DECIDE, one -> in.await(rpc(in).decideAsync(one)))) {
+            throw conflict(in, status(in), "none of its steps waits for this decision");
+        }
+        return new Row().with("decided", true);
+    }
+
+    static Row decideAll(Inquiry in) {
+        return in.reply(WorkflowForms.DECIDE_ALL, all -> in.await(rpc(in).decideAllAsync(all)));
+    }
+
     static Row cancel(Inquiry in) {
         if (!byId(in).perform(RpcForms.CANCEL, rpc(in)::cancel)) {
             throw conflict(in, status(in), "nothing is left to cancel");
@@ -141,7 +176,11 @@ final class WorkflowResource {
     }
 
     private static WorkflowStatus status(Inquiry in) {
-        return byId(in).perform(WorkflowForms.STATUS, rpc(in)::status)
+        return report(in).status();
+    }
+
+    private static WorkflowReport report(Inquiry in) {
+        return byId(in).perform(WorkflowForms.STATUS, rpc(in)::report)
                 .orElseThrow(() -> MpregRequestException.notFound(ID, in.text(ID)));
     }
 
@@ -162,7 +201,7 @@ final class WorkflowResource {
         return copy;
     }
 
-    private static RpcClient rpc(Inquiry in) {
+    private static SessionRpc rpc(Inquiry in) {
         return in.client().rpc();
     }
 }

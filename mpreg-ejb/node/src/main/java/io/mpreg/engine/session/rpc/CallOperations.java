@@ -49,8 +49,10 @@ public final class CallOperations {
         rows.addByHand("rpc.explain", CALL, WORKER, CallOperations::explain);
         rows.breaker(UNLESS_FORCED)
                 .addAsync(RpcForms.CANCEL, CANCEL, READER, SessionRpc::cancelAsync);
-        rows.addAsync(WorkflowForms.STATUS, CALL, WORKER, SessionRpc::statusAsync);
-        rows.add(WorkflowForms.LIST, CALL, WORKER, RpcClient::workflows);
+        rows.addAsync(WorkflowForms.STATUS, CALL, WORKER, SessionRpc::reportAsync);
+        rows.add(WorkflowForms.LIST, CALL, WORKER, SessionRpc::search);
+        rows.addAsync(WorkflowForms.DECIDE, CANCEL, WORKER, SessionRpc::decideAsync);
+        rows.addAsync(WorkflowForms.DECIDE_ALL, CANCEL, WORKER, SessionRpc::decideAllAsync);
         rows.addAsync(WorkflowForms.RETRY, CANCEL, WORKER, SessionRpc::retryAsync);
         rows.addAsync(
                 WorkflowForms.SKIP,

@@ -146,7 +146,7 @@ public final class SubscriptionRules {
             throw MpregLimitException.refusal(
                     "queue '"
                             + queue
-                            + "' is full of events for the stored requests of node '"
+                            + "' is full of events for the workflows of node '"
                             + terms.node()
                             + "', which does not read them. Start that node, or delete the queue if it is gone for good, as 'mpreg node forget' does",
                     limits.messages(),

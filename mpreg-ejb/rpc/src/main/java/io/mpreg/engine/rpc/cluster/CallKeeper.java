@@ -68,7 +68,7 @@ final class CallKeeper {
                 ErrorCode.UNAVAILABLE,
                 "node '"
                         + cluster.self().node()
-                        + "' does not serve the replicated requests now"
+                        + "' does not serve the replicated workflows now"
                         + obstacle);
     }
 

@@ -1,8 +1,9 @@
 package io.mpreg.engine.rpc.cluster;
 
+import io.mpreg.api.workflow.StopCause;
 import io.mpreg.api.workflow.WorkflowInfo;
+import io.mpreg.api.workflow.WorkflowOverview;
 import io.mpreg.api.workflow.WorkflowPage;
-import io.mpreg.api.workflow.WorkflowQuery;
 import io.mpreg.api.workflow.WorkflowState;
 import io.mpreg.engine.cluster.Cluster;
 import io.mpreg.engine.cluster.spi.Lane;
@@ -41,23 +42,23 @@ public final class ClusterListing {
     }
 
     /** Adds the requests of all other stores to this node's page. */
-    public CompletableFuture<WorkflowPage> complete(
-            WorkflowPage own, WorkflowQuery query, ClientContext by) {
+    public CompletableFuture<WorkflowOverview> complete(
+            WorkflowOverview own, WorkflowForms.Search search, ClientContext by) {
         RequestQuery question =
                 new RequestQuery(
                         RequestQuery.Kind.LIST,
                         "",
                         by.caller(),
-                        new String(WorkflowForms.QUERY.toBytes(query), StandardCharsets.UTF_8));
+                        new String(WorkflowForms.SEARCH.toBytes(search), StandardCharsets.UTF_8));
         // Only a current node knows all nodes, and whether there are replicated requests.
         return cluster.standing()
                 .whenCurrent()
                 .handle((current, failure) -> failure == null)
-                .thenCompose(current -> ask(own, question, query.limit(), current));
+                .thenCompose(current -> ask(own, question, search.query().limit(), current));
     }
 
-    private CompletableFuture<WorkflowPage> ask(
-            WorkflowPage own, RequestQuery question, int limit, boolean current) {
+    private CompletableFuture<WorkflowOverview> ask(
+            WorkflowOverview own, RequestQuery question, int limit, boolean current) {
         // A node that has stopped in order may have kept some requests too.
         Set<String> missing = new TreeSet<>(cluster.standing().away());
         CompletableFuture<Optional<Fields>> kept =
@@ -76,10 +77,10 @@ public final class ClusterListing {
                 .thenCombineAsync(
                         kept,
                         (MemberAnswers<Fields> others, Optional<Fields> shared) -> {
-                            List<WorkflowPage> pages = new ArrayList<>(List.of(own));
-                            others.stream().map(WorkflowForms.PAGE::read).forEach(pages::add);
+                            List<WorkflowOverview> pages = new ArrayList<>(List.of(own));
+                            others.stream().map(WorkflowForms.OVERVIEW::read).forEach(pages::add);
                             missing.addAll(others.silent());
-                            shared.map(WorkflowForms.PAGE::read)
+                            shared.map(WorkflowForms.OVERVIEW::read)
                                     .ifPresentOrElse(
                                             pages::add, () -> missing.add(CallQueue.REPLICATED));
                             return merged(pages, limit, missing);
@@ -88,13 +89,19 @@ public final class ClusterListing {
     }
 
     /* Each page has the newest requests of its store behind the cursor, so none is passed over. */
-    private static WorkflowPage merged(List<WorkflowPage> pages, int limit, Set<String> missing) {
+    private static WorkflowOverview merged(
+            List<WorkflowOverview> pages, int limit, Set<String> missing) {
         List<WorkflowInfo> all = new ArrayList<>();
         Map<WorkflowState, Long> counts = new EnumMap<>(WorkflowState.class);
         Map<String, Long> kinds = new HashMap<>();
+        Map<String, StopCause> causes = new HashMap<>();
+        Map<StopCause, Long> byCause = new EnumMap<>(StopCause.class);
         long stuck = 0;
         boolean more = false;
-        for (WorkflowPage page : pages) {
+        for (WorkflowOverview one : pages) {
+            WorkflowPage page = one.page();
+            causes.putAll(one.causes());
+            one.byCause().forEach((cause, count) -> byCause.merge(cause, count, Long::sum));
             all.addAll(page.workflows());
             page.counts().forEach((state, count) -> counts.merge(state, count, Long::sum));
             page.kinds().forEach((kind, count) -> kinds.merge(kind, count, Long::sum));
@@ -105,14 +112,17 @@ public final class ClusterListing {
         Set<WorkflowCursor> seen = new HashSet<>();
         all.removeIf(one -> !seen.add(WorkflowCursor.of(one)));
         all.sort(WorkflowCursor.NEWEST_FIRST);
-        return new WorkflowPage(
-                all.subList(0, Math.min(limit, all.size())),
-                more || all.size() > limit
-                        ? Optional.of(WorkflowCursor.of(all.get(limit - 1)).text())
-                        : Optional.empty(),
-                counts,
-                stuck,
-                List.copyOf(missing),
-                kinds);
+        all.stream().skip(limit).forEach(later -> causes.remove(later.requestId()));
+        WorkflowPage page =
+                new WorkflowPage(
+                        all.subList(0, Math.min(limit, all.size())),
+                        more || all.size() > limit
+                                ? Optional.of(WorkflowCursor.of(all.get(limit - 1)).text())
+                                : Optional.empty(),
+                        counts,
+                        stuck,
+                        List.copyOf(missing),
+                        kinds);
+        return new WorkflowOverview(page, causes, byCause);
     }
 }

@@ -93,9 +93,9 @@ record OtherStores(Cluster cluster, ReplicatedCalls replicated) implements Succe
         return CompletableFuture.failedFuture(
                 MpregException.of(
                         ErrorCode.UNAVAILABLE,
-                        "the request has moved to node '"
+                        "the workflow has moved to node '"
                                 + node
-                                + "'; try again under the same request id",
+                                + "'; try again under the same id",
                         Map.of("node", node)));
     }
 }

@@ -69,20 +69,19 @@ final class QueryAnswers implements Questions.Handler<RequestQuery, Fields> {
                                     status ->
                                             now(
                                                     status.<Map<String, ?>>map(
-                                                                    WorkflowForms.WORKFLOW::json)
+                                                                    WorkflowForms.REPORT::json)
                                                             .orElse(NO)));
             case LIST ->
                     now(
-                            WorkflowForms.PAGE.json(
+                            WorkflowForms.OVERVIEW.json(
                                     durable.list(
-                                            WorkflowForms.QUERY.fromBytes(
+                                            WorkflowForms.SEARCH.fromBytes(
                                                     query.detail()
                                                             .getBytes(StandardCharsets.UTF_8)),
                                             by)));
-            case RETRY -> durable.has(id) ? decision(durable, id, durable.retry(id, by)) : now(NO);
-            case SKIP ->
+            case RETRY, SKIP, DECIDE ->
                     durable.has(id)
-                            ? decision(durable, id, durable.skip(id, query.detail(), by))
+                            ? decision(durable, id, durable.decide(id, query.decision(caller), by))
                             : now(NO);
             case SIGNAL ->
                     durable.has(id)

@@ -5,8 +5,8 @@ import io.mpreg.api.MpregException;
 import io.mpreg.api.Payload;
 import io.mpreg.api.rpc.CommandProgress;
 import io.mpreg.api.rpc.RpcResult;
+import io.mpreg.api.workflow.WorkflowReport;
 import io.mpreg.api.workflow.WorkflowState;
-import io.mpreg.api.workflow.WorkflowStatus;
 import io.mpreg.concurrent.Futures;
 import io.mpreg.engine.cluster.Cluster;
 import io.mpreg.engine.cluster.Questions;
@@ -20,6 +20,7 @@ import io.mpreg.engine.rpc.run.RequestIdentity;
 import io.mpreg.engine.rpc.spi.KnownRequest;
 import io.mpreg.engine.rpc.workflow.SentSignal;
 import io.mpreg.wire.Fields;
+import io.mpreg.wire.rpc.EncodedDecision;
 import io.mpreg.wire.rpc.ResultForm;
 import io.mpreg.wire.rpc.RpcForms;
 import io.mpreg.wire.rpc.WorkflowForms;
@@ -81,22 +82,17 @@ public final class RemoteRequests {
     }
 
     /** Yields the status of a submitted request. It fails as {@link #cancel} does. */
-    public CompletableFuture<Optional<WorkflowStatus>> status(String requestId, ClientContext by) {
+    public CompletableFuture<Optional<WorkflowReport>> status(String requestId, ClientContext by) {
         return anywhere(new RequestQuery(Kind.STATUS, requestId, by))
                 .thenApplyAsync(
-                        answer -> nonEmpty(answer).map(WorkflowForms.WORKFLOW::read),
+                        answer -> nonEmpty(answer).map(WorkflowForms.REPORT::read),
                         cluster.workers());
     }
 
-    /** Ends the pauses of a submitted request. It fails as {@link #cancel} does. */
-    public CompletableFuture<Boolean> retry(String requestId, ClientContext by) {
-        return anywhere(new RequestQuery(Kind.RETRY, requestId, by))
-                .thenApply(answer -> answer.flag(RequestQuery.DONE));
-    }
-
-    /** Skips a call of a submitted request. It fails as {@link #cancel} does. */
-    public CompletableFuture<Boolean> skip(String requestId, String command, ClientContext by) {
-        return anywhere(new RequestQuery(Kind.SKIP, requestId, by.caller(), command))
+    /** Gives a workflow a decision. It fails as {@link #cancel} does. */
+    public CompletableFuture<Boolean> decide(
+            String requestId, EncodedDecision decision, ClientContext by) {
+        return anywhere(RequestQuery.of(decision, requestId, by.caller()))
                 .thenApply(answer -> answer.flag(RequestQuery.DONE));
     }
 
@@ -193,7 +189,7 @@ public final class RemoteRequests {
         if (!holders.isEmpty()) {
             throw MpregException.of(
                     ErrorCode.UNAVAILABLE,
-                    "request '"
+                    "workflow or call '"
                             + LogText.of(requestId)
                             + "' may be on node '"
                             + String.join("' or '", holders)

@@ -164,7 +164,7 @@ final class ReplicatedCalls implements CallStore {
         String id = draft.id();
         MemoryAccount memory = host.requestMemory();
         if (!memory.reserve(call.length)) {
-            throw host.memory().refusal("request '" + id + "'");
+            throw host.memory().refusal("workflow '" + id + "'");
         }
         return ask(STORE, new Submission(Math.max(3, replicas()), call))
                 .whenComplete((stored, failure) -> memory.release(call.length))
@@ -266,7 +266,7 @@ final class ReplicatedCalls implements CallStore {
                             ErrorCode.UNAVAILABLE,
                             "queue '"
                                     + CallQueue.REPLICATED
-                                    + "' needs a majority of its nodes; try again under the same request id ("
+                                    + "' needs a majority of its nodes; try again under the same id ("
                                     + obstacle
                                     + ")"));
         }

@@ -1,5 +1,6 @@
 package io.mpreg.engine.rpc.cluster;
 
+import io.mpreg.api.workflow.Decision;
 import io.mpreg.engine.cluster.spi.BodyCodec;
 import io.mpreg.engine.cluster.spi.FrameType;
 import io.mpreg.engine.cluster.spi.Lane;
@@ -8,7 +9,9 @@ import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.wire.Fields;
 import io.mpreg.wire.json.Json;
+import io.mpreg.wire.rpc.EncodedDecision;
 import io.mpreg.wire.rpc.ResultForm;
+import java.nio.charset.StandardCharsets;
 
 /**
  * A question about the requests of another node, which answers it with the caller's permissions.
@@ -16,7 +19,8 @@ import io.mpreg.wire.rpc.ResultForm;
  *
  * @param id the id of the request or command
  * @param detail the digest of a durable request that is repeated, the command to skip, a signal,
- *     the JSON of a list's query, or {@link #DONE} for a cancellation; otherwise empty
+ *     the JSON of a list's query or of a decision, or {@link #DONE} for a cancellation; otherwise
+ *     empty
  */
 record RequestQuery(Kind kind, String id, Caller caller, String detail) {
 
@@ -47,6 +51,8 @@ record RequestQuery(Kind kind, String id, Caller caller, String detail) {
         LIST,
         RETRY,
         SKIP,
+        /** A decision that is neither a retry nor a skip. */
+        DECIDE,
         SIGNAL,
         WATCH,
         /** Whether a signal has to follow one that the node keeps. */
@@ -62,6 +68,34 @@ record RequestQuery(Kind kind, String id, Caller caller, String detail) {
 
     RequestQuery(Kind kind, String id, ClientContext by) {
         this(kind, id, by.caller(), "");
+    }
+
+    /** Returns the question that carries a decision, in the form of release 0.4 if it has one. */
+    static RequestQuery of(EncodedDecision decision, String id, Caller by) {
+        return switch (decision.kind()) {
+            case TRY_NOW -> new RequestQuery(Kind.RETRY, id, by, "");
+            case SKIP -> new RequestQuery(Kind.SKIP, id, by, decision.step());
+            default ->
+                    new RequestQuery(
+                            Kind.DECIDE,
+                            id,
+                            by,
+                            new String(
+                                    EncodedDecision.FORM.toBytes(decision),
+                                    StandardCharsets.UTF_8));
+        };
+    }
+
+    /** Returns the decision that it carries. */
+    EncodedDecision decision(ClientContext by) {
+        return kind == Kind.DECIDE
+                ? EncodedDecision.FORM.read(
+                        Fields.of(
+                                Json.message(
+                                        detail.getBytes(StandardCharsets.UTF_8),
+                                        EncodedDecision.VALUES)))
+                : EncodedDecision.of(
+                        kind == Kind.SKIP ? Decision.skip(detail) : Decision.tryNow(), by.codec());
     }
 
     private static MemberQuestion<RequestQuery, Fields> question(FrameType type) {

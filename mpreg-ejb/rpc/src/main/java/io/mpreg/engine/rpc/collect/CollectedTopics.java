@@ -129,7 +129,7 @@ public final class CollectedTopics implements AwaitedTopics {
     private static MpregException ended() {
         return MpregException.of(
                 ErrorCode.UNAVAILABLE,
-                "this node has stopped reading awaited events; try again under the same request id");
+                "this node has stopped reading awaited events; try again under the same id");
     }
 
     @Override
@@ -200,7 +200,7 @@ public final class CollectedTopics implements AwaitedTopics {
             failing = true;
             LOG.log(
                     Logger.Level.WARNING,
-                    "the events that stored requests wait for cannot be collected; trying again",
+                    "the events that workflows wait for cannot be collected; trying again",
                     LogText.of(failure));
         }
         change.done.completeExceptionally(failure);
@@ -306,7 +306,7 @@ public final class CollectedTopics implements AwaitedTopics {
             } catch (RuntimeException e) {
                 LOG.log(
                         Logger.Level.WARNING,
-                        "a stored request cannot take its event, which is kept for the next start",
+                        "a workflow cannot take its event, which is kept for the next start",
                         LogText.of(e));
                 return CompletableFuture.failedFuture(e);
             }

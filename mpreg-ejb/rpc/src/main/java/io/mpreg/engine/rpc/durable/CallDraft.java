@@ -38,7 +38,7 @@ public record CallDraft(StoredCall call, ClientContext caller, Duration timeout)
     public static MpregException late(String id, Duration timeout, String reason) {
         return MpregException.of(
                 ErrorCode.CALL_TIMED_OUT,
-                "request '"
+                "workflow '"
                         + id
                         + "' did not end within "
                         + timeout

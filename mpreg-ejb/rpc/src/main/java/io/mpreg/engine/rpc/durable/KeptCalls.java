@@ -157,6 +157,6 @@ public final class KeptCalls {
     public static MpregException missing() {
         return MpregException.of(
                 ErrorCode.UNAVAILABLE,
-                "this node has no queues, which durable requests need; use FIRE_AND_FORGET");
+                "this node has no queues, which workflows need; use FIRE_AND_FORGET");
     }
 }

@@ -5,15 +5,15 @@ import io.mpreg.api.MpregException;
 import io.mpreg.api.MpregSystem;
 import io.mpreg.api.rpc.RpcResult;
 import io.mpreg.api.workflow.WorkflowInfo;
-import io.mpreg.api.workflow.WorkflowPage;
-import io.mpreg.api.workflow.WorkflowQuery;
+import io.mpreg.api.workflow.WorkflowOverview;
+import io.mpreg.api.workflow.WorkflowReport;
 import io.mpreg.api.workflow.WorkflowState;
-import io.mpreg.api.workflow.WorkflowStatus;
 import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.gate.Permissions;
 import io.mpreg.engine.monitor.Event;
 import io.mpreg.engine.queue.spi.client.RecordQueue;
 import io.mpreg.engine.rpc.history.StoredCall;
+import io.mpreg.engine.rpc.history.WorkflowListing;
 import io.mpreg.engine.rpc.run.OpenRequests;
 import io.mpreg.engine.rpc.spi.KnownRequest;
 import io.mpreg.engine.rpc.spi.RpcHost;
@@ -25,9 +25,10 @@ import io.mpreg.engine.rpc.workflow.SignalAddress;
 import io.mpreg.engine.rpc.workflow.Workflows;
 import io.mpreg.engine.time.Scheduler;
 import io.mpreg.engine.time.Timers;
+import io.mpreg.wire.rpc.EncodedDecision;
+import io.mpreg.wire.rpc.WorkflowForms;
 import java.lang.System.Logger;
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -88,7 +89,7 @@ public final class QueuedCalls implements CallStore {
                 if (obstacle.isEmpty()) {
                     LOG.log(
                             Logger.Level.WARNING,
-                            "the durable requests wait until their results are copied: {0}",
+                            "the workflows wait until their results are copied: {0}",
                             e.getMessage());
                 }
                 obstacle = String.valueOf(e.getMessage());
@@ -150,7 +151,7 @@ public final class QueuedCalls implements CallStore {
         if (open == null && !obstacle.isEmpty()) {
             throw MpregException.of(
                     ErrorCode.UNAVAILABLE,
-                    "the durable requests of node '"
+                    "the workflows of node '"
                             + host.node().node()
                             + "' wait until their results are copied: "
                             + obstacle);
@@ -316,15 +317,14 @@ public final class QueuedCalls implements CallStore {
     }
 
     /** Yields the state of a request and its commands; empty if the request is unknown. */
-    public CompletableFuture<Optional<WorkflowStatus>> status(String id, Permissions by) {
+    public CompletableFuture<Optional<WorkflowReport>> status(String id, Permissions by) {
         return askIfOpen(open -> open.queries().status(id, by), Optional.empty());
     }
 
     /** Lists a page of the requests that a caller may see. */
-    public WorkflowPage list(WorkflowQuery query, Permissions by) {
+    public WorkflowOverview list(WorkflowForms.Search search, Permissions by) {
         return ifOpen(
-                open -> open.queries().list(query, by),
-                new WorkflowPage(List.of(), Optional.empty(), Map.of(), 0, List.of()));
+                open -> open.queries().list(search, by), new WorkflowListing(search, by).page());
     }
 
     /**
@@ -334,17 +334,17 @@ public final class QueuedCalls implements CallStore {
         return askIfOpen(open -> open.cancel(id, by), false);
     }
 
-    /** Ends the pauses of a request; yields false if it has none. */
-    public CompletableFuture<Boolean> retry(String id, Permissions by) {
+    /** Yields true once a decision is stored, and false if there is nothing to decide. */
+    public CompletableFuture<Boolean> decide(String id, EncodedDecision decision, Permissions by) {
         Successors stores = successors;
         return askIfOpen(
-                open -> open.retry(id, by, store -> stores != null && stores.isForgotten(store)),
+                open ->
+                        open.decide(
+                                id,
+                                decision,
+                                by,
+                                store -> stores != null && stores.isForgotten(store)),
                 false);
-    }
-
-    /** Lets a request go on without a call; yields false if the request is not open. */
-    public CompletableFuture<Boolean> skip(String id, String command, Permissions by) {
-        return askIfOpen(open -> open.skip(id, command, by), false);
     }
 
     /** Yields true once a wait has a signal, and false if it comes too early. */

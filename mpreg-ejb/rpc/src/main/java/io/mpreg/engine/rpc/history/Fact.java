@@ -3,6 +3,7 @@ package io.mpreg.engine.rpc.history;
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.rpc.CommandOutcome;
 import io.mpreg.api.rpc.CommandStatus;
+import io.mpreg.api.workflow.StopCause;
 import io.mpreg.api.workflow.WorkflowState;
 import io.mpreg.api.workflow.WorkflowStatus;
 import io.mpreg.engine.rpc.graph.CommandEnd;
@@ -234,6 +235,12 @@ public sealed interface Fact {
      */
     record Gap(long until) implements Fact {}
 
+    /**
+     * An operator's edit. Its record carries the {@link ArgumentEdits}, and replaces the call's
+     * earlier one.
+     */
+    record Edit(int call, long at) implements Fact {}
+
     /** A message for an awaited event. Its record carries the value. */
     record Arrival(int event, long at, String messageId) implements Fact {}
 
@@ -276,8 +283,16 @@ public sealed interface Fact {
             String reason,
             Optional<String> announcement,
             List<WorkflowStatus.Step> steps,
+            Optional<StopCause> cause,
             Optional<String> kind)
             implements Fact {
+
+        /**
+         * Creates an end. Releases before 0.5 have stored no cause, and only one state tells it.
+         */
+        public End {
+            cause = state == WorkflowState.CANCELLED ? Optional.of(StopCause.CANCELLED) : cause;
+        }
 
         /** Returns this end for a store whose clock is ahead by some milliseconds. */
         public End shifted(long millis) {
@@ -291,6 +306,7 @@ public sealed interface Fact {
                     reason,
                     announcement,
                     steps,
+                    cause,
                     kind);
         }
     }

@@ -55,6 +55,7 @@ public record FactRecord(
                     new Kind<>("start", Fact.Start.class, Form.of(Fact.Start.class)),
                     new Kind<>("shutdown", Fact.Shutdown.class, Form.of(Fact.Shutdown.class)),
                     new Kind<>("gap", Fact.Gap.class, Form.of(Fact.Gap.class)),
+                    new Kind<>("edit", Fact.Edit.class, Form.of(Fact.Edit.class)),
                     new Kind<>("arrival", Fact.Arrival.class, Form.of(Fact.Arrival.class)),
                     new Kind<>("waitEnd", Fact.WaitEnd.class, Form.of(Fact.WaitEnd.class)),
                     new Kind<>("stop", Fact.Stop.class, Form.of(Fact.Stop.class)),
@@ -118,6 +119,6 @@ public record FactRecord(
         }
         throw MpregException.of(
                 ErrorCode.PROTOCOL,
-                "a record of request '" + object.text("requestId") + "' is of a newer release");
+                "a record of workflow '" + object.text("requestId") + "' is of a newer release");
     }
 }

@@ -58,6 +58,7 @@ public final class History {
     private final Fact.@Nullable Pause[] pauses;
     private final long[] pauseRefs;
 
+    private final Map<Integer, StoredValue> edits = new HashMap<>();
     private final Map<Integer, List<Arrived>> arrivals = new HashMap<>();
     private final Map<Integer, Fact.WaitEnd> waitEnds = new HashMap<>();
 
@@ -131,6 +132,10 @@ public final class History {
         if (fact instanceof Fact.Start start) {
             starts.set(start.call(), !start.withdrawn() && outcomes[start.call()] == null);
             return starts.replace(start.call(), ref);
+        }
+        if (fact instanceof Fact.Edit edit) {
+            StoredValue replaced = edits.put(edit.call(), keep(ref, value));
+            return replaced == null ? UNSTORED : replaced.ref;
         }
         if (fact instanceof Fact.Pause pause) {
             starts.set(pause.call(), false);
@@ -442,6 +447,19 @@ public final class History {
         expired.stream()
                 .filter(command -> !frontier.reached.get(command))
                 .forEach(command -> action.accept(plan(command)));
+    }
+
+    /** Returns the changes that operators have made to the arguments of a call. */
+    public ArgumentEdits edits(int call) {
+        StoredValue stored = edits.get(call);
+        return stored == null
+                ? new ArgumentEdits(plan(call).args().size(), Map.of())
+                : ArgumentEdits.decode(read(stored));
+    }
+
+    /** Returns a call with its edited arguments. */
+    public CommandPlan edited(CommandPlan call) {
+        return edits.containsKey(call.index()) ? edits(call.index()).applyTo(call) : call;
     }
 
     public CommandPlan plan(int call) {

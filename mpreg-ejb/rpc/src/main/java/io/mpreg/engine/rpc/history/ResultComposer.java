@@ -76,6 +76,7 @@ public final class ResultComposer {
                                 view.reason(),
                                 announcement.map(Ulid::toString),
                                 shown,
+                                view.cause(),
                                 stored.request().kind());
         // The details of the steps give way before any value.
         Composed composed = compose(endOf.apply(steps), limit);

@@ -3,12 +3,18 @@ package io.mpreg.engine.rpc.history;
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.Payload;
+import io.mpreg.api.workflow.WorkflowReport;
 import io.mpreg.engine.gate.Gate;
 import io.mpreg.engine.rpc.graph.CallArguments;
 import io.mpreg.engine.rpc.graph.CommandPlan;
 import io.mpreg.engine.rpc.graph.LazyJson;
 import io.mpreg.engine.rpc.graph.Template;
+import io.mpreg.wire.Payloads;
+import io.mpreg.wire.json.Json;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -18,6 +24,8 @@ import org.jspecify.annotations.Nullable;
  * @param gate checks their size
  */
 public record StepArguments(History history, Waits waits, Gate gate) {
+    /** The characters of all arguments in a report. */
+    private static final int MAX_SHOWN = 256 << 10;
 
     /** Returns whether a failure of {@link #of} would come again at each try. */
     public static boolean isFinal(MpregException failure) {
@@ -32,11 +40,48 @@ public record StepArguments(History history, Waits waits, Gate gate) {
         Map<String, LazyJson> values = new HashMap<>();
         try {
             return CallArguments.of(
-                    plan,
+                    history.edited(plan),
                     name -> values.computeIfAbsent(name, first -> new LazyJson(value(plan, first))),
                     gate);
         } catch (Template.Unresolvable e) {
             throw unresolvable(plan, e.getMessage());
+        }
+    }
+
+    /** Returns the positional arguments of the paused calls, as far as they can be made. */
+    public List<WorkflowReport.NextTry> nextTries() {
+        List<WorkflowReport.NextTry> shown = new ArrayList<>();
+        int room = MAX_SHOWN;
+        for (int call : history.paused().toArray()) {
+            CommandPlan plan = history.plan(call);
+            String args = asJson(plan);
+            room -= args.length();
+            if (room < 0) {
+                break;
+            }
+            if (!args.isEmpty()) {
+                shown.add(
+                        new WorkflowReport.NextTry(
+                                history.graph.commandOf(plan).name(),
+                                !history.isCommand(call),
+                                args));
+            }
+        }
+        return shown;
+    }
+
+    private String asJson(CommandPlan plan) {
+        try {
+            return plan.isBuiltIn()
+                    ? ""
+                    : new String(
+                            Json.write(of(plan).args().stream().map(Payloads::toFrame).toList()),
+                            StandardCharsets.UTF_8);
+        } catch (MpregException e) {
+            if (isFinal(e)) {
+                return "";
+            }
+            throw e;
         }
     }
 

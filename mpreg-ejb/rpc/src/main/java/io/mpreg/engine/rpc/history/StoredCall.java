@@ -112,7 +112,7 @@ public record StoredCall(
         } catch (JsonException e) {
             throw MpregException.of(
                     ErrorCode.PROTOCOL,
-                    "the request cannot be read: " + e.getMessage(),
+                    "the workflow cannot be read: " + e.getMessage(),
                     Map.of(),
                     e);
         }

@@ -1,11 +1,14 @@
 package io.mpreg.engine.rpc.history;
 
 import io.mpreg.api.spi.WorkflowFunctions;
+import io.mpreg.api.workflow.StopCause;
 import io.mpreg.api.workflow.WorkflowInfo;
+import io.mpreg.api.workflow.WorkflowOverview;
 import io.mpreg.api.workflow.WorkflowPage;
 import io.mpreg.api.workflow.WorkflowQuery;
 import io.mpreg.api.workflow.WorkflowState;
 import io.mpreg.engine.gate.Permissions;
+import io.mpreg.wire.rpc.WorkflowForms;
 import java.time.Instant;
 import java.util.EnumMap;
 import java.util.HashMap;
@@ -21,18 +24,23 @@ public final class WorkflowListing {
 
     private static final int MAX_KINDS = 100;
 
+    private record Listed(Supplier<WorkflowInfo> info, @Nullable StopCause cause) {}
+
+    private final WorkflowForms.Search search;
     private final WorkflowQuery query;
     private final Map<String, Long> kinds = new HashMap<>();
     private final Permissions reader;
     private final @Nullable WorkflowCursor after;
     private final Map<Origin, Boolean> seen = new HashMap<>();
     private final Map<WorkflowState, Long> counts = new EnumMap<>(WorkflowState.class);
-    private final TreeMap<WorkflowCursor, Supplier<WorkflowInfo>> page = new TreeMap<>();
+    private final Map<StopCause, Long> byCause = new EnumMap<>(StopCause.class);
+    private final TreeMap<WorkflowCursor, Listed> page = new TreeMap<>();
     private long stuck;
     private boolean more;
 
-    public WorkflowListing(WorkflowQuery query, Permissions reader) {
-        this.query = query;
+    public WorkflowListing(WorkflowForms.Search search, Permissions reader) {
+        this.search = search;
+        this.query = search.query();
         this.reader = reader;
         this.after = query.after().map(WorkflowCursor::parse).orElse(null);
     }
@@ -41,6 +49,7 @@ public final class WorkflowListing {
             WorkflowCursor place,
             Origin origin,
             WorkflowState state,
+            @Nullable StopCause cause,
             boolean needsOperator,
             Supplier<WorkflowInfo> info) {
         if (!seen.computeIfAbsent(origin, first -> first.isSeenBy(reader))) {
@@ -54,11 +63,16 @@ public final class WorkflowListing {
             return;
         }
         counts.merge(state, 1L, Long::sum);
+        if (cause != null) {
+            byCause.merge(cause, 1L, Long::sum);
+        }
         stuck += needsOperator ? 1 : 0;
         if (query.state().orElse(state) == state
                 && (needsOperator || !query.stuck())
+                && (needsOperator || !search.open() || !state.isFinal())
+                && (search.causes().isEmpty() || (cause != null && search.causes().contains(cause)))
                 && (after == null || place.compareTo(after) > 0)) {
-            page.put(place, info);
+            page.put(place, new Listed(info, cause));
             if (page.size() > query.limit()) {
                 page.pollLastEntry();
                 more = true;
@@ -66,14 +80,18 @@ public final class WorkflowListing {
         }
     }
 
-    public WorkflowPage page() {
-        return new WorkflowPage(
-                page.values().stream().map(Supplier::get).toList(),
-                more ? Optional.of(page.lastKey().text()) : Optional.empty(),
-                counts,
-                stuck,
-                List.of(),
-                kinds);
+    public WorkflowOverview page() {
+        Map<String, StopCause> causes = new HashMap<>();
+        page.forEach((place, one) -> causes.compute(place.requestId(), (id, none) -> one.cause));
+        WorkflowPage listed =
+                new WorkflowPage(
+                        page.values().stream().map(one -> one.info.get()).toList(),
+                        more ? Optional.of(page.lastKey().text()) : Optional.empty(),
+                        counts,
+                        stuck,
+                        List.of(),
+                        kinds);
+        return new WorkflowOverview(listed, causes, byCause);
     }
 
     /**

@@ -3,6 +3,7 @@ package io.mpreg.engine.rpc.history;
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.rpc.CommandOutcome;
 import io.mpreg.api.rpc.CommandStatus;
+import io.mpreg.api.workflow.StopCause;
 import io.mpreg.api.workflow.WorkflowState;
 import io.mpreg.api.workflow.WorkflowStatus;
 import io.mpreg.engine.rpc.graph.CommandPlan;
@@ -112,35 +113,83 @@ public final class WorkflowView {
                         && pause.tries().failures() >= Verdicts.STUCK_FAILURES);
     }
 
-    /** Returns the reason why the request needs an operator; empty if it does not. */
-    public Optional<String> trouble(long now) {
+    /** The reason why a workflow needs an operator, and the advice for that. */
+    public record Trouble(String reason, String remedy) {
+        public String text() {
+            return reason + "; " + remedy;
+        }
+    }
+
+    /** Returns the trouble of the first call that is stuck. */
+    public Optional<Trouble> trouble(long now) {
         return history.paused()
                 .filter(call -> isStuck(call, now))
                 .mapToObj(this::troubleOf)
                 .findFirst();
     }
 
-    private String troubleOf(int call) {
+    private Trouble troubleOf(int call) {
         Fact.Pause pause = Objects.requireNonNull(history.pause(call));
-        if (history.hold(call).needsOperator()) {
-            return name(call)
-                    + " has failed with "
-                    + text(pause.error())
-                    + "; "
-                    + history.hold(call).advice();
+        Fact.Hold hold = history.hold(call);
+        return hold.needsOperator()
+                ? new Trouble(name(call) + " has failed with " + text(pause.error()), hold.advice())
+                : new Trouble(
+                        name(call) + " keeps failing with " + text(pause.error()), remedy(pause));
+    }
+
+    private String remedy(Fact.Pause pause) {
+        String code = pause.error().code();
+        if (code.equals(ErrorCode.UNKNOWN_FUNCTION.id())) {
+            return "start an application that provides its function, or give a verdict";
         }
-        boolean settles = pause.doubt() && history.isCommand(call) && history.stop() != null;
-        return name(call)
-                + " keeps failing with "
-                + text(pause.error())
-                + (settles
-                        ? "; it may have had its effect, and only a value or a refusal settles that"
-                        : "");
+        if (code.equals(ErrorCode.FORBIDDEN.id())) {
+            return "give the workflow's starter the right to call its function, or give a verdict";
+        }
+        return pause.doubt() && history.isCommand(pause.call()) && history.stop() != null
+                ? "it may have had its effect, and only a value or a refusal settles that; mend the cause, or find out and give a verdict"
+                : "it is tried again; mend the cause or edit its arguments, or give a verdict";
+    }
+
+    /** Returns the steps that only a verdict can end. */
+    public List<String> awaitsVerdict() {
+        return history.paused()
+                .filter(call -> history.hold(call) == Fact.Hold.VERDICT)
+                .mapToObj(call -> history.plan(call).name())
+                .toList();
+    }
+
+    /** Returns the kind of the {@link #reason}. */
+    public Optional<StopCause> cause() {
+        return cause(history, waits);
+    }
+
+    public static Optional<StopCause> cause(History history, Waits waits) {
+        Fact.Stop stop = history.isUndone() ? history.stop() : null;
+        if (stop != null && stop.command().isEmpty()) {
+            return Optional.of(stop.isCancellation() ? StopCause.CANCELLED : StopCause.EXPIRED);
+        }
+        // A step in doubt stops a saga of an older edition before it has an outcome.
+        Fact.Outcome failed =
+                stop == null
+                        ? history.firstFailure()
+                        : history.outcome(
+                                Objects.requireNonNull(
+                                        history.graph.indexes().get(stop.command().get())));
+        if (failed == null) {
+            return stop == null ? Optional.empty() : Optional.of(StopCause.BROKEN);
+        }
+        if (failed.error().filter(CommandOutcome.Error::refusal).isPresent()) {
+            return Optional.of(StopCause.DECLINED);
+        }
+        boolean expired =
+                failed.status() == CommandStatus.TIMED_OUT
+                        && waits.failure(history.plan(failed.call())).isPresent();
+        return Optional.of(expired ? StopCause.EXPIRED : StopCause.BROKEN);
     }
 
     private String name(int call) {
         return (history.isCommand(call) ? "" : "the compensation of ")
-                + "command '"
+                + "step '"
                 + history.graph.commandOf(history.plan(call)).name()
                 + "'";
     }
@@ -150,7 +199,7 @@ public final class WorkflowView {
         Fact.Stop stop = history.stop();
         Fact.Outcome failed = history.firstFailure();
         if (stop != null && history.isUndone()) {
-            return stop.command().map(name -> "command '" + name + "': ").orElse("")
+            return stop.command().map(name -> "step '" + name + "': ").orElse("")
                     + text(stop.error());
         }
         return failed == null

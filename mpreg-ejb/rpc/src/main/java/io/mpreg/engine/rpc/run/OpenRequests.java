@@ -152,7 +152,7 @@ public final class OpenRequests {
         if (field.isPresent()) {
             throw MpregRequestException.field(
                     field.get(),
-                    "it acts only in a durable request; use submit, or the delivery AT_LEAST_ONCE");
+                    "it acts only in a workflow; use submit, or the delivery AT_LEAST_ONCE");
         }
         return new GraphRequest(services, caller, request, graph, this::ended);
     }

@@ -7,7 +7,11 @@ import io.mpreg.api.rpc.FunctionHandler;
 import io.mpreg.api.rpc.FunctionSpec;
 import io.mpreg.api.rpc.RpcClient;
 import io.mpreg.api.rpc.RpcRequest;
+import io.mpreg.api.workflow.DecisionTally;
+import io.mpreg.api.workflow.WorkflowOverview;
+import io.mpreg.api.workflow.WorkflowReport;
 import io.mpreg.api.workflow.WorkflowStatus;
+import io.mpreg.wire.rpc.WorkflowForms;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -42,7 +46,21 @@ public interface SessionRpc extends RpcClient {
     Optional<KnownRequest> find(String requestId);
 
     /** Yields what {@link #status} returns. It may read storage. */
-    CompletableFuture<Optional<WorkflowStatus>> statusAsync(String requestId);
+    default CompletableFuture<Optional<WorkflowStatus>> statusAsync(String requestId) {
+        return reportAsync(requestId).thenApply(known -> known.map(WorkflowReport::status));
+    }
+
+    /** Yields what {@link #report} returns. It may read storage. */
+    CompletableFuture<Optional<WorkflowReport>> reportAsync(String requestId);
+
+    /** Returns a page of workflows. It blocks. */
+    WorkflowOverview search(WorkflowForms.Search search);
+
+    /** Yields what {@link #decide} returns. It may read storage. */
+    CompletableFuture<Boolean> decideAsync(WorkflowForms.ForOne request);
+
+    /** Yields what {@link #decideAll} returns. It may read storage. */
+    CompletableFuture<DecisionTally> decideAllAsync(WorkflowForms.ForAll request);
 
     /** Yields what {@link #retry} returns. It may read storage. */
     CompletableFuture<Boolean> retryAsync(String requestId);

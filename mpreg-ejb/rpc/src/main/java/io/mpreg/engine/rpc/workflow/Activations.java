@@ -196,6 +196,7 @@ final class Activations {
                         : Math.max(resident.uncertainUntil, history.latest());
         Waits waits = new Waits(history, call.request());
         resident.state = WorkflowView.state(history, false);
+        resident.cause = WorkflowView.cause(history, waits).orElse(null);
         return watches.begin(resident, watchesOf(resident, call, waits::isOpen));
     }
 

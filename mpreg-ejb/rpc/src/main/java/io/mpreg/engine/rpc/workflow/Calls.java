@@ -285,15 +285,31 @@ final class Calls {
     }
 
     /**
-     * Asks for the row of a call that does not run, and voids it if there is none. The call counts
-     * as running until the future completes, on the workflow's executor.
+     * Asks for the row of a call of which no try runs any more, and voids it if there is none. The
+     * call counts as running until the future completes, on the workflow's executor.
      */
     CompletableFuture<CommandEnd> voidRow(CommandPlan plan) {
         CompletableFuture<CommandEnd> answer = new CompletableFuture<>();
         DrivenRequest driven = request();
         Fact.Tries tries = history.tries(plan.index());
         open(plan, NO_ARGUMENTS, tries.arguments(), end -> answer.complete(end.end()));
-        driven.start(plan, NO_ARGUMENTS, tries.attempts(), StepTry.voiding(call.stored().run()));
+        Runnable ask =
+                () ->
+                        driven.start(
+                                plan,
+                                NO_ARGUMENTS,
+                                tries.attempts(),
+                                StepTry.voiding(call.stored().run()));
+        Consumer<Optional<TryEnd>> goOn =
+                found -> {
+                    if (!answer.isDone()) {
+                        found.ifPresentOrElse(end -> ended(plan, end), ask);
+                    }
+                };
+        var unused =
+                new EarlierTries(resident, call.stored(), history, services.peers())
+                        .search(plan, List.of(plan), driven.timeOf(plan.command()))
+                        .thenAccept(found -> serial.offer(() -> goOn.accept(found)));
         return answer;
     }
 

@@ -2,27 +2,35 @@ package io.mpreg.engine.rpc.workflow;
 
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
-import io.mpreg.api.MpregRequestException;
 import io.mpreg.api.Payload;
 import io.mpreg.api.rpc.CommandOutcome;
 import io.mpreg.api.rpc.CommandStatus;
+import io.mpreg.api.workflow.Decision;
 import io.mpreg.concurrent.Futures;
+import io.mpreg.engine.rpc.graph.CommandEnd;
 import io.mpreg.engine.rpc.graph.CommandPlan;
+import io.mpreg.engine.rpc.history.ArgumentEdits;
 import io.mpreg.engine.rpc.history.Fact;
 import io.mpreg.engine.rpc.history.History;
+import io.mpreg.engine.rpc.history.StepEnd;
 import io.mpreg.engine.rpc.history.StepState;
 import io.mpreg.engine.rpc.history.Waits;
+import io.mpreg.wire.rpc.EncodedDecision;
+import io.mpreg.wire.rpc.StepTry;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import java.util.function.IntPredicate;
 
 /**
  * An operator's decisions about one workflow at one moment. Each future completes when its decision
  * is stored. Not thread-safe.
  *
+ * @param rows yields the answer of a call's row in the application's database, and voids an absent
+ *     one
  * @param busy tells the calls that run, or whose end is being stored
  */
 record Decisions(
@@ -31,6 +39,8 @@ record Decisions(
         Waits waits,
         FactWriter writer,
         Stopping stopping,
+        Function<CommandPlan, CompletableFuture<CommandEnd>> rows,
+        DecisionChecks checks,
         IntPredicate busy,
         long now) {
 
@@ -41,37 +51,147 @@ record Decisions(
                 : stopping.cancel(now);
     }
 
-    /** Ends all pauses. Yields false if there are none. */
-    CompletableFuture<Boolean> retry() {
-        List<CompletableFuture<Boolean>> writes = new ArrayList<>();
-        resident.retryAt = 0;
-        for (int call = 0; call < history.graph.calls(); call++) {
-            Fact.Pause pause = history.pause(call);
-            if (pause != null && history.outcome(call) == null && !busy.test(call)) {
-                writes.add(
-                        pause.obstacle()
-                                ? CompletableFuture.completedFuture(true)
-                                : writer.decide(pause.ended(now)));
-            }
-        }
-        return Futures.allOf(writes).thenApply(stored -> !writes.isEmpty());
+    /**
+     * Stores a decision, which may be a repetition. Yields false if there is nothing to try now.
+     */
+    CompletableFuture<Boolean> take(EncodedDecision decision) {
+        return switch (decision.kind()) {
+            case TRY_NOW -> endPauses(history.paused().filter(busy.negate()).toArray());
+            case EDIT -> edit(callOf(decision), decision);
+            case DONE, NOT_DONE -> judge(callOf(decision), decision);
+            case SKIP -> skip(callOf(decision), decision);
+        };
     }
 
-    /** Goes on without the call of a command, or without its compensation. It may be repeated. */
-    CompletableFuture<Boolean> skip(String name) {
-        CommandPlan plan = callToSkip(name);
+    private CompletableFuture<Boolean> endPauses(int... calls) {
+        List<CompletableFuture<Boolean>> writes = new ArrayList<>();
+        resident.retryAt = 0;
+        for (int call : calls) {
+            Fact.Pause pause = history.pause(call);
+            if (pause != null && !pause.obstacle()) {
+                writes.add(writer.decide(pause.ended(now)));
+            }
+        }
+        return Futures.allOf(writes).thenApply(stored -> calls.length > 0);
+    }
+
+    private CompletableFuture<Boolean> edit(CommandPlan plan, EncodedDecision edit) {
+        checks.authorize(plan);
+        ArgumentEdits earlier = history.edits(plan.index());
+        ArgumentEdits edits = earlier.and(edit);
+        if (edits.equals(earlier)
+                && (history.outcome(plan.index()) != null || busy.test(plan.index()))
+                && !writer.edits(plan.index())) {
+            return CompletableFuture.completedFuture(true);
+        }
+        requireIdle(plan, edit);
+        checks.checkArguments(plan, edits);
+        return writer.decide(new Fact.Edit(plan.index(), now), edits.encode())
+                .thenCombine(endPauses(plan.index()), Boolean::logicalAnd);
+    }
+
+    private CompletableFuture<Boolean> judge(CommandPlan plan, EncodedDecision verdict) {
+        int call = plan.index();
+        boolean done = verdict.kind() == Decision.Kind.DONE;
+        if (done) {
+            checks.authorize(plan);
+        }
+        Fact.Outcome outcome = history.outcome(call);
+        if (outcome != null) {
+            boolean returned = outcome.effect() && history.hasValue(call);
+            StepEnd.of(
+                            outcome.error(),
+                            returned
+                                    ? Optional.of(history.read(history.value(call)))
+                                    : Optional.empty())
+                    .confirm(resident.id, verdict);
+            return CompletableFuture.completedFuture(true);
+        }
+        requireIdle(plan, verdict);
+        if (history.pause(call) == null) {
+            throw conflict(verdict, "it has not been tried; skip it, or cancel the workflow");
+        }
+        if (done) {
+            checks.checkValue(plan, verdict.payload());
+        }
+        // A step that no try has reached has no row.
+        return history.isCommand(call)
+                        && history.tries(call).attempts() == 0
+                        && !stopping.isInDoubt(plan)
+                ? store(call, verdict)
+                : rows.apply(plan).thenCompose(row -> weigh(plan, verdict, row));
+    }
+
+    /** Stores a verdict, unless the row of its call tells another outcome, which then wins. */
+    private CompletableFuture<Boolean> weigh(
+            CommandPlan plan, EncodedDecision verdict, CommandEnd row) {
+        int call = plan.index();
+        requireIdle(plan, verdict);
+        if (isBlank(row) || (lacksProvider(row) && !mayHideEffect(plan, verdict))) {
+            return store(call, verdict);
+        }
+        StepEnd known = StepEnd.of(row.error(), row.value());
+        if (!known.notDone() && !row.succeeded()) {
+            throw conflict(
+                    verdict,
+                    "its provider cannot tell now whether a try has had an effect: "
+                            + row.error().map(CommandOutcome.Error::message).orElse("")
+                            + "; try again, or skip the step");
+        }
+        row.value().ifPresent(checks::checkSize);
+        Fact.Outcome outcome =
+                row.succeeded()
+                        ? history.done(call, now)
+                        : Fact.Outcome.of(call, now, row, history.tries(call));
+        return writer.decide(outcome, row.value().orElse(Payload.NULL))
+                .thenApply(
+                        stored -> {
+                            if (!known.agreesWith(verdict)) {
+                                throw conflict(
+                                        verdict,
+                                        "its provider has recorded "
+                                                + (row.succeeded()
+                                                        ? "its effect and its value"
+                                                        : "a refusal")
+                                                + ", and the workflow goes on with that");
+                            }
+                            return true;
+                        });
+    }
+
+    /** Returns whether a provider keeps no rows, or has only a void one. */
+    private static boolean isBlank(CommandEnd row) {
+        return row instanceof CommandEnd.Failed failed
+                && (failed.type().isUnknown() || failed.type().is(StepTry.NOT_DONE));
+    }
+
+    private static boolean lacksProvider(CommandEnd row) {
+        return row instanceof CommandEnd.Failed failed
+                && failed.code() == ErrorCode.UNKNOWN_FUNCTION;
+    }
+
+    /* A function may be gone for good, so a verdict needs no provider. But a try in a frozen server could still commit after "not done", unless a provider has voided its row. */
+    private boolean mayHideEffect(CommandPlan plan, EncodedDecision verdict) {
+        return verdict.kind() == Decision.Kind.NOT_DONE && stopping.stateOf(plan).isInDoubt();
+    }
+
+    private CompletableFuture<Boolean> store(int call, EncodedDecision verdict) {
+        return writer.decide(
+                verdict.kind() == Decision.Kind.DONE
+                        ? history.done(call, now)
+                        : history.notDone(call, now),
+                verdict.payload());
+    }
+
+    /** Goes on without a call. It asks no provider, so that it is always possible. */
+    private CompletableFuture<Boolean> skip(CommandPlan plan, EncodedDecision skip) {
         Fact.Outcome outcome = history.outcome(plan.index());
         if (outcome != null && outcome.decided()) {
             return CompletableFuture.completedFuture(true);
         }
-        if (outcome != null) {
-            throw conflict(name, "it has ended");
-        }
-        if (busy.test(plan.index()) || stopping.isBeingStored()) {
-            throw conflict(name, "it runs; try again when that try has ended");
-        }
+        requireIdle(plan, skip);
         if (!waits.isReached(plan)) {
-            throw conflict(name, "it follows commands that have not ended");
+            throw conflict(skip, "it follows steps that have not ended");
         }
         boolean stopped = stopping.hasBegun();
         if (plan.command().compensation().isPresent()
@@ -103,22 +223,42 @@ record Decisions(
                         history.tries(plan.index())));
     }
 
-    private CommandPlan callToSkip(String name) {
-        Integer command = history.graph.indexes().get(name);
-        if (command == null) {
-            throw MpregRequestException.notFound("command", name);
+    private void requireIdle(CommandPlan plan, EncodedDecision decision) {
+        if (history.outcome(plan.index()) != null || history.isComplete()) {
+            throw conflict(decision, "it has ended");
         }
-        CommandPlan undo = history.graph.compensations().get(command);
-        return undo != null
-                        && (history.needsUndoing(command) || history.outcome(undo.index()) != null)
-                ? undo
-                : history.graph.commands().get(command);
+        if (busy.test(plan.index()) || stopping.isBeingStored()) {
+            throw conflict(decision, "it runs; try again when that try has ended");
+        }
     }
 
-    private MpregException conflict(String command, String reason) {
-        return MpregException.of(
-                ErrorCode.CONFLICT,
-                "command '" + command + "' cannot be skipped: " + reason,
-                Map.of("requestId", resident.id, "command", command));
+    private CommandPlan callOf(EncodedDecision decision) {
+        Integer step = history.graph.indexes().get(decision.step());
+        if (step == null) {
+            throw MpregException.of(
+                    ErrorCode.NOT_FOUND,
+                    "step '" + decision.step() + "' does not exist",
+                    Map.of("kind", "command", "name", decision.step()));
+        }
+        CommandPlan undo = history.graph.compensations().get(step);
+        if (decision.kind() == Decision.Kind.SKIP) {
+            return undo != null
+                            && (history.needsUndoing(step) || history.outcome(undo.index()) != null)
+                    ? undo
+                    : history.plan(step);
+        }
+        CommandPlan call = decision.compensation() ? undo : history.plan(step);
+        if (call == null || call.isBuiltIn()) {
+            throw conflict(
+                    decision,
+                    call == null
+                            ? "the step has none"
+                            : "the node runs it itself; it can be skipped");
+        }
+        return call;
+    }
+
+    private MpregException conflict(EncodedDecision decision, String reason) {
+        return StepEnd.conflict(resident.id, decision, reason);
     }
 }

@@ -15,6 +15,7 @@ import io.mpreg.engine.rpc.history.WorkflowView;
 import io.mpreg.engine.rpc.run.OpenRequest;
 import io.mpreg.engine.rpc.run.OpenRequests;
 import io.mpreg.engine.time.Timers;
+import io.mpreg.wire.rpc.TriggeredCalls;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -109,6 +110,18 @@ final class Endings {
         services.unknown().add(resident.id, result.end());
         if (!WorkflowFunctions.serves(resident.origin.kind())) {
             services.counts().ended(resident.state);
+            result.end()
+                    .cause()
+                    .filter(any -> !TriggeredCalls.includes(call.request()))
+                    .ifPresent(
+                            cause ->
+                                    services.counts()
+                                            .log
+                                            .stopped(
+                                                    resident.id,
+                                                    result.end(),
+                                                    cause,
+                                                    result.result().stepsDone()));
         }
         if (resident.watched) {
             services.announce(resident.id);

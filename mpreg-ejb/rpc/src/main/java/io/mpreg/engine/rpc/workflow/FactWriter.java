@@ -178,6 +178,16 @@ final class FactWriter {
         return false;
     }
 
+    /** Returns whether an edit of a call's arguments is under way. */
+    boolean edits(int call) {
+        for (Fact fact : underWay) {
+            if (fact instanceof Fact.Edit edit && edit.call() == call) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     /** Returns the calls whose starts are under way, which the caller must not change. */
     List<Integer> starting() {
         return starting;

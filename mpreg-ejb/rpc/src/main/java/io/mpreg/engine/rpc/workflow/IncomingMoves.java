@@ -253,6 +253,6 @@ final class IncomingMoves {
 
     static MpregException interrupted() {
         return MpregException.of(
-                ErrorCode.UNAVAILABLE, "the request is moving here from another node; try again");
+                ErrorCode.UNAVAILABLE, "the workflow is moving here from another node; try again");
     }
 }

@@ -384,7 +384,7 @@ public final class OutgoingMoves {
     private void keepHalted(WorkflowHandle resident, String to) {
         String reason =
                 to.equals(Stores.REPLICATED)
-                        ? "it is moving to the replicated requests, and waits until a majority of their nodes runs"
+                        ? "it is moving to the replicated workflows, and waits until a majority of their nodes runs"
                         : "it may have moved to node '"
                                 + to
                                 + "'. Start that node; if it is gone for good, forget it and retry the workflow";
@@ -392,7 +392,7 @@ public final class OutgoingMoves {
                 CompletableFuture.failedFuture(
                         MpregException.of(
                                 ErrorCode.UNAVAILABLE,
-                                "request '"
+                                "workflow '"
                                         + LogText.of(resident.id)
                                         + "' cannot be changed now: "
                                         + reason,

@@ -2,6 +2,7 @@ package io.mpreg.engine.rpc.workflow;
 
 import io.mpreg.api.MpregException;
 import io.mpreg.api.spi.WorkflowFunctions;
+import io.mpreg.api.workflow.StopCause;
 import io.mpreg.api.workflow.WorkflowState;
 import io.mpreg.engine.rpc.history.Fact;
 import io.mpreg.engine.rpc.history.FactRecord;
@@ -43,6 +44,7 @@ final class ResultIndex {
             long digest,
             Origin origin,
             WorkflowState state,
+            @Nullable StopCause cause,
             long since,
             long endedAt) {}
 
@@ -85,6 +87,7 @@ final class ResultIndex {
                         store.origin(
                                 new Origin(end.owner(), end.functions(), end.kind().orElse(""))),
                         end.state(),
+                        end.cause().orElse(null),
                         since,
                         end.at()));
         pinned.add(id);

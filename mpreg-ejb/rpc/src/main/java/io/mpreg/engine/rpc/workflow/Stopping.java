@@ -124,7 +124,7 @@ final class Stopping {
         }
         return history.isComplete()
                 ? CompletableFuture.completedFuture(false)
-                : begin(ErrorCode.CANCELLED, "the request was cancelled", now);
+                : begin(ErrorCode.CANCELLED, "the workflow was cancelled", now);
     }
 
     private CompletableFuture<Boolean> begin(ErrorCode code, String message, long now) {

@@ -96,7 +96,7 @@ final class StoreRecovery {
         } catch (MpregException e) {
             LOG.log(
                     Logger.Level.WARNING,
-                    "a record among the submitted requests is no request, and is left alone: {0}",
+                    "a record among the workflows is no workflow, and is left alone: {0}",
                     LogText.of(e.getMessage()));
             return;
         }
@@ -187,6 +187,7 @@ final class StoreRecovery {
                         "",
                         Optional.empty(),
                         steps,
+                        Optional.empty(),
                         Optional.empty());
         Payload whole = new FactRecord(id, since, end, released.payload()).encode();
         Payload record =

@@ -4,6 +4,7 @@ import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.Payload;
 import io.mpreg.api.workflow.WorkflowInfo;
+import io.mpreg.api.workflow.WorkflowReport;
 import io.mpreg.api.workflow.WorkflowStatus;
 import io.mpreg.engine.gate.CallRights;
 import io.mpreg.engine.gate.Permissions;
@@ -15,6 +16,7 @@ import io.mpreg.engine.rpc.history.Fact;
 import io.mpreg.engine.rpc.history.History;
 import io.mpreg.engine.rpc.history.Previews;
 import io.mpreg.engine.rpc.history.ResultComposer;
+import io.mpreg.engine.rpc.history.StepArguments;
 import io.mpreg.engine.rpc.history.StepState;
 import io.mpreg.engine.rpc.history.Verdicts;
 import io.mpreg.engine.rpc.history.Waits;
@@ -164,14 +166,26 @@ final class Workflow implements WorkflowView.Present {
         }
         resident.state =
                 WorkflowView.state(history, finishing || calls.running() > 0 || !writer.isIdle());
-        store.services
-                .counts()
-                .mark(
-                        resident,
-                        writer.trouble()
-                                .or(() -> view.trouble(now))
-                                .or(() -> arrivals.trouble(now)));
+        resident.cause = view.cause().orElse(null);
+        store.services.counts().mark(resident, trouble(now).map(WorkflowView.Trouble::text));
         return wakeAt;
+    }
+
+    private Optional<WorkflowView.Trouble> trouble(long now) {
+        return writer.trouble()
+                .map(
+                        reason ->
+                                new WorkflowView.Trouble(
+                                        reason, "it goes on when the node can write again"))
+                .or(() -> view.trouble(now))
+                .or(
+                        () ->
+                                arrivals.trouble(now)
+                                        .map(
+                                                reason ->
+                                                        new WorkflowView.Trouble(
+                                                                reason,
+                                                                "you can also send the signal, or cancel the workflow")));
     }
 
     private void dueAt(long time) {
@@ -202,7 +216,10 @@ final class Workflow implements WorkflowView.Present {
 
     @Override
     public boolean isBusy(int index) {
-        return calls.isRunning(index) || writer.concerns(index) || starts.isInherited(index);
+        return calls.isRunning(index)
+                || writer.concerns(index)
+                || writer.edits(index)
+                || starts.isInherited(index);
     }
 
     private void advance(CommandPlan command, long now) {
@@ -395,18 +412,42 @@ final class Workflow implements WorkflowView.Present {
     Decisions decisions(Permissions by) {
         CallRights.authorizeCancel(by, call.stored().caller(), call.request());
         return new Decisions(
-                resident, history, waits, writer, stopping, this::isBusy, store.now(resident));
+                resident,
+                history,
+                waits,
+                writer,
+                stopping,
+                calls::voidRow,
+                new DecisionChecks(history, by, store.records.maxBytes() - Verdicts.FACT_BYTES),
+                this::isBusy,
+                store.now(resident));
     }
 
     /** Describes the request. */
-    WorkflowStatus status(WorkflowInfo info) {
-        return new WorkflowStatus(
-                info,
-                call.stored().correlationId(),
-                writer.trouble()
-                        .or(() -> arrivals.trouble(store.now(resident)))
-                        .orElseGet(view::reason),
-                Previews.withResults(view.steps(store.now(resident)), this::valueOf));
+    WorkflowReport report(WorkflowInfo info) {
+        WorkflowStatus status =
+                new WorkflowStatus(
+                        info,
+                        call.stored().correlationId(),
+                        writer.trouble()
+                                .or(() -> arrivals.trouble(store.now(resident)))
+                                .orElseGet(view::reason),
+                        Previews.withResults(view.steps(store.now(resident)), this::valueOf));
+        Optional<WorkflowView.Trouble> trouble =
+                resident.halt != null && info.stuck()
+                        ? Optional.of(
+                                new WorkflowView.Trouble(
+                                        "its move to another node was interrupted",
+                                        "start that node, or forget it and retry the workflow"))
+                        : trouble(store.now(resident));
+        return new WorkflowReport(
+                status,
+                view.cause(),
+                view.cause().isPresent() ? history.staysDone() : List.of(),
+                view.awaitsVerdict(),
+                trouble.map(WorkflowView.Trouble::reason),
+                trouble.map(WorkflowView.Trouble::remedy),
+                new StepArguments(history, waits, store.services.ends().gate()).nextTries());
     }
 
     private Optional<Payload> valueOf(String step) {

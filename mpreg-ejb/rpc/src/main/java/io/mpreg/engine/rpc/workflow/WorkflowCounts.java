@@ -29,6 +29,7 @@ public final class WorkflowCounts {
     /** The number of stuck requests that get an alert each. */
     private static final int MAX_ALERTS = 20;
 
+    final WorkflowLog log;
     final LongAdder droppedResults = new LongAdder();
     final LongAdder failedCompensations = new LongAdder();
     final Set<Workflows> stores = ConcurrentHashMap.newKeySet();
@@ -38,6 +39,7 @@ public final class WorkflowCounts {
     private final RateLimit warnings;
 
     public WorkflowCounts(Clock clock) {
+        log = new WorkflowLog(clock);
         warnings = new RateLimit(Duration.ofMillis(100), clock::nanos);
     }
 
@@ -63,9 +65,9 @@ public final class WorkflowCounts {
     void warn(String requestId, String text) {
         LOG.log(
                 warnings.allows() ? Logger.Level.WARNING : Logger.Level.DEBUG,
-                "request ''{0}'' {1}",
+                "workflow ''{0}'' {1}",
                 LogText.of(requestId),
-                LogText.of(text));
+                LogText.message(text));
     }
 
     /** Tells all stores of an orderly stop. */

@@ -2,6 +2,7 @@ package io.mpreg.engine.rpc.workflow;
 
 import io.mpreg.api.Payload;
 import io.mpreg.api.Priority;
+import io.mpreg.api.workflow.StopCause;
 import io.mpreg.api.workflow.WorkflowState;
 import io.mpreg.engine.gate.UserLimits;
 import io.mpreg.engine.rpc.history.Origin;
@@ -85,6 +86,7 @@ final class WorkflowHandle {
 
     volatile WorkflowState state = WorkflowState.WAITING;
     volatile boolean stuck;
+    volatile @Nullable StopCause cause;
 
     /** Whether another workflow waits for its end. */
     volatile boolean watched;

@@ -6,8 +6,8 @@ import io.mpreg.api.Value;
 import io.mpreg.api.rpc.CommandOutcome;
 import io.mpreg.api.rpc.RpcResult;
 import io.mpreg.api.workflow.WorkflowInfo;
-import io.mpreg.api.workflow.WorkflowPage;
-import io.mpreg.api.workflow.WorkflowQuery;
+import io.mpreg.api.workflow.WorkflowOverview;
+import io.mpreg.api.workflow.WorkflowReport;
 import io.mpreg.api.workflow.WorkflowState;
 import io.mpreg.api.workflow.WorkflowStatus;
 import io.mpreg.engine.gate.ClientContext;
@@ -16,12 +16,14 @@ import io.mpreg.engine.rpc.history.Fact;
 import io.mpreg.engine.rpc.history.FactRecord;
 import io.mpreg.engine.rpc.history.Previews;
 import io.mpreg.engine.rpc.history.ResultComposer;
+import io.mpreg.engine.rpc.history.StepEnd;
 import io.mpreg.engine.rpc.history.WorkflowCursor;
 import io.mpreg.engine.rpc.history.WorkflowListing;
+import io.mpreg.wire.rpc.EncodedDecision;
+import io.mpreg.wire.rpc.WorkflowForms;
 import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -90,9 +92,9 @@ public final class WorkflowQueries {
     }
 
     /** Yields the state of a request and its commands; empty if the request is unknown. */
-    public CompletableFuture<Optional<WorkflowStatus>> status(String id, Permissions reader) {
+    public CompletableFuture<Optional<WorkflowReport>> status(String id, Permissions reader) {
         WorkflowHandle resident = open.findOwn(id);
-        CompletableFuture<Optional<WorkflowStatus>> ofOpen =
+        CompletableFuture<Optional<WorkflowReport>> ofOpen =
                 CompletableFuture.completedFuture(Optional.empty());
         if (resident != null) {
             resident.origin.authorizeReading(id, reader);
@@ -101,7 +103,7 @@ public final class WorkflowQueries {
                             resident,
                             workflow ->
                                     CompletableFuture.completedFuture(
-                                            Optional.of(workflow.status(info(resident)))),
+                                            Optional.of(workflow.report(info(resident)))),
                             Optional.empty());
         }
         boolean payloads =
@@ -112,12 +114,37 @@ public final class WorkflowQueries {
                         .isPresent();
         return ofOpen.thenApply(known -> known.or(() -> statusOfEnded(id, reader)))
                 .thenApply(
-                        known -> payloads ? known : known.map(WorkflowQueries::withoutArguments));
+                        known ->
+                                payloads
+                                        ? known
+                                        : known.map(report -> report.withoutArguments(true)));
     }
 
-    private static WorkflowStatus withoutArguments(WorkflowStatus status) {
-        return status.withCalls(
-                call -> call.withDetails(call.tries(), Optional.empty(), call.result()));
+    /**
+     * Returns true for a verdict that an ended workflow agrees with, and refuses any other on it.
+     */
+    boolean hasEndedWith(String id, EncodedDecision verdict, Permissions by) {
+        RpcResult result =
+                end(id, by)
+                        .map(
+                                record ->
+                                        ResultComposer.decode(
+                                                record.value(), store.services.own().codec()))
+                        .orElse(null);
+        CommandOutcome outcome =
+                result == null
+                        ? null
+                        : (verdict.compensation() ? result.compensations() : result.outcomes())
+                                .get(verdict.step());
+        if (outcome != null) {
+            StepEnd.of(
+                            outcome.error(),
+                            outcome.value()
+                                    .filter(any -> outcome.skippedBecause().isEmpty())
+                                    .map(Value::payload))
+                    .confirm(id, verdict);
+        }
+        return outcome != null;
     }
 
     /** Returns whether a workflow that has ended took a signal, and refuses any other for it. */
@@ -160,25 +187,38 @@ public final class WorkflowQueries {
         store.requireOpen();
     }
 
-    private Optional<WorkflowStatus> statusOfEnded(String id, Permissions reader) {
+    private Optional<WorkflowReport> statusOfEnded(String id, Permissions reader) {
         Optional<WorkflowInfo> info = results.find(id).map(this::info);
         FactRecord record = end(id, reader).orElse(null);
         if (record != null && record.fact() instanceof Fact.End end) {
-            Map<String, CommandOutcome> outcomes =
-                    ResultComposer.decode(record.value(), store.services.own().codec()).outcomes();
+            RpcResult result = ResultComposer.decode(record.value(), store.services.own().codec());
+            List<WorkflowStatus.Step> steps =
+                    Previews.withResults(
+                            end.steps(),
+                            step ->
+                                    Optional.ofNullable(result.outcomes().get(step))
+                                            .flatMap(CommandOutcome::value)
+                                            .map(Value::payload));
             String obstacle = endings.obstacle(id);
+            Optional<String> trouble = Optional.of(obstacle).filter(any -> isStuck(id));
             return info.map(
                     known ->
-                            new WorkflowStatus(
-                                    known,
-                                    end.correlationId(),
-                                    obstacle.isEmpty() ? end.reason() : obstacle,
-                                    Previews.withResults(
-                                            end.steps(),
-                                            step ->
-                                                    Optional.ofNullable(outcomes.get(step))
-                                                            .flatMap(CommandOutcome::value)
-                                                            .map(Value::payload))));
+                            new WorkflowReport(
+                                    new WorkflowStatus(
+                                            known,
+                                            end.correlationId(),
+                                            obstacle.isEmpty() ? end.reason() : obstacle,
+                                            steps),
+                                    end.cause(),
+                                    end.state() == WorkflowState.SUCCEEDED
+                                            ? List.of()
+                                            : result.stepsDone(),
+                                    List.of(),
+                                    trouble,
+                                    trouble.map(
+                                            any ->
+                                                    "mend the target of onEnd, or cancel the workflow to give up the message"),
+                                    List.of()));
         }
         return Optional.empty();
     }
@@ -228,8 +268,8 @@ public final class WorkflowQueries {
     }
 
     /** Lists a page of the requests that a caller may see. */
-    public WorkflowPage list(WorkflowQuery query, Permissions reader) {
-        WorkflowListing listing = new WorkflowListing(query, reader);
+    public WorkflowOverview list(WorkflowForms.Search search, Permissions reader) {
+        WorkflowListing listing = new WorkflowListing(search, reader);
         List<WorkflowHandle> residents = open.all().stream().filter(one -> !one.offered).toList();
         Set<String> ended = new HashSet<>();
         for (ResultIndex.Entry result : results.all()) {
@@ -238,6 +278,7 @@ public final class WorkflowQueries {
                     new WorkflowCursor(result.since(), result.id()),
                     result.origin(),
                     result.state(),
+                    result.cause(),
                     isStuck(result.id()),
                     () -> info(result));
         }
@@ -247,6 +288,7 @@ public final class WorkflowQueries {
                         new WorkflowCursor(resident.since, resident.id),
                         resident.origin,
                         resident.state,
+                        resident.cause,
                         resident.stuck,
                         () -> info(resident));
             }

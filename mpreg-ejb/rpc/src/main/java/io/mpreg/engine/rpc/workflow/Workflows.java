@@ -3,6 +3,7 @@ package io.mpreg.engine.rpc.workflow;
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.queue.WaitingMessage;
+import io.mpreg.api.workflow.Decision;
 import io.mpreg.concurrent.Futures;
 import io.mpreg.engine.gate.CallRights;
 import io.mpreg.engine.gate.Permissions;
@@ -15,6 +16,7 @@ import io.mpreg.engine.rpc.run.OpenRequest;
 import io.mpreg.engine.rpc.run.OpenRequests;
 import io.mpreg.engine.rpc.spi.AwaitedTopics;
 import io.mpreg.engine.rpc.spi.SavedRequest;
+import io.mpreg.wire.rpc.EncodedDecision;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -269,7 +271,7 @@ public final class Workflows {
                 != (resident != null ? resident.digest : result.get().digest())) {
             throw MpregException.of(
                     ErrorCode.CONFLICT,
-                    "another request was submitted with the id '" + id + "'",
+                    "another workflow was submitted with the id '" + id + "'",
                     Map.of("requestId", id));
         }
         CallRights.authorizeResult(
@@ -296,25 +298,31 @@ public final class Workflows {
         return decide(id, by, () -> false, Decisions::cancel, endings::abandon);
     }
 
-    /** Ends the pauses of a request; yields false if it has none. */
-    public CompletableFuture<Boolean> retry(
-            String id, Permissions by, Predicate<String> forgotten) {
+    /**
+     * Yields true once a decision is stored, and false if there is nothing to decide.
+     *
+     * @param forgotten tells the stores from which a retry takes an interrupted move back
+     */
+    public CompletableFuture<Boolean> decide(
+            String id, EncodedDecision decision, Permissions by, Predicate<String> forgotten) {
+        boolean retries = decision.kind() == Decision.Kind.TRY_NOW;
         return decide(
-                id,
-                by,
-                () -> outgoing.takeBack(id, forgotten),
-                Decisions::retry,
-                ended -> CompletableFuture.completedFuture(endings.retry(ended)));
-    }
-
-    /** Lets a request go on without a call; yields false if the request is not open. */
-    public CompletableFuture<Boolean> skip(String id, String command, Permissions by) {
-        return decide(
-                id,
-                by,
-                () -> false,
-                decisions -> decisions.skip(command),
-                ended -> CompletableFuture.completedFuture(false));
+                        id,
+                        by,
+                        () -> retries && outgoing.takeBack(id, forgotten),
+                        decisions -> decisions.take(decision),
+                        ended -> CompletableFuture.completedFuture(retries && endings.retry(ended)))
+                .thenCompose(
+                        taken -> {
+                            if (taken) {
+                                WorkflowLog.decided(id, decision, by.caller());
+                            }
+                            return taken || !decision.isVerdict()
+                                    ? CompletableFuture.completedFuture(taken)
+                                    : CompletableFuture.supplyAsync(
+                                            () -> queries.hasEndedWith(id, decision, by),
+                                            store::onWorker);
+                        });
     }
 
     private CompletableFuture<Boolean> decide(

@@ -1,0 +1,138 @@
+package io.mpreg.engine.rpc.workflow;
+
+import io.mpreg.api.ErrorCode;
+import io.mpreg.api.MpregException;
+import io.mpreg.api.MpregRequestException;
+import io.mpreg.api.Payload;
+import io.mpreg.api.rpc.EventDependency.Operator;
+import io.mpreg.api.spi.WorkflowFunctions;
+import io.mpreg.engine.gate.Action;
+import io.mpreg.engine.gate.Permissions;
+import io.mpreg.engine.rpc.graph.CommandPlan;
+import io.mpreg.engine.rpc.graph.LazyJson;
+import io.mpreg.engine.rpc.graph.ValuePath;
+import io.mpreg.engine.rpc.history.ArgumentEdits;
+import io.mpreg.engine.rpc.history.History;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * The checks of the values that an operator puts into a workflow. Not thread-safe.
+ *
+ * @param maxBytes the room for a value in a record
+ */
+record DecisionChecks(History history, Permissions by, long maxBytes) {
+
+    /**
+     * Refuses an operator who may not make all the calls that a value can reach. They are made with
+     * the rights of the workflow's starter, which the operator must not borrow.
+     */
+    void authorize(CommandPlan call) {
+        for (CommandPlan reached : reachedFrom(call)) {
+            String function = reached.command().function();
+            if (!reached.isBuiltIn() || function.equals(WorkflowFunctions.SIGNAL)) {
+                by.authorize(Action.CALL, function);
+            }
+        }
+    }
+
+    /** Returns a call, the steps after it, and the compensations of all these. */
+    private List<CommandPlan> reachedFrom(CommandPlan call) {
+        if (!history.isCommand(call.index())) {
+            return List.of(call);
+        }
+        List<CommandPlan> reached = new ArrayList<>();
+        BitSet seen = new BitSet();
+        ArrayDeque<Integer> pending = new ArrayDeque<>(List.of(call.index()));
+        while (!pending.isEmpty()) {
+            int step = pending.remove();
+            if (!seen.get(step)) {
+                seen.set(step);
+                reached.add(history.plan(step));
+                Optional.ofNullable(history.graph.compensations().get(step))
+                        .ifPresent(reached::add);
+                pending.addAll(history.plan(step).dependants());
+            }
+        }
+        return reached;
+    }
+
+    /** Refuses arguments that the function of a call cannot take. */
+    void checkArguments(CommandPlan call, ArgumentEdits edits) {
+        checkSize(edits.encode());
+    }
+
+    /** Refuses a value that the function cannot have returned, or that later calls cannot use. */
+    void checkValue(CommandPlan call, Payload value) {
+        checkSize(value);
+        LazyJson json = new LazyJson(value);
+        for (CommandPlan user : reachedFrom(call)) {
+            if (history.outcome(history.graph.commandOf(user).index()) == null) {
+                pathsInto(call, history.edited(user)).forEach(path -> checkField(json, path, user));
+            }
+        }
+    }
+
+    private static List<ValuePath> pathsInto(CommandPlan call, CommandPlan user) {
+        List<ValuePath> paths = new ArrayList<>();
+        Stream.concat(user.args().stream(), user.kwargs().values().stream())
+                .forEach(
+                        arg ->
+                                arg.references(
+                                        reference -> {
+                                            if (reference.name().equals(call.name())) {
+                                                paths.add(reference.path());
+                                            }
+                                        }));
+        user.conditions().stream()
+                .filter(
+                        when ->
+                                when.on() == call.index()
+                                        && when.test().operator() != Operator.EXISTS)
+                .forEach(when -> paths.add(when.test().field()));
+        return paths;
+    }
+
+    /* A function may leave out a field that is null. A person has more likely misspelt it. */
+    private static void checkField(LazyJson value, ValuePath path, CommandPlan user) {
+        try {
+            var unused = value.at(path);
+            if (!path.steps().isEmpty()
+                    && path.steps().get(0) instanceof String name
+                    && value.field(name).isEmpty()) {
+                throw unusable(path, user, "the value has no field '" + name + "'");
+            }
+        } catch (ValuePath.Missing e) {
+            throw unusable(path, user, String.valueOf(e.getMessage()));
+        }
+    }
+
+    private static MpregException unusable(ValuePath path, CommandPlan user, String reason) {
+        return MpregRequestException.field(
+                "payload",
+                "step '"
+                        + user.name()
+                        + "' uses '"
+                        + path
+                        + "', but "
+                        + reason
+                        + "; give that field, even if it is null");
+    }
+
+    /** Refuses a value that does not fit into a record. */
+    void checkSize(Payload value) {
+        if (value.size() > maxBytes) {
+            throw MpregException.of(
+                    ErrorCode.PAYLOAD_TOO_LARGE,
+                    "the decision has "
+                            + value.size()
+                            + " bytes, and "
+                            + maxBytes
+                            + " fit into a record; see mpreg.journal.segment-size");
+        }
+    }
+}
