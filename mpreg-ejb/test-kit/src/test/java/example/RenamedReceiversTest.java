@@ -2,20 +2,29 @@ package example;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.mpreg.api.Guarantee;
 import io.mpreg.api.MpregLimitException;
+import io.mpreg.api.codec.Codecs;
 import io.mpreg.api.monitor.Alert;
 import io.mpreg.api.queue.MpregConsumer;
+import io.mpreg.api.queue.QueueBinding;
+import io.mpreg.api.queue.QueueClient;
 import io.mpreg.api.queue.QueueMessage;
+import io.mpreg.api.queue.SendStrategy;
 import io.mpreg.api.rpc.MpregFunction;
 import io.mpreg.api.topic.MpregSubscribe;
 import io.mpreg.api.topic.Publication;
 import io.mpreg.api.topic.SharedSubscription;
 import io.mpreg.api.topic.SubscriptionOptions;
 import io.mpreg.api.topic.SubscriptionSpec;
+import io.mpreg.api.transaction.DeferredOperations;
+import io.mpreg.api.transaction.TransactionWork;
+import io.mpreg.test.ClusterNode;
 import io.mpreg.test.TestCluster;
 import jakarta.inject.Singleton;
+import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -253,24 +262,54 @@ class RenamedReceiversTest {
 
     @ParameterizedTest
     @CsvSource({"1,''", "3,auto"})
-    void aQueueWithOnlyOrphansCountsWhatItMissesAndRefusesNobody(int nodes, String replicas) {
+    void aFullQueueWithOnlyOrphansMissesFanOutsAndRefusesOtherSends(int nodes, String replicas) {
         start(nodes, "0.5", replicas);
         cluster.nodes().forEach(node -> node.restartWith(Elsewhere.class));
         assertThat(orphans()).isNotEmpty();
 
-        send(0, 8);
-        cluster.client().queues().send("orders", QueueMessage.of(8).guarantee(Guarantee.BROADCAST));
-        cluster.client()
-                .queues()
-                .send("orders", QueueMessage.of(9).guarantee(Guarantee.EXACTLY_ONCE));
+        send(0, 3);
+        cluster.client().queues().bind(QueueBinding.of("orders", "placed"));
+        DeferredOperations deferred = new DeferredOperations(Codecs.plain(), Clock.systemUTC());
+        Publication placed = Publication.on("placed").payload(8).guarantee(Guarantee.AT_LEAST_ONCE);
+        QueueMessage order = QueueMessage.of(9);
+        for (ClusterNode node : cluster.nodes()) {
+            QueueClient queues = node.client().queues();
+            assertThatThrownBy(() -> queues.send("orders", order))
+                    .isInstanceOf(MpregLimitException.class)
+                    .hasMessageContaining("no application declares");
+            assertThatThrownBy(() -> queues.sendVia("placed", order, SendStrategy.ROUND_ROBIN))
+                    .isInstanceOf(MpregLimitException.class);
+            queues.sendVia("placed", order.guarantee(Guarantee.BROADCAST), SendStrategy.FANOUT_ALL);
+            node.client().topics().publish(placed.guarantee(Guarantee.EXACTLY_ONCE));
+            node.client()
+                    .transactions()
+                    .execute(
+                            deferred.nextId(),
+                            new TransactionWork(List.of(deferred.publish(placed)), List.of()));
+        }
+        // A commit is refused by a queue in its own store, and parked for any other.
+        Throwable refusal =
+                catchThrowable(
+                        () ->
+                                cluster.client()
+                                        .transactions()
+                                        .execute(
+                                                deferred.nextId(),
+                                                new TransactionWork(
+                                                        List.of(deferred.send("orders", order)),
+                                                        List.of())));
+        assertThat(refusal instanceof MpregLimitException).isEqualTo(nodes == 1);
 
         assertThat(orphans())
                 .filteredOn(alert -> alert.subject().equals("orders"))
                 .singleElement()
-                .satisfies(alert -> assertThat(alert.message()).contains("room is 7."));
+                .satisfies(
+                        alert ->
+                                assertThat(alert.message()).contains("room is " + 3 * nodes + "."));
         cluster.node("a").restartWith(Old.class);
         cluster.advance(SOON);
         send(10, 11);
-        assertThat(cluster.node("a").bean(Old.class).orders).containsExactly(0, 1, 2, 10);
+        assertThat(cluster.node("a").bean(Old.class).orders)
+                .isEqualTo(nodes == 1 ? List.of(0, 1, 2, 10) : List.of(0, 1, 2, 9, 10));
     }
 }

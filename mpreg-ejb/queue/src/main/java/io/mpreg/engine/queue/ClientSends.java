@@ -97,7 +97,7 @@ final class ClientSends {
         }
         CompletableFuture<SendReceipt> outcome;
         try {
-            outcome = begin(queue, message, options, true);
+            outcome = begin(queue, message, checked(message), options, true);
         } catch (MpregLimitException e) {
             throw StoreWait.withCallerTrace(e);
         }
@@ -115,7 +115,8 @@ final class ClientSends {
                 return refused;
             }
             return completions.forApplication(
-                    context.traffic().watch(begin(queue, message, options, false)));
+                    context.traffic()
+                            .watch(begin(queue, message, checked(message), options, false)));
         } catch (MpregException e) {
             return new RefusedStage<>(context.traffic().refused(e));
         }
@@ -138,7 +139,12 @@ final class ClientSends {
         try {
             authorize(context, queue);
             CompletableFuture<SendReceipt> outcome =
-                    begin(queue, copy, SendOptions.ofCopy(false, admitted), waits);
+                    begin(
+                            queue,
+                            copy,
+                            placement.fannedOut(checked(copy)),
+                            SendOptions.ofCopy(false, admitted),
+                            waits);
             return waits
                     ? CompletableFuture.completedFuture(placement.awaitSend(outcome))
                     : completions.forApplication(outcome).toCompletableFuture();
@@ -248,7 +254,10 @@ final class ClientSends {
                                 send.terms(),
                                 send.ownLife(),
                                 creates ? permissions : null,
-                                false));
+                                false,
+                                "",
+                                0,
+                                send.additional()));
     }
 
     private static boolean namesCluster(QueueMessage message) {
@@ -260,8 +269,7 @@ final class ClientSends {
      * rejects an ordinary send early if its queue on this node is full.
      */
     private CompletableFuture<SendReceipt> begin(
-            String name, QueueMessage message, SendOptions how, boolean drive) {
-        QueueSend send = checked(message);
+            String name, QueueMessage message, QueueSend send, SendOptions how, boolean drive) {
         context.traffic().payloadIn(send.content().payload().weight());
         if (isAdditional(name, message)) {
             return sendAdditional(name, message, send);
@@ -380,7 +388,9 @@ final class ClientSends {
                             guarantee.isEmpty() || message.guaranteeSet()
                                     ? terms
                                     : terms(message.guarantee(guarantee.get()));
-                    QueueSend copy = new QueueSend(id, content, bound, ownLife);
+                    QueueSend send = new QueueSend(id, content, bound, ownLife);
+                    QueueSend copy =
+                            strategy == SendStrategy.FANOUT_ALL ? placement.fannedOut(send) : send;
                     return new TopicSender.RoutedCopy(
                             () -> checkRoom(queue, message, content.size(), () -> copy),
                             admitted -> sendRouted(queue, message, copy, admitted));

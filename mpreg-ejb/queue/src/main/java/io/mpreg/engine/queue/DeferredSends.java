@@ -81,13 +81,18 @@ public final class DeferredSends {
         /** True for the copy of a temporary queue, which looks for room only in the commit. */
         private final boolean additional;
 
+        /** True for the copy of a fan-out, which a queue with only orphans may miss. */
+        private final boolean fanOut;
+
         /** The queue whose capacity is taken; null if none is. */
         private @Nullable LiveQueue queue;
 
         private int taken;
         private Optional<String> firstSender = Optional.empty();
 
-        private Reservation(String name, QueueMessage message, boolean restored, boolean copy) {
+        private Reservation(
+                String name, QueueMessage message, boolean restored, boolean copy, boolean fanOut) {
+            this.fanOut = fanOut;
             this.restored = restored;
             this.additional = copy && TemporaryQueue.isTemporary(name);
             this.name = name;
@@ -156,7 +161,7 @@ public final class DeferredSends {
     public Reservation reserve(ClientContext context, String queue, QueueMessage message) {
         String destination = destination(context, queue, message);
         return reserveRoom(
-                destination, entry(destination, queue, Optional.empty(), message), false);
+                destination, entry(destination, queue, Optional.empty(), message), false, false);
     }
 
     /** Checks a send, and returns the name of its queue or of a link queue. */
@@ -255,14 +260,15 @@ public final class DeferredSends {
     }
 
     /** Reserves room for the copy of a checked message in a queue that its topic leads to. */
-    public Reservation reserveCopy(String queue, QueueMessage given) {
-        return reserveRoom(queue, given, true);
+    public Reservation reserveCopy(String queue, QueueMessage given, boolean fanOut) {
+        return reserveRoom(queue, given, true, fanOut);
     }
 
-    private Reservation reserveRoom(String queue, QueueMessage given, boolean copy) {
+    private Reservation reserveRoom(
+            String queue, QueueMessage given, boolean copy, boolean fanOut) {
         QueueMessage message = withDefaults(queue, given);
         SendTerms.of(message, shared);
-        Reservation reservation = new Reservation(queue, message, false, copy);
+        Reservation reservation = new Reservation(queue, message, false, copy, fanOut);
         if (reservation.additional) {
             return reservation;
         }
@@ -284,6 +290,9 @@ public final class DeferredSends {
             placement.parking().checkRoom(queue);
             if (message.topic().isEmpty()) {
                 destination.writer().checkGuarantee(message.guarantee());
+            }
+            if (!fanOut) {
+                destination.writer().checkOrphans(reservation.size());
             }
             return reservation.take(destination, reservation.content.size(), false);
         } finally {
@@ -351,8 +360,9 @@ public final class DeferredSends {
      *
      * @param copy true if the message's topic has led to the queue
      */
-    public Reservation restore(String queue, QueueMessage message, boolean copy) {
-        Reservation reservation = new Reservation(queue, withDefaults(queue, message), true, copy);
+    public Reservation restore(String queue, QueueMessage message, boolean copy, boolean fanOut) {
+        Reservation reservation =
+                new Reservation(queue, withDefaults(queue, message), true, copy, fanOut);
         return reservation.take(placement.served().find(queue), reservation.content.size(), true);
     }
 
@@ -441,6 +451,9 @@ public final class DeferredSends {
                         reservation.content,
                         SendTerms.of(message, shared),
                         message.timeToLive().isPresent());
+        if (reservation.fanOut) {
+            send = placement.fannedOut(send);
+        }
         // A transaction that was recovered after a restart may send to a queue that this node
         // cannot see yet, because the queue's node is still down. Treat that queue as existing, so
         // that the message is kept here for later forwarding (parked) and not dead-lettered.

@@ -131,12 +131,16 @@ final class OperationRunner {
                 case SEND_VIA -> {
                     var routed = (DeferredOperation.SendVia) operation;
                     for (String queue : queues.route(context, routed.message(), strategy(routed))) {
-                        sends.add(queues.reserveCopy(queue, message(queue, operation)));
+                        sends.add(
+                                queues.reserveCopy(
+                                        queue, message(queue, operation), fansOut(operation)));
                     }
                 }
                 case PUBLISH -> {
                     for (String queue : receivers(context, operation, false, besideGuaranteed)) {
-                        sends.add(queues.reserveCopy(queue, message(queue, operation)));
+                        sends.add(
+                                queues.reserveCopy(
+                                        queue, message(queue, operation), fansOut(operation)));
                     }
                 }
                 case INVALIDATE -> targets.check(context, (DeferredOperation.Invalidate) operation);
@@ -257,7 +261,8 @@ final class OperationRunner {
                                         queues.restore(
                                                 queue,
                                                 message(queue, operation),
-                                                !(operation instanceof DeferredOperation.Send)))
+                                                !(operation instanceof DeferredOperation.Send),
+                                                fansOut(operation)))
                         .toList());
     }
 
@@ -265,6 +270,12 @@ final class OperationRunner {
     AdmittedOperation resume(
             Caller sender, DeferredOperation operation, PublicationProgress progress) {
         return new AdmittedOperation(stamped(sender, operation), List.of(), progress);
+    }
+
+    private boolean fansOut(DeferredOperation operation) {
+        return operation instanceof DeferredOperation.SendVia routed
+                ? strategy(routed) == SendStrategy.FANOUT_ALL
+                : operation instanceof DeferredOperation.Publish;
     }
 
     private SendStrategy strategy(DeferredOperation.SendVia routed) {

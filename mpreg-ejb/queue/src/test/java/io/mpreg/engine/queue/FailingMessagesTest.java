@@ -308,7 +308,7 @@ class FailingMessagesTest {
     }
 
     @Test
-    void aFullQueueOfOrphansKeepsWhatAnOperatorMovesThere() {
+    void aMoveToAFullQueueOfOrphansLeavesTheMessageWhereItIs() {
         create(false, spec -> spec.maxDepth(1));
         node.queue().join("gone");
         node.queue().run(state -> state.markGroups(any -> false, any -> true));
@@ -318,6 +318,7 @@ class FailingMessagesTest {
         node.messages().move("other", MessageState.READY, RedriveSpec.all().to("s"), false).begin();
         node.settle();
 
-        assertThat(node.acking(StreamSteps.group("gone")).bodies()).containsExactly("m0", "moved");
+        assertThat(node.acking(StreamSteps.group("gone")).bodies()).containsExactly("m0");
+        assertThat(node.client.browse("other", 9)).hasSize(1);
     }
 }

@@ -97,7 +97,7 @@ class StreamSendTest {
         deferred.send(
                 List.of(
                         deferred.reserveCopy(
-                                "s", encoded("b").topic("t.b").guarantee(Guarantee.QUORUM))),
+                                "s", encoded("b").topic("t.b").guarantee(Guarantee.QUORUM), true)),
                 new byte[1],
                 0,
                 Durability.OS);
@@ -153,10 +153,10 @@ class StreamSendTest {
         DeferredSends deferred = node.engine.deferred();
         deferred.send(
                 List.of(
-                        deferred.reserveCopy("s", encoded("a")),
-                        deferred.reserveCopy("q", encoded("b")),
+                        deferred.reserveCopy("s", encoded("a"), true),
+                        deferred.reserveCopy("q", encoded("b"), true),
                         deferred.reserveCopy(
-                                "s", encoded("c").guarantee(Guarantee.FIRE_AND_FORGET))),
+                                "s", encoded("c").guarantee(Guarantee.FIRE_AND_FORGET), true)),
                 new byte[1],
                 0,
                 Durability.OS);
@@ -164,7 +164,7 @@ class StreamSendTest {
         assertThat(node.acking(ConsumerSpec.of("q")).bodies()).containsExactly("b");
         refused(
                 "guarantee",
-                () -> deferred.reserveCopy("s", encoded("d").guarantee(Guarantee.BROADCAST)));
+                () -> deferred.reserveCopy("s", encoded("d").guarantee(Guarantee.BROADCAST), true));
     }
 
     private QueueMessage encoded(String body) {

@@ -31,7 +31,7 @@ public final class QueueCapacity {
     private final AtomicReference<@Nullable Runnable> onRelease = new AtomicReference<>();
     private volatile int maxDepth;
     private boolean hasOrphans;
-    private boolean hasOnlyOrphans;
+    private volatile boolean hasOnlyOrphans;
     private long cached;
     private volatile int dead;
 
@@ -70,7 +70,7 @@ public final class QueueCapacity {
      * Doubles the limits, or restores them. Orphaned groups get messages only within the single
      * limits, so the other groups always have their whole room. Guarded by the queue's lock.
      *
-     * @param only true if there is no other group, for whose sake a sender would be refused
+     * @param only true if there is no other group, for whose sake a fan-out would be refused
      */
     public void shareWithOrphans(boolean shared, boolean only) {
         hasOrphans = shared;
@@ -88,6 +88,11 @@ public final class QueueCapacity {
         return Math.max(
                 (double) messages.taken() / messages.limit(),
                 (double) bytes.taken() / bytes.limit());
+    }
+
+    /** Returns whether no group has room for a further message, because all are orphans. */
+    public boolean isFullOfOrphans(int size) {
+        return hasOnlyOrphans && !hasRoomForOrphans(size);
     }
 
     /** Returns whether a further message would be within the single limits. */

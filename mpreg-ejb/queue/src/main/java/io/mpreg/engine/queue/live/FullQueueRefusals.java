@@ -81,6 +81,21 @@ final class FullQueueRefusals {
         return said.outcome;
     }
 
+    /** Returns the refusal of a queue whose groups are all orphans. */
+    MpregLimitException ofOrphans() {
+        return MpregLimitException.refusal(
+                "queue '"
+                        + queue.name()
+                        + "' is full, and no application declares its consumers any more; deploy one again, or stop sending to it",
+                Map.of(
+                        "queue",
+                        queue.name(),
+                        "limit",
+                        (long) queue.settings().maxDepth(),
+                        "retryAfterMs",
+                        MAX_RETRY_MS));
+    }
+
     private MpregLimitException refusal(String what, long limit) {
         return MpregLimitException.refusal(
                 "queue '"

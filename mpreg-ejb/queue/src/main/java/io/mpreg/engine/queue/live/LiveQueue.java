@@ -443,13 +443,13 @@ public final class LiveQueue implements StreamHost, RecordHost {
     /**
      * Returns these groups without the orphans that have no room for a message.
      *
-     * @param resent true if another queue gives the message up, so that some group must get it
+     * @param additional true for the copy of a fan-out; some group must get any other message
      */
-    long receiversOf(MessageContent content, boolean resent) {
+    long receiversOf(MessageContent content, boolean additional) {
         long all = receivers();
         long others = all & ~state.groups().orphans();
         return others == all
-                        || (others == 0 && resent)
+                        || (others == 0 && !additional)
                         || capacity.hasRoomForOrphans(content.size())
                 ? all
                 : others;

@@ -21,8 +21,9 @@ import java.util.concurrent.CompletableFuture;
  *     only once within its dedupe window
  * @param repeatAfterMs the time since an attempt with that key whose outcome is unknown; 0 if there
  *     was none
- * @param additional true for the copy that a temporary queue gets by a binding; if it does not fit,
- *     the queue ends
+ * @param additional true for a copy that a binding gives, and for which only a lasting receiver
+ *     refuses the sender. If it does not fit, a temporary queue ends, and one with only orphans
+ *     misses it
  */
 public record QueueSend(
         Ulid id,
@@ -63,7 +64,7 @@ public record QueueSend(
                         id,
                         now,
                         given.in(queue.settings(), now, ownLife),
-                        deadReason.isEmpty() ? queue.receiversOf(content, resent) : 1);
+                        deadReason.isEmpty() ? queue.receiversOf(content, additional) : 1);
         return new StoredMessage(head, content, Optional.empty(), origin);
     }
 
@@ -88,7 +89,7 @@ public record QueueSend(
                     ? writer.resend(message, () -> {})
                     : writer.resendOnce(message, redriveKey);
         }
-        if (additional) {
+        if (additional && queue.definition().isTemporary()) {
             return writer.sendAdditional(message);
         }
         return drive ? writer.sendAndDrive(message) : writer.send(message);

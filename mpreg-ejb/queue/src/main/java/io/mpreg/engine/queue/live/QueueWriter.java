@@ -264,6 +264,9 @@ public final class QueueWriter {
             } else if (beyondLimits) {
                 forceCapacity(pending.size);
             } else if (mode != Mode.ADDITIONAL) {
+                if (head.groups() != 0) {
+                    checkOrphans(pending.size);
+                }
                 reserveCapacity(pending.size);
             } else if (!reserveAdditional(pending.size)) {
                 throw MpregRequestException.notFound("queue", queue.name());
@@ -490,6 +493,13 @@ public final class QueueWriter {
     /** Releases capacity that was taken for a message that is not sent. */
     public void releaseCapacity(int size) {
         capacity.release(size);
+    }
+
+    /** Throws if a message that some group must get finds only orphans without room. */
+    public void checkOrphans(int size) {
+        if (capacity.isFullOfOrphans(size)) {
+            throw refusals.ofOrphans();
+        }
     }
 
     /** Takes the capacity of a message, or throws if the queue or the node's memory is full. */

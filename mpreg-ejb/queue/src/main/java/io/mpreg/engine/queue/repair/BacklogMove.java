@@ -223,7 +223,8 @@ public final class BacklogMove extends PacedJob {
                 null,
                 false,
                 "\0" + one.move.id(),
-                age);
+                age,
+                false);
     }
 
     private boolean hasDelay() {

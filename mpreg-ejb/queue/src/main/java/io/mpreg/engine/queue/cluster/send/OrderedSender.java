@@ -121,7 +121,7 @@ public final class OrderedSender implements OrderedSends {
                 "",
                 send.moveKey(),
                 send.repeatAfterMs(),
-                false);
+                send.additional());
     }
 
     @Override

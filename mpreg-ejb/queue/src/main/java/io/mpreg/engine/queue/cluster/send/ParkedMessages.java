@@ -240,7 +240,7 @@ final class ParkedMessages implements SendForwarder.Route {
                             (forwarder.position() + items.size() < forcedUntil
                                             || (item.forced()
                                                     && parking.carrier.full.areAnnounced()))
-                                    && !send.additional()));
+                                    && !(send.additional() && TemporaryQueue.isTemporary(target))));
         }
         return parking.carrier.send(owner, new SendBatch(target, 0, 0, true, items));
     }

@@ -37,6 +37,7 @@ public interface OrderedSends {
      *     with this key
      * @param repeatAfterMs the time since an attempt with that key whose outcome is unknown; 0 if
      *     there was none
+     * @param additional true for the copy of a fan-out, which a queue with only orphans may miss
      */
     record Send(
             String queue,
@@ -47,7 +48,8 @@ public interface OrderedSends {
             @Nullable Permissions creator,
             boolean repeat,
             String moveKey,
-            long repeatAfterMs) {
+            long repeatAfterMs,
+            boolean additional) {
         /** Creates a send that comes from no other queue. */
         public Send(
                 String queue,
@@ -57,13 +59,22 @@ public interface OrderedSends {
                 boolean ownLife,
                 @Nullable Permissions creator,
                 boolean repeat) {
-            this(queue, id, content, terms, ownLife, creator, repeat, "", 0);
+            this(queue, id, content, terms, ownLife, creator, repeat, "", 0, false);
         }
 
         /** Returns this send after an attempt that may have stored it. */
         public Send repeated() {
             return new Send(
-                    queue, id, content, terms, ownLife, creator, true, moveKey, repeatAfterMs);
+                    queue,
+                    id,
+                    content,
+                    terms,
+                    ownLife,
+                    creator,
+                    true,
+                    moveKey,
+                    repeatAfterMs,
+                    additional);
         }
     }
 
